@@ -3,11 +3,11 @@ import { constants } from "node:os";
 import { readText } from "../packages/text-files/decode-text.ts";
 import { parseJsonWithComments } from "../packages/text-files/json-with-comments.ts";
 import { loadChecks } from "./checks/load-checks.ts";
-import { type Options, readOptions, USAGE, UsageError } from "./command-line/options.ts";
+import { readOptions, type SuiteOptions, USAGE, UsageError } from "./command-line/options.ts";
 import { record } from "./record/main.ts";
 import { applyExpectedFailures, type ExpectedFailure, isExpected } from "./runner/expected-failures.ts";
 import { jsonReport, junitReport } from "./runner/report-files.ts";
-import { lineOf, summaryOf } from "./runner/report-text.ts";
+import { outcomeText, summaryText } from "./runner/report-text.ts";
 import { runChecks } from "./runner/run-checks.ts";
 import { mistakesIn, selectChecks } from "./runner/select-checks.ts";
 import { traceability } from "./runner/traceability.ts";
@@ -80,14 +80,14 @@ async function main(args: readonly string[]): Promise<number> {
       if (interruption.signal.aborted) return;
       const [result] = applyExpectedFailures([outcome], expected);
       // The summary lists the checks that could not run, by what they lack.
-      if (isText && result && result.status !== "missing") process.stdout.write(`${lineOf(spec, result)}\n`);
+      if (isText && result && result.status !== "missing") process.stdout.write(`${outcomeText(spec, result)}\n`);
     });
     if (interruption.signal.aborted) return EXIT_SIGNAL;
     const results = applyExpectedFailures(outcomes, expected);
     if (options.traceability !== null) {
       await writeFile(options.traceability, `${JSON.stringify(traceability(spec, outcomes), null, 2)}\n`);
     }
-    if (isText) process.stdout.write(`${summaryOf(spec, results)}\n`);
+    if (isText) process.stdout.write(`${summaryText(spec, results)}\n`);
     else process.stdout.write(options.report === "json" ? jsonReport(spec, results) : junitReport(spec, results));
     if (target instanceof RemoteTarget && target.leftBehind.length > 0) {
       process.stderr.write(`These sessions of the checks were not deleted: ${target.leftBehind.join(" ")}\n`);
@@ -113,7 +113,7 @@ async function expectedIn(file: string): Promise<ExpectedFailure[]> {
 }
 
 /** @throws UnusableTarget */
-async function targetOf(spec: Spec, { url, concordance, tokens, tenant, start, startConcordance, report }: Options): Promise<Target> {
+async function targetOf(spec: Spec, { url, concordance, tokens, tenant, start, startConcordance, report }: SuiteOptions): Promise<Target> {
   if (start !== null || startConcordance !== null) return StartedTarget.start({ gateway: start, concordance: startConcordance });
   if (url === null) return new RemoteTarget({ gateway: null, concordance, tokens, tenant });
   const offer = await probeGateway(spec, url, tokens);

@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { loadChecks } from "./checks/load-checks.ts";
 import { applyExpectedFailures, type ExpectedFailure } from "./runner/expected-failures.ts";
-import { lineOf } from "./runner/report-text.ts";
+import { outcomeText } from "./runner/report-text.ts";
 import { runChecks } from "./runner/run-checks.ts";
 import { mistakesIn } from "./runner/select-checks.ts";
 import { traceability, uncovered } from "./runner/traceability.ts";
@@ -34,7 +34,7 @@ test.each(checks.map((check, index) => ({ id: check.id, index })))(
     const outcome = (await run)[index];
     if (outcome === undefined) throw new Error("The check did not run.");
     const [result] = applyExpectedFailures([outcome], expected);
-    if (result?.isFailure) throw new Error(`\n${lineOf(spec, result)}`);
+    if (result?.isFailure) throw new Error(`\n${outcomeText(spec, result)}`);
   },
   RUN_MS,
 );

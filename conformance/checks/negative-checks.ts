@@ -35,7 +35,7 @@ function negative(
       if (first === undefined) return;
       throw new RuleBroken({
         rule,
-        what: `${failed.length} of ${verdicts.length} cases fail: ${failed.slice(0, MAX_REPORTED).map(nameOf).join(", ")}.`,
+        what: `${failed.length} of ${verdicts.length} cases fail: ${failed.slice(0, MAX_REPORTED).map(caseName).join(", ")}.`,
         expected: first.expected,
         received: first.received,
       });
@@ -53,6 +53,6 @@ async function onConcordance(context: CheckContext, surface: Surface): Promise<S
   return runConcordance(context.spec.concordance, server, [surface]);
 }
 
-function nameOf({ caseId }: CaseResult): string {
+function caseName({ caseId }: CaseResult): string {
   return caseId;
 }

@@ -1,5 +1,5 @@
 import { expand, greeting, placed, snapshot } from "./events.ts";
-import { departure, show } from "./pattern.ts";
+import { firstMismatch, show } from "./pattern.ts";
 import type { Json } from "./protocol.ts";
 import type { AcceptRules, Step } from "./scenario.ts";
 import type { ScenarioRun } from "./scenario-run.ts";
@@ -12,11 +12,11 @@ export async function runGatewayStep(run: ScenarioRun, step: Step): Promise<bool
   else if ("greet" in step) send(run, greeting(run.fill(step.greet)));
   else if ("expect" in step) await expect(run, step);
   else if ("expectAll" in step) await expectAll(run, step.expectAll);
-  else if ("reply" in step) send(run, [{ ...run.fill(step.with), ref: messageOf(run, step.reply)["ref"] }]);
+  else if ("reply" in step) send(run, [{ ...run.fill(step.with), ref: namedMessage(run, step.reply)["ref"] }]);
   else if ("snapshot" in step) answerJoin(run, step.snapshot, run.fill(step.with ?? {}));
   else if ("send" in step) send(run, expand(run.fill(step.send)) as Json[]);
   else if ("serve" in step) serve(run, step.serve);
-  else if ("append" in step) logOf(run).append(expand(run.fill(step.append)) as Json[]);
+  else if ("append" in step) servedLog(run).append(expand(run.fill(step.append)) as Json[]);
   else if ("text" in step) run.connection.write(step.text);
   else if ("binary" in step) run.connection.writeBinary(step.binary);
   else if ("closed" in step) await run.connection.closed();
@@ -52,7 +52,7 @@ async function expectAll(run: ScenarioRun, patterns: readonly { readonly is: unk
   const remaining = [...patterns];
   while (remaining.length > 0) {
     const received = await run.connection.next();
-    const index = remaining.findIndex(({ is }) => departure(run.fill(is), received.message) === null);
+    const index = remaining.findIndex(({ is }) => firstMismatch(run.fill(is), received.message) === null);
     const [found] = index < 0 ? [] : remaining.splice(index, 1);
     if (found === undefined) throw new Error(`unexpected message: ${show(received.message)}`);
     run.remember(found.as, received);
@@ -60,7 +60,7 @@ async function expectAll(run: ScenarioRun, patterns: readonly { readonly is: unk
 }
 
 function answerJoin(run: ScenarioRun, name: string, fields: Json): void {
-  const message = messageOf(run, name);
+  const message = namedMessage(run, name);
   send(run, [{ ...snapshot(message, fields), ref: message["ref"] }]);
 }
 
@@ -69,7 +69,7 @@ function serve(run: ScenarioRun, events: readonly unknown[]): void {
   run.gateway.log.append(expand(run.fill(events)) as Json[]);
 }
 
-function logOf({ gateway }: ScenarioRun): ServedLog {
+function servedLog({ gateway }: ScenarioRun): ServedLog {
   if (gateway.log === null) throw new Error("the gateway serves no log yet");
   return gateway.log;
 }
@@ -78,7 +78,7 @@ function send({ connection }: ScenarioRun, events: readonly Json[]): void {
   for (const event of events) connection.write(JSON.stringify(placed(event)));
 }
 
-function messageOf(run: ScenarioRun, name: string): Json {
+function namedMessage(run: ScenarioRun, name: string): Json {
   const message = run.names.get(name);
   if (message === undefined) throw new Error(`unknown message name ${name}`);
   return message as Json;

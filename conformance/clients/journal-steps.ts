@@ -17,7 +17,7 @@ export async function runJournalStep(run: ScenarioRun, step: Step): Promise<bool
   if ("stream" in step) await open(run, step.stream);
   else if ("problem" in step) (await run.gateway.streams.next()).reject(step.problem);
   else if ("entries" in step) for (const entry of step.entries) run.stream.write(entryEvent(entry));
-  else if ("position" in step) run.stream.write(`id: ${positionOf(step.position)}\n\n`);
+  else if ("position" in step) run.stream.write(`id: ${entryPosition(step.position)}\n\n`);
   else if ("sse" in step) run.stream.write(step.sse);
   else if ("end" in step) run.stream.end();
   else if ("hangUp" in step) run.stream.drop();
@@ -37,14 +37,14 @@ async function open(run: ScenarioRun, pattern: unknown): Promise<void> {
 /** Formats an entry with a number, or with further fields, as a server-sent event. */
 function entryEvent(given: number | Json): string {
   const fields = typeof given === "number" ? { sequence: given } : given;
-  const entry = { ...ENTRY, id: idOf(Number(fields["sequence"])), ...fields };
-  return `id: ${positionOf(Number(fields["sequence"]))}\nevent: ${entry.type}\ndata: ${JSON.stringify(entry)}\n\n`;
+  const entry = { ...ENTRY, id: entryId(Number(fields["sequence"])), ...fields };
+  return `id: ${entryPosition(Number(fields["sequence"]))}\nevent: ${entry.type}\ndata: ${JSON.stringify(entry)}\n\n`;
 }
 
-function positionOf(sequence: number): string {
-  return sequence === 0 ? "0" : `${sequence}:${idOf(sequence)}`;
+function entryPosition(sequence: number): string {
+  return sequence === 0 ? "0" : `${sequence}:${entryId(sequence)}`;
 }
 
-function idOf(sequence: number): string {
+function entryId(sequence: number): string {
   return `44444444-4444-7444-8444-${String(sequence).padStart(12, "0")}`;
 }

@@ -31,7 +31,7 @@ async function main(parameters: string[]): Promise<number> {
     for (let scenario = remaining.shift(); scenario !== undefined; scenario = remaining.shift()) {
       const verdict = await judge(scenario, gateway, options.client, options.timeoutMs);
       verdicts.push(verdict);
-      if (options.report === "text") process.stdout.write(lineOf(verdict));
+      if (options.report === "text") process.stdout.write(resultLine(verdict));
     }
   };
   await Promise.all(Array.from({ length: options.jobs }, work)).finally(() => gateway.stop());
@@ -55,7 +55,7 @@ async function judge(
   return { name, title, ok: failure === null, ...(failure === null ? {} : { failure }) };
 }
 
-function lineOf({ name, title, failure }: ScenarioResult): string {
+function resultLine({ name, title, failure }: ScenarioResult): string {
   return failure === undefined ? `ok      ${name}: ${title}\n` : `FAILED  ${name}: ${title}\n        ${failure}\n`;
 }
 

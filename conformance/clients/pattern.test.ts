@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { departure, substitute } from "./pattern.ts";
+import { firstMismatch, substitute } from "./pattern.ts";
 
 test.each([
   [{ a: 1 }, { a: 1, b: 2 }],
@@ -12,7 +12,7 @@ test.each([
     [1, { a: 1, b: 1 }],
   ],
 ])("%j matches %j", (pattern, value) => {
-  expect(departure(pattern, value)).toBeNull();
+  expect(firstMismatch(pattern, value)).toBeNull();
 });
 
 test.each([
@@ -28,7 +28,7 @@ test.each([
   [{ a: { b: 1 } }, { a: [1] }, "/a"],
   [{ deep: [{ a: 1 }] }, { deep: [{ a: 2 }] }, "/deep/0/a is 2, not 1"],
 ])("%j does not match %j, and it says why", (pattern, value, why) => {
-  expect(departure(pattern, value)).toContain(why);
+  expect(firstMismatch(pattern, value)).toContain(why);
 });
 
 test("names stand for what they were given, and one that nobody gave is an error", () => {

@@ -8,16 +8,16 @@ export type Names = ReadonlyMap<string, unknown>;
  *
  * @param path path of the value, for the message
  */
-export function departure(pattern: unknown, value: unknown, path = ""): string | null {
+export function firstMismatch(pattern: unknown, value: unknown, path = ""): string | null {
   if (pattern === "*") return value === undefined ? `${path || "it"} is missing` : null;
   if (Array.isArray(pattern)) {
     if (!Array.isArray(value) || value.length !== pattern.length) return `${path || "it"} is ${show(value)}, not ${show(pattern)}`;
-    return first(pattern.map((part, index) => departure(part, value[index], `${path}/${index}`)));
+    return first(pattern.map((part, index) => firstMismatch(part, value[index], `${path}/${index}`)));
   }
   if (!isObject(pattern)) return Object.is(pattern, value) ? null : `${path || "it"} is ${show(value)}, not ${show(pattern)}`;
   if (pattern["$absent"] === true) return value === undefined ? null : `${path} is ${show(value)}, expected it to be absent`;
   if (Array.isArray(pattern["$oneOf"])) {
-    const isOne = pattern["$oneOf"].some((option) => departure(option, value) === null);
+    const isOne = pattern["$oneOf"].some((option) => firstMismatch(option, value) === null);
     return isOne ? null : `${path || "it"} is ${show(value)}, none of ${show(pattern["$oneOf"])}`;
   }
   if (typeof pattern["$atLeast"] === "number") {
@@ -25,7 +25,7 @@ export function departure(pattern: unknown, value: unknown, path = ""): string |
     return isEnough ? null : `${path || "it"} is ${show(value)}, not at least ${pattern["$atLeast"]}`;
   }
   if (!isObject(value)) return `${path || "it"} is ${show(value)}, not ${show(pattern)}`;
-  return first(Object.entries(pattern).map(([key, part]) => departure(part, value[key], `${path}/${key}`)));
+  return first(Object.entries(pattern).map(([key, part]) => firstMismatch(part, value[key], `${path}/${key}`)));
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { ConditionWaiter } from "./condition-waiter.ts";
 import type { Driver } from "./driver.ts";
-import { departure, show, substitute } from "./pattern.ts";
+import { firstMismatch, show, substitute } from "./pattern.ts";
 import { type Received, type ScriptedConnection, ScriptedGateway } from "./scripted-gateway.ts";
 import type { ScriptedStream } from "./scripted-stream.ts";
 
@@ -50,7 +50,7 @@ export class ScenarioRun {
 
   /** @throws Error if the value does not match the pattern */
   match(pattern: unknown, value: unknown, what: string): void {
-    const found = departure(substitute(pattern, this.names), value);
+    const found = firstMismatch(substitute(pattern, this.names), value);
     if (found !== null) throw new Error(`${what}: ${found}. Received ${show(value)}`);
   }
 

@@ -2,7 +2,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { ConditionWaiter } from "./condition-waiter.ts";
 import type { Json } from "./protocol.ts";
 
-const JOURNAL = "/api/v1/journal";
+const JOURNAL_PATH = "/api/v1/journal";
 
 /** Requests for streams of the journal, which wait until a step answers them. */
 export class ScriptedStreams {
@@ -21,7 +21,7 @@ export class ScriptedStreams {
   /** Takes a request. Returns false if it is not for such a stream. */
   take(request: IncomingMessage, response: ServerResponse): boolean {
     const isStream = request.headers.accept?.includes("text/event-stream") === true;
-    if (!isStream || request.url?.split("?")[0] !== JOURNAL) return false;
+    if (!isStream || request.url?.split("?")[0] !== JOURNAL_PATH) return false;
     const stream = new ScriptedStream(request, response, this.#waiting);
     this.#requests.push(stream);
     response.on("close", () => {

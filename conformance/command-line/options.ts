@@ -36,7 +36,7 @@ export class UsageError extends Error {
 }
 
 /** Options of the command. */
-export interface Options {
+export interface SuiteOptions {
   url: string | null;
   concordance: string[];
   tokens: Map<string, string>;
@@ -56,7 +56,7 @@ export interface Options {
 const REPORTS = ["text", "json", "junit"] as const;
 
 /** Parses the command line. @throws UsageError */
-export function readOptions(args: readonly string[]): Options {
+export function readOptions(args: readonly string[]): SuiteOptions {
   const { values } = parse(args);
   const { url = null, acp = null, concordance = [], start, report = "text", only = [] } = values;
   const startConcordance = values["start-concordance"];

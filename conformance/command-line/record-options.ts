@@ -30,22 +30,31 @@ export interface RecordOptions {
 
 /** Parses the arguments after `record`; returns null for `--help`. @throws UsageError */
 export function readRecordOptions(args: readonly string[]): RecordOptions | null {
-  const { to, out, listen = "0", connections, trace = "A recorded conversation.", covers = "", token = [], help } = parse(args);
+  const {
+    to,
+    out,
+    listen = "0",
+    connections,
+    trace = "A recorded conversation.",
+    covers = "",
+    token = [],
+    help,
+  } = parseRecordArguments(args);
   if (help) return null;
   if (to === undefined) throw new UsageError("Missing --to, the address of the server to record.");
   if (out === undefined) throw new UsageError("Missing --out, the file for the trace.");
   return {
     to: originOf(to),
     out,
-    port: whole("--listen", listen),
-    connections: connections === undefined ? null : whole("--connections", connections),
+    port: parseWholeNumber("--listen", listen),
+    connections: connections === undefined ? null : parseWholeNumber("--connections", connections),
     trace,
     covers: covers.split(",").filter((id) => id !== ""),
     identities: new Map(token.map(namedToken).map(([name, value]) => [value, name])),
   };
 }
 
-function parse(args: readonly string[]) {
+function parseRecordArguments(args: readonly string[]) {
   try {
     return parseArgs({
       args: [...args],
@@ -65,7 +74,7 @@ function parse(args: readonly string[]) {
   }
 }
 
-function whole(name: string, text: string): number {
+function parseWholeNumber(name: string, text: string): number {
   if (!/^\d{1,5}$/.test(text)) throw new UsageError(`${name} must be a number with at most five digits.`);
   return Number(text);
 }

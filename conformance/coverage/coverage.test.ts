@@ -6,7 +6,7 @@ import type { Json } from "../trace/format.ts";
 import { parseTrace } from "../trace/parse.ts";
 import { coverageOf, gapsIn } from "./coverage.ts";
 import { readExceptions } from "./exceptions.ts";
-import { tableOf } from "./table.ts";
+import { coverageTable } from "./table.ts";
 
 const { document } = await readSpec();
 
@@ -128,7 +128,7 @@ test("an exception that is covered, or of something that is not there, is a gap 
 
 test("the table has every thing of the spec in its own row", () => {
   const covered = coverageOf(document, []);
-  const rows = tableOf(covered, [])
+  const rows = coverageTable(covered, [])
     .split("\n")
     .filter((line) => line.startsWith("| `"));
   expect(rows).toHaveLength(covered.length);
@@ -139,5 +139,5 @@ test("the traces of the suite touch everything, but for what the exceptions name
   const exceptions = await readExceptions();
   const covered = coverageOf(document, await loadTraces());
   expect(gapsIn(covered, exceptions)).toEqual([]);
-  expect(await readFile(new URL("../coverage.md", import.meta.url), "utf8")).toBe(tableOf(covered, exceptions));
+  expect(await readFile(new URL("../coverage.md", import.meta.url), "utf8")).toBe(coverageTable(covered, exceptions));
 });

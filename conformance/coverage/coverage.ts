@@ -1,7 +1,7 @@
 import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
 import type { Trace } from "../trace/format.ts";
-import { type Item, itemsOf, keyOf } from "./items.ts";
-import { type Surface, touchesOf } from "./touches.ts";
+import { type Item, itemKey, specItems } from "./items.ts";
+import { exercisedItems, type Surface } from "./touches.ts";
 
 /** An item of the spec with the traces that exercise it. */
 export interface Covered extends Item {
@@ -20,10 +20,10 @@ export interface CoverageException {
 
 /** Lists the items of the spec with the traces that exercise each, in spec order. */
 export function coverageOf(document: ProtocolDocument, traces: readonly Trace[]): Covered[] {
-  const touched = traces.map((trace) => ({ id: trace.id, touches: touchesOf(document, trace) }));
-  return itemsOf(document).map((item) => {
-    const touching = touched.filter(({ touches }) => touches.has(keyOf(item)));
-    const surfaces = new Set(touching.flatMap(({ touches }) => [...(touches.get(keyOf(item)) ?? [])]));
+  const touched = traces.map((trace) => ({ id: trace.id, touches: exercisedItems(document, trace) }));
+  return specItems(document).map((item) => {
+    const touching = touched.filter(({ touches }) => touches.has(itemKey(item)));
+    const surfaces = new Set(touching.flatMap(({ touches }) => [...(touches.get(itemKey(item)) ?? [])]));
     return { ...item, traces: touching.map(({ id }) => id).sort(), surfaces: [...surfaces].sort() };
   });
 }

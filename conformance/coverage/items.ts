@@ -19,13 +19,13 @@ export interface Item {
 const ACP_TABLE = "AcpMethod";
 
 /** Returns a unique key of an item. */
-export function keyOf({ protocol, kind, name }: Pick<Item, "protocol" | "kind" | "name">): string {
+export function itemKey({ protocol, kind, name }: Pick<Item, "protocol" | "kind" | "name">): string {
   return `${protocol}|${kind}|${name}`;
 }
 
 /** Lists all items that traces can exercise. */
-export function itemsOf({ protocols }: ProtocolDocument): Item[] {
-  return protocols.flatMap((protocol) => KINDS.flatMap((kind) => namesOf(protocol, kind).map((name) => itemOf(protocol, kind, name))));
+export function specItems({ protocols }: ProtocolDocument): Item[] {
+  return protocols.flatMap((protocol) => KINDS.flatMap((kind) => itemNames(protocol, kind).map((name) => itemOf(protocol, kind, name))));
 }
 
 /** Returns the methods of the Agent Client Protocol that a protocol supports. */
@@ -47,7 +47,7 @@ function itemOf(protocol: ProtocolModel, kind: Kind, name: string): Item {
   return { protocol: protocol.name, kind, name: nameIn(protocol, kind, name), isNeeded: kind !== "limit" && kind !== "close code" };
 }
 
-function namesOf(protocol: ProtocolModel, kind: Kind): string[] {
+function itemNames(protocol: ProtocolModel, kind: Kind): string[] {
   switch (kind) {
     case "message":
       return protocol.messages.map(({ type }) => type);

@@ -4,7 +4,7 @@ import { loadTraces } from "../runner/load-traces.ts";
 import { readSpec } from "../spec/spec.ts";
 import { coverageOf, gapsIn } from "./coverage.ts";
 import { readExceptions } from "./exceptions.ts";
-import { summaryOf, tableOf } from "./table.ts";
+import { coverageSummary, coverageTable } from "./table.ts";
 
 const TABLE = fileURLToPath(new URL("../coverage.md", import.meta.url));
 
@@ -15,9 +15,9 @@ const TABLE = fileURLToPath(new URL("../coverage.md", import.meta.url));
 const { document } = await readSpec();
 const exceptions = await readExceptions();
 const covered = coverageOf(document, await loadTraces());
-const table = tableOf(covered, exceptions);
+const table = coverageTable(covered, exceptions);
 const gaps = gapsIn(covered, exceptions);
 if (!process.argv.includes("--check")) await writeFile(TABLE, table);
 else if ((await readFile(TABLE, "utf8")) !== table) gaps.push("conformance/coverage.md is out of date. Run npm run conformance:coverage.");
-process.stdout.write(`${[summaryOf(covered), "", ...gaps].join("\n")}\n`);
+process.stdout.write(`${[coverageSummary(covered), "", ...gaps].join("\n")}\n`);
 process.exitCode = gaps.length === 0 ? 0 : 1;

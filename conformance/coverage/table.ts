@@ -1,7 +1,7 @@
 import type { CoverageException, Covered } from "./coverage.ts";
 import { KINDS } from "./items.ts";
 
-const HEAD = `<!-- Written by \`npm run conformance:coverage\`. Do not edit. -->
+const TABLE_HEAD = `<!-- Written by \`npm run conformance:coverage\`. Do not edit. -->
 
 # Coverage of the spec by traces
 
@@ -10,24 +10,24 @@ Each row names the first trace that exercises an item. The build fails for an it
 `;
 
 /** Formats the coverage as Markdown, aligned for reading as plain text. */
-export function tableOf(covered: readonly Covered[], exceptions: readonly CoverageException[]): string {
-  return `${HEAD}\n${KINDS.map((kind) => {
+export function coverageTable(covered: readonly Covered[], exceptions: readonly CoverageException[]): string {
+  return `${TABLE_HEAD}\n${KINDS.map((kind) => {
     const items = covered.filter((item) => item.kind === kind);
     const touched = items.filter(({ traces }) => traces.length > 0).length;
     const reasons = new Map(exceptions.filter((one) => one.kind === kind).map(({ name, reason }) => [name, reason]));
-    return [`## ${titleOf(kind)}: ${touched} of ${items.length}`, "", ...rows(items, reasons)].join("\n");
+    return [`## ${kindTitle(kind)}: ${touched} of ${items.length}`, "", ...tableRows(items, reasons)].join("\n");
   }).join("\n\n")}\n`;
 }
 
 /** Formats the counts only. */
-export function summaryOf(covered: readonly Covered[]): string {
+export function coverageSummary(covered: readonly Covered[]): string {
   return KINDS.map((kind) => {
     const items = covered.filter((item) => item.kind === kind);
-    return `${titleOf(kind).padEnd(14)}${items.filter(({ traces }) => traces.length > 0).length} of ${items.length}`;
+    return `${kindTitle(kind).padEnd(14)}${items.filter(({ traces }) => traces.length > 0).length} of ${items.length}`;
   }).join("\n");
 }
 
-function rows(items: readonly Covered[], reasons: ReadonlyMap<string, string>): string[] {
+function tableRows(items: readonly Covered[], reasons: ReadonlyMap<string, string>): string[] {
   const hasSurfaces = items.some(({ surfaces }) => surfaces.length > 0);
   const cells = [
     ["name", ...(hasSurfaces ? ["seen over"] : []), "traces", "for instance"],
@@ -43,6 +43,6 @@ function rows(items: readonly Covered[], reasons: ReadonlyMap<string, string>): 
   return [head, rule, ...rest].map((row) => `| ${row.join(" | ")} |`);
 }
 
-function titleOf(kind: string): string {
+function kindTitle(kind: string): string {
   return `${kind.charAt(0).toUpperCase()}${kind.slice(1)}s`;
 }

@@ -1,8 +1,8 @@
 import type { ProtocolDocument, ProtocolModel } from "@diminuendo/typespec-protocol/model";
-import { operationOf } from "../monitors/rest-shape.ts";
+import { findOperation } from "../monitors/rest-shape.ts";
 import type { Json, JsonObject, OpenStep, RequestStep, ServiceName, Step, Trace } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
-import { acpMethodsOf, endpointName, type Kind, keyOf, nameIn } from "./items.ts";
+import { acpMethodsOf, endpointName, itemKey, type Kind, nameIn } from "./items.ts";
 
 /** Lowest HTTP status that is an error. */
 const FIRST_ERROR = 400;
@@ -22,7 +22,7 @@ export type Surface = "/ws" | "turn_error" | "HTTP" | "JSON-RPC";
  * Returns the keys of all items that a trace exercises, with the surfaces of error codes. Received frames count only where a
  * pattern names them.
  */
-export function touchesOf(document: ProtocolDocument, trace: Trace): ReadonlyMap<string, ReadonlySet<Surface>> {
+export function exercisedItems(document: ProtocolDocument, trace: Trace): ReadonlyMap<string, ReadonlySet<Surface>> {
   return new TouchCollector(document, trace).touched;
 }
 
@@ -85,7 +85,7 @@ class TouchCollector {
   }
 
   #endpoint(protocol: ProtocolModel, method: string, path: string): void {
-    const operation = operationOf(protocol, method, path);
+    const operation = findOperation(protocol, method, path);
     if (operation !== undefined) this.#touch(protocol, "endpoint", endpointName(operation));
   }
 
@@ -116,7 +116,7 @@ class TouchCollector {
   }
 
   #touch(protocol: ProtocolModel, kind: Kind, name: string, surface?: Surface): void {
-    const key = keyOf({ protocol: protocol.name, kind, name: nameIn(protocol, kind, name) });
+    const key = itemKey({ protocol: protocol.name, kind, name: nameIn(protocol, kind, name) });
     const surfaces = this.touched.get(key) ?? new Set();
     this.touched.set(key, surface === undefined ? surfaces : surfaces.add(surface));
   }

@@ -1,7 +1,7 @@
 /** Matches stack traces and server paths. */
-const INSIDE = /\n\s+at |node_modules|\.[jt]s:\d+|\/(?:home|root|tmp|var|usr|work)\//;
+const SERVER_INTERNALS = /\n\s+at |node_modules|\.[jt]s:\d+|\/(?:home|root|tmp|var|usr|work)\//;
 
 /** Returns true if a message contains a stack trace or a server path. */
 export function exposesInternals(message: string): boolean {
-  return INSIDE.test(message);
+  return SERVER_INTERNALS.test(message);
 }

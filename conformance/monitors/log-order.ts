@@ -4,7 +4,7 @@ import { isObject } from "../trace/match.ts";
 import type { Monitor, Violation } from "./monitor.ts";
 
 /** Position of a connection in the log of a session. */
-interface Position {
+interface LogPosition {
   next: number;
   isReplay: boolean;
 }
@@ -12,7 +12,7 @@ interface Position {
 /** Checks that the events of a joined session arrive in `seq` order, without gaps or duplicates. */
 export class LogOrder implements Monitor {
   readonly #durable: ReadonlySet<string>;
-  readonly #joined = new Map<string, Position>();
+  readonly #joined = new Map<string, LogPosition>();
   /** Sessions that the connection has asked to leave, by the `ref` of the message. */
   readonly #leaving = new Map<string, string>();
 

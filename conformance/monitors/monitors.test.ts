@@ -5,10 +5,10 @@ import type { JsonObject } from "../trace/format.ts";
 import { AcpSchema } from "./acp-schema.ts";
 import { Correlation } from "./correlation.ts";
 import { EventShape } from "./event-shape.ts";
-import { Hello } from "./hello.ts";
+import { Greeting } from "./hello.ts";
 import { LogOrder } from "./log-order.ts";
 import type { Monitor } from "./monitor.ts";
-import { operationOf, restViolations } from "./rest-shape.ts";
+import { findOperation, restViolations } from "./rest-shape.ts";
 import { RpcShape } from "./rpc-shape.ts";
 import { StateTransitions } from "./state-transitions.ts";
 import { TurnOrder } from "./turn-order.ts";
@@ -250,9 +250,9 @@ test.each<[string, string[], JsonObject[]]>([
 test("a greeting has its order, and comes once", () => {
   const welcome: ["<", JsonObject] = ["<", { type: "welcome" }];
   const connected: ["<", JsonObject] = ["<", { type: "connected" }];
-  expect(broken(new Hello(), [welcome, connected])).toEqual([]);
-  expect(broken(new Hello(), [connected, welcome])).toEqual(["WS-HELLO-1", "WS-HELLO-1"]);
-  expect(broken(new Hello(), [welcome, connected, welcome])).toEqual(["WS-HELLO-1"]);
+  expect(broken(new Greeting(), [welcome, connected])).toEqual([]);
+  expect(broken(new Greeting(), [connected, welcome])).toEqual(["WS-HELLO-1", "WS-HELLO-1"]);
+  expect(broken(new Greeting(), [welcome, connected, welcome])).toEqual(["WS-HELLO-1"]);
 });
 
 test.each<[string, string[], JsonObject]>([
@@ -315,9 +315,9 @@ test.each([
 });
 
 test("the endpoint of a request is the one with the plainest path", () => {
-  expect(operationOf(gateway, "GET", "/api/v1/sessions?limit=1")?.path).toBe("/api/v1/sessions");
-  expect(operationOf(gateway, "GET", "/api/v1/sessions/abc")?.path).toMatch(/^\/api\/v1\/sessions\/\{\w+\}$/);
-  expect(operationOf(gateway, "GET", "/api/v1/nothing")).toBeUndefined();
+  expect(findOperation(gateway, "GET", "/api/v1/sessions?limit=1")?.path).toBe("/api/v1/sessions");
+  expect(findOperation(gateway, "GET", "/api/v1/sessions/abc")?.path).toMatch(/^\/api\/v1\/sessions\/\{\w+\}$/);
+  expect(findOperation(gateway, "GET", "/api/v1/nothing")).toBeUndefined();
 });
 
 test.each<[string, string[], { status: number; type?: string; body: JsonObject }]>([

@@ -19,7 +19,7 @@ const FIRST_ERROR = 400;
 const ANY_MEDIA = "*/*";
 
 /** Finds the endpoint of the spec that matches a request. */
-export function operationOf({ operations }: ProtocolModel, method: string, path: string): OperationModel | undefined {
+export function findOperation({ operations }: ProtocolModel, method: string, path: string): OperationModel | undefined {
   const segments = (path.split("?")[0] ?? "").split("/");
   const fitting = operations.filter((operation) => {
     const parts = operation.path.split("/");
@@ -41,7 +41,7 @@ export function restViolations(
   request: { method: string; path: string },
   answer: HttpResponse,
 ): Violation[] {
-  const operation = operationOf(protocol, request.method, request.path);
+  const operation = findOperation(protocol, request.method, request.path);
   if (operation === undefined) return [];
   const { status, body, headers } = answer;
   const endpoint = `${request.method} ${operation.path}`;

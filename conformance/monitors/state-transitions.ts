@@ -4,7 +4,7 @@ import { isObject } from "../trace/match.ts";
 import type { Monitor, Violation } from "./monitor.ts";
 
 /** Reason given for state changes after a restart, which the transition table does not cover. */
-const RECOVERY = "gateway_restarted";
+const RECOVERY_REASON = "gateway_restarted";
 
 /** Checks that session states change only as the transition table allows, and from the current state. */
 export class StateTransitions implements Monitor {
@@ -30,7 +30,7 @@ export class StateTransitions implements Monitor {
       return [{ rule: "WS-STATE-1", what: "The previous state of the session is wrong.", expected: before, received: previous }];
     }
     const allowed = this.#moves.get(String(previous)) ?? [];
-    if (reason === RECOVERY || allowed.includes(String(status))) return [];
+    if (reason === RECOVERY_REASON || allowed.includes(String(status))) return [];
     return [
       {
         rule: "WS-STATE-1",

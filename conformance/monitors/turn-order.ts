@@ -2,7 +2,7 @@ import type { JsonObject } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
 import type { Monitor, Violation } from "./monitor.ts";
 
-const ENDS = ["turn_complete", "turn_stopped", "turn_error"];
+const TURN_ENDS = ["turn_complete", "turn_stopped", "turn_error"];
 
 interface Turn {
   text: string;
@@ -43,7 +43,7 @@ export class TurnOrder implements Monitor {
       return [];
     }
     if (turn.isEnded) return [{ rule: "WS-TURN-2", what: "An event of a turn arrived after its end.", received: frame }];
-    return [...this.#inside(turn, type, frame), ...(ENDS.includes(type) ? this.#end(turn, type, frame) : [])];
+    return [...this.#inside(turn, type, frame), ...(TURN_ENDS.includes(type) ? this.#end(turn, type, frame) : [])];
   }
 
   #snapshot({ activeTurn, resume, session }: JsonObject): Violation[] {

@@ -12,13 +12,13 @@ export const BILLING_MUTANTS: readonly Mutant[] = [
   ),
   onHttp({ name: "turns-beyond-the-balance", rule: "REST-BILLING-1", about: "Accepts turns that the balance does not cover." }, () => ({
     answer: ({ method }, answer) =>
-      method === "POST" && answer.status === 402 && codeOf(answer.body) === "INSUFFICIENT_CREDITS" ? ACCEPTED : answer,
+      method === "POST" && answer.status === 402 && errorCode(answer.body) === "INSUFFICIENT_CREDITS" ? ACCEPTED : answer,
   })),
   onHttp(
     { name: "turns-beyond-the-budget", rule: "REST-BILLING-2", about: "Accepts turns that exceed a hard limit of the budget." },
     () => ({
       answer: ({ method }, answer) =>
-        method === "POST" && answer.status === 402 && codeOf(answer.body) === "BUDGET_EXCEEDED" ? ACCEPTED : answer,
+        method === "POST" && answer.status === 402 && errorCode(answer.body) === "BUDGET_EXCEEDED" ? ACCEPTED : answer,
     }),
   ),
   onHttp({ name: "budget-seems-complete", rule: "REST-BILLING-3", about: "Names no uncovered agents." }, () => ({
@@ -35,6 +35,6 @@ export const BILLING_MUTANTS: readonly Mutant[] = [
   })),
 ];
 
-function codeOf(body: unknown): unknown {
+function errorCode(body: unknown): unknown {
   return (body as { code?: unknown } | null)?.code;
 }

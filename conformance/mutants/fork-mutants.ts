@@ -1,7 +1,7 @@
 import type { Mutant } from "./mutant.ts";
 import { changed, onHttp } from "./tamper.ts";
 
-function ignoring(field: string, name: string, rule: string): Mutant {
+function ignoringForkField(field: string, name: string, rule: string): Mutant {
   return onHttp({ name, rule, about: `Ignores \`${field}\` of a fork.` }, () => ({
     request(request) {
       if (!request.path.endsWith("/fork")) return request;
@@ -13,9 +13,9 @@ function ignoring(field: string, name: string, rule: string): Mutant {
 
 /** Servers that violate the requirements for forks. */
 export const FORK_MUTANTS: readonly Mutant[] = [
-  ignoring("seq", "fork-takes-all", "REST-FORK-1"),
-  ignoring("agentType", "fork-keeps-agent", "REST-FORK-2"),
-  ignoring("settings", "fork-keeps-settings", "REST-FORK-3"),
-  ignoring("source", "fork-without-clone", "REST-FORK-4"),
-  ignoring("mcpServerNames", "fork-keeps-servers", "REST-FORK-5"),
+  ignoringForkField("seq", "fork-takes-all", "REST-FORK-1"),
+  ignoringForkField("agentType", "fork-keeps-agent", "REST-FORK-2"),
+  ignoringForkField("settings", "fork-keeps-settings", "REST-FORK-3"),
+  ignoringForkField("source", "fork-without-clone", "REST-FORK-4"),
+  ignoringForkField("mcpServerNames", "fork-keeps-servers", "REST-FORK-5"),
 ];

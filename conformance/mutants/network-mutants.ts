@@ -1,6 +1,6 @@
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { isObject } from "../trace/match.ts";
-import { jsonOr } from "../wire/body.ts";
+import { jsonOrText } from "../wire/body.ts";
 import type { Mutant, PassedRequest } from "./mutant.ts";
 import { changed, onHttp, onSocket, withoutHeader } from "./tamper.ts";
 
@@ -34,7 +34,7 @@ export const NETWORK_MUTANTS: readonly Mutant[] = [
       },
       raw(data, _isBinary, wire) {
         if (!isStranger || data.byteLength <= LIMITS.unauthenticatedFrameBytes) return true;
-        const frame = jsonOr(data);
+        const frame = jsonOrText(data);
         const error = { type: "error", code: "UNAUTHENTICATED", message: "Authenticate first." };
         wire.answer(changed(error, { ref: isObject(frame) ? frame["ref"] : undefined }));
         return false;

@@ -4,7 +4,7 @@ import type { AddressInfo, Socket } from "node:net";
 import { WebSocket, WebSocketServer } from "ws";
 import type { Json } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
-import { bodyOf, headersOf, jsonOr } from "../wire/body.ts";
+import { headersOf, jsonOrText, readBody } from "../wire/body.ts";
 import type { FrameHandlers, Frames, MutantRun, PassedAnswer, PassedRequest } from "./mutant.ts";
 
 const LARGEST_FRAME = 256 * 1024 * 1024;
@@ -61,7 +61,7 @@ export class MutantProxy {
       method: incoming.method ?? "GET",
       path: incoming.url ?? "/",
       headers: passedHeaders(incoming),
-      body: await bodyOf(incoming),
+      body: await readBody(incoming),
     };
     const passed = this.#run.request?.(original) ?? original;
     if ("status" in passed) return respond(outgoing, passed);
@@ -76,13 +76,13 @@ export class MutantProxy {
     onward.end(passed.body);
     const [response] = (await answered) as [IncomingMessage];
     if (EVENT_STREAM.test(response.headers["content-type"] ?? "")) return this.#stream(response, outgoing);
-    const bytes = await bodyOf(response);
+    const bytes = await readBody(response);
     const headers = headersOf(response);
     if (this.#run.answer === undefined) {
       outgoing.writeHead(response.statusCode ?? 0, without(headers)).end(bytes);
       return;
     }
-    const answer = this.#run.answer(passed, { status: response.statusCode ?? 0, headers: without(headers), body: jsonOr(bytes) });
+    const answer = this.#run.answer(passed, { status: response.statusCode ?? 0, headers: without(headers), body: jsonOrText(bytes) });
     respond(outgoing, answer);
   }
 
@@ -124,7 +124,7 @@ export class MutantProxy {
     upstream.on("message", keep);
     upstream.on("error", () => socket.destroy());
     upstream.on("unexpected-response", (_request, response) => {
-      bodyOf(response).then(
+      readBody(response).then(
         (body) => {
           const lines = Object.entries(without(headersOf(response))).map(([name, value]) => `${name}: ${value}`);
           const status = `HTTP/1.1 ${response.statusCode} ${response.statusMessage}`;
@@ -159,12 +159,12 @@ function join(client: WebSocket, upstream: WebSocket, tampering: FrameHandlers, 
     },
   };
   const toClient = (data: Buffer, isBinary: boolean) => {
-    const frame = isBinary ? null : jsonOr(data);
+    const frame = isBinary ? null : jsonOrText(data);
     if (tampering.toClient === undefined || !isObject(frame)) return client.send(data, { binary: isBinary });
     for (const one of list(tampering.toClient(frame, wire))) client.send(JSON.stringify(one));
   };
   client.on("message", (data: Buffer, isBinary) => {
-    const frame = isBinary ? null : jsonOr(data);
+    const frame = isBinary ? null : jsonOrText(data);
     if (tampering.raw !== undefined && !tampering.raw(data, isBinary, wire)) return;
     if (tampering.toServer === undefined || !isObject(frame)) return upstream.send(data, { binary: isBinary });
     const frames = list(tampering.toServer(frame, wire));

@@ -3,7 +3,7 @@ import type { Mutant, MutantRun } from "./mutant.ts";
 import { changed, onHttp, onServerFrame } from "./tamper.ts";
 
 /** Answers with an empty list instead of an error. */
-function ignoring(code: string) {
+function ignoringError(code: string) {
   return () => ({
     answer: ((_request, answer) =>
       (answer.body as JsonObject | null)?.["code"] === code
@@ -16,10 +16,16 @@ function ignoring(code: string) {
 export const TENANT_MUTANTS: readonly Mutant[] = [
   onHttp({ name: "owners-list-tenants", rule: "REST-OPERATOR-1", about: "Owners can list the tenants." }, () => ({
     answer: (request, answer) =>
-      request.method === "GET" && request.path === "/api/v1/tenants" ? ignoring("FORBIDDEN")().answer(request, answer) : answer,
+      request.method === "GET" && request.path === "/api/v1/tenants" ? ignoringError("FORBIDDEN")().answer(request, answer) : answer,
   })),
-  onHttp({ name: "suspended-tenant-reads", rule: "REST-OPERATOR-2", about: "A suspended tenant can read." }, ignoring("TENANT_SUSPENDED")),
-  onHttp({ name: "archived-tenant-reads", rule: "REST-OPERATOR-3", about: "An archived tenant can read." }, ignoring("TENANT_ARCHIVED")),
+  onHttp(
+    { name: "suspended-tenant-reads", rule: "REST-OPERATOR-2", about: "A suspended tenant can read." },
+    ignoringError("TENANT_SUSPENDED"),
+  ),
+  onHttp(
+    { name: "archived-tenant-reads", rule: "REST-OPERATOR-3", about: "An archived tenant can read." },
+    ignoringError("TENANT_ARCHIVED"),
+  ),
   onHttp({ name: "purge-without-name", rule: "REST-OPERATOR-4", about: "Purges a tenant whatever the name." }, () => ({
     request: (request) => (request.path.endsWith("/purge") ? { ...request, body: Buffer.from('{"name":"Acme"}') } : request),
   })),

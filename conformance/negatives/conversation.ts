@@ -1,6 +1,6 @@
 import type { Json } from "../trace/format.ts";
 import { openSocket, SocketPeer } from "../wire/socket.ts";
-import { membersOf } from "./judge.ts";
+import { objectMembers } from "./judge.ts";
 
 /** Timeout for a response. */
 const TIMEOUT_MS = 60_000;
@@ -42,7 +42,7 @@ export class Conversation {
     for (;;) {
       const incoming = await this.#peer.next(TIMEOUT_MS);
       if (incoming === undefined || incoming.kind !== "frame") return undefined;
-      const frame = membersOf(incoming.frame);
+      const frame = objectMembers(incoming.frame);
       if (isIt(frame)) return frame;
     }
   }

@@ -1,7 +1,7 @@
 import type { OperationModel, ParameterModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { Case, HttpRequest, Kind, Surface } from "./case.ts";
 import type { Examples } from "./examples.ts";
-import { expectationOf, Ids } from "./expectations.ts";
+import { CaseIds, expectedResult } from "./expectations.ts";
 import { brokenTexts, keptTexts } from "./parameters.ts";
 import { resolved, typeName } from "./schema.ts";
 import { isLimitKnown, withoutEffect } from "./side-effects.ts";
@@ -11,7 +11,7 @@ import { ofWrongType } from "./values.ts";
 
 /** Returns the cases for the parameters and bodies of all endpoints. */
 export function endpointCases(protocol: ProtocolModel, surface: Surface, examples: Examples): Case[] {
-  const ids = new Ids();
+  const ids = new CaseIds();
   return triedOperations(protocol).flatMap((operation) => new EndpointCases(protocol, surface, operation, examples, ids).all());
 }
 
@@ -31,12 +31,12 @@ class EndpointCases {
   readonly #protocol: ProtocolModel;
   readonly #surface: Surface;
   readonly #operation: OperationModel;
-  readonly #ids: Ids;
+  readonly #ids: CaseIds;
   readonly #body: Record<string, unknown> | undefined;
   /** Values of the required parameters, sent with every request. */
   readonly #given: Texts;
 
-  constructor(protocol: ProtocolModel, surface: Surface, operation: OperationModel, examples: Examples, ids: Ids) {
+  constructor(protocol: ProtocolModel, surface: Surface, operation: OperationModel, examples: Examples, ids: CaseIds) {
     this.#protocol = protocol;
     this.#surface = surface;
     this.#operation = operation;
@@ -90,7 +90,7 @@ class EndpointCases {
     const surface = this.#surface;
     const { sessionParameter, parameters } = this.#operation;
     const named = parameters.find(({ in: where, name }) => where === "path" && name === sessionParameter);
-    const expected = expectationOf(this.#protocol, surface, { kind, pointers, isIllFormed });
+    const expected = expectedResult(this.#protocol, surface, { kind, pointers, isIllFormed });
     const id = this.#ids.next(surface, this.#target, field, kind);
     const session = named === undefined ? null : (this.#given.get(named) ?? null);
     return { id, surface, target: this.#target, field, kind, sent: this.#request(texts, body), session, expected };

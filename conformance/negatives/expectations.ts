@@ -3,7 +3,7 @@ import type { Expected, Kind, Surface } from "./case.ts";
 import type { Attempt } from "./trials.ts";
 
 /** Error codes of a surface: for an invalid request, and for a value whose JSON is too large. */
-interface Codes {
+interface SurfaceCodes {
   invalid: string;
   tooLarge: string;
   /** Code for an unpaired surrogate, if it does not concern a field. */
@@ -12,7 +12,7 @@ interface Codes {
   number: "none" | "status" | "rpcCode";
 }
 
-const CODES: Readonly<Record<Surface, Codes>> = {
+const SURFACE_CODES: Readonly<Record<Surface, SurfaceCodes>> = {
   ws: { invalid: "INVALID_MESSAGE", tooLarge: "INVALID_MESSAGE", illFormed: "INVALID_JSON", number: "none" },
   acp: { invalid: "INVALID_MESSAGE", tooLarge: "INVALID_MESSAGE", illFormed: "INVALID_JSON", number: "rpcCode" },
   "gateway-rest": { invalid: "INVALID_MESSAGE", tooLarge: "INVALID_MESSAGE", illFormed: "INVALID_JSON", number: "status" },
@@ -29,13 +29,13 @@ const NOT_ACCEPTED = [
 ].flat();
 
 /** Returns the result that the contract requires for an attempt. */
-export function expectationOf(
+export function expectedResult(
   protocol: ProtocolModel,
   surface: Surface,
   attempt: Pick<Attempt, "kind" | "pointers" | "isIllFormed">,
 ): Expected {
   const { kind, pointers, isIllFormed } = attempt;
-  const { invalid, tooLarge, illFormed, number } = CODES[surface];
+  const { invalid, tooLarge, illFormed, number } = SURFACE_CODES[surface];
   if (kind === "at-limit") return { verdict: "accepted", notWith: NOT_ACCEPTED };
   const isUnreadable = isIllFormed && illFormed !== undefined;
   const code = isUnreadable ? illFormed : kind === "too-large-as-json" ? tooLarge : invalid;
@@ -45,7 +45,7 @@ export function expectationOf(
 }
 
 /** Numbers the cases of each field and kind, so that their ids are stable. */
-export class Ids {
+export class CaseIds {
   readonly #used = new Map<string, number>();
 
   next(surface: Surface, target: string, field: string, kind: Kind): string {

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { readSpec } from "../spec/spec.ts";
 import { readExamples } from "./examples.ts";
 import { concordanceCases, gatewayCases, sentFields } from "./generate.ts";
-import { rulesOf } from "./rules.ts";
+import { fieldConstraints } from "./rules.ts";
 
 const { gateway, concordance } = await readSpec();
 const GATEWAY = gatewayCases(gateway, await readExamples(gateway));
@@ -30,7 +30,7 @@ test.each(PROTOCOLS)("%s: every field of every message, method and endpoint has 
 
 test.each(PROTOCOLS)("%s: every rule of every field has a case that breaks it", (_name, protocol, cases) => {
   const covered = new Set(cases.map(({ target, field, kind }) => `${target} ${field} ${kind}`));
-  const missing = rulesOf(protocol).filter((rule) => !covered.has(rule) && !UNBREAKABLE.some((one) => one.test(rule)));
+  const missing = fieldConstraints(protocol).filter((rule) => !covered.has(rule) && !UNBREAKABLE.some((one) => one.test(rule)));
   expect(missing).toEqual([]);
 });
 

@@ -13,17 +13,17 @@ export interface Answer {
   problem?: string;
 }
 
-type Fields = Readonly<Record<string, Json>>;
+type JsonMembers = Readonly<Record<string, Json>>;
 
 /** Returns the members of a JSON object; an empty object for any other value. */
-export function membersOf(value: Json | undefined): Fields {
-  return typeof value === "object" && value !== null && !Array.isArray(value) ? (value as Fields) : {};
+export function objectMembers(value: Json | undefined): JsonMembers {
+  return typeof value === "object" && value !== null && !Array.isArray(value) ? (value as JsonMembers) : {};
 }
 
 /** Converts an error of any surface, since `code` and `details` have the same names everywhere. */
-export function errorAnswer(error: Fields, number: number | null): Answer {
+export function errorAnswer(error: JsonMembers, number: number | null): Answer {
   const details = Array.isArray(error["details"]) ? error["details"] : [];
-  const paths = details.map((detail) => String(membersOf(detail as Json)["path"]));
+  const paths = details.map((detail) => String(objectMembers(detail as Json)["path"]));
   return { code: typeof error["code"] === "string" ? error["code"] : "(none)", number, paths };
 }
 

@@ -1,17 +1,22 @@
 import type { MessageModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { Case } from "./case.ts";
 import type { Examples } from "./examples.ts";
-import { expectationOf, Ids } from "./expectations.ts";
+import { CaseIds, expectedResult } from "./expectations.ts";
 import { isLimitKnown, withoutEffect } from "./side-effects.ts";
 import { attempts } from "./trials.ts";
 
 /** Returns the cases of all messages on `/ws`. */
 export function messageCases(protocol: ProtocolModel, examples: Examples): Case[] {
-  const ids = new Ids();
-  return protocol.messages.flatMap((message) => casesOf(protocol, message, examples.get(message.model) ?? {}, ids));
+  const ids = new CaseIds();
+  return protocol.messages.flatMap((message) => casesForMessage(protocol, message, examples.get(message.model) ?? {}, ids));
 }
 
-function casesOf(protocol: ProtocolModel, { type, model, sessionProperty }: MessageModel, base: Record<string, unknown>, ids: Ids): Case[] {
+function casesForMessage(
+  protocol: ProtocolModel,
+  { type, model, sessionProperty }: MessageModel,
+  base: Record<string, unknown>,
+  ids: CaseIds,
+): Case[] {
   const session = sessionProperty === null ? null : String(base[sessionProperty]);
   return attempts(protocol, { $ref: `#/$defs/${model}` }, base)
     .filter(({ kind, field }) => kind !== "at-limit" || isLimitKnown(type, field))
@@ -20,7 +25,7 @@ function casesOf(protocol: ProtocolModel, { type, model, sessionProperty }: Mess
       const value = attempt.value as Record<string, unknown>;
       const message = kind === "at-limit" ? withoutEffect(value, field) : value;
       const id = ids.next("ws", type, field, kind);
-      const expected = expectationOf(protocol, "ws", attempt);
+      const expected = expectedResult(protocol, "ws", attempt);
       return { id, surface: "ws", target: type, field, kind, sent: { message }, session, expected };
     });
 }

@@ -17,7 +17,7 @@ const BROKEN_BY: readonly [keyword: keyof JsonSchema, kind: Kind][] = [
 ];
 
 /** Lists all constraints of a protocol's fields as `<target> <field> <kind>`. Each must have a case. */
-export function rulesOf(protocol: ProtocolModel): string[] {
+export function fieldConstraints(protocol: ProtocolModel): string[] {
   const ofType = (target: string, schema: JsonSchema, path: string) =>
     rulesWithin(protocol, schema, path).map((rule) => `${target} ${rule}`);
   return [

@@ -9,7 +9,7 @@ const MESSAGE_OF_TYPE = "/type";
 
 /** Runs the cases of `/ws`. */
 export function runWs(protocol: ProtocolModel, server: Server, cases: readonly Case[]): Promise<CaseResult[]> {
-  return runOverConnections({ open: () => openWs(protocol, server), ask, isUsable }, cases, casesPerConnection(protocol));
+  return runOverConnections({ open: () => openWs(protocol, server), ask: sendMessage, isUsable }, cases, casesPerConnection(protocol));
 }
 
 /** Returns the number of cases per connection that stays below the rate limit. Each case sends two messages. */
@@ -20,20 +20,20 @@ export function casesPerConnection({ limits }: ProtocolModel): number {
 
 /** Opens an authenticated connection. */
 export async function openWs({ sockets }: ProtocolModel, server: Server): Promise<Conversation> {
-  const conversation = await Conversation.open(server, pathOf(sockets, "ws"));
+  const conversation = await Conversation.open(server, socketPath(sockets, "ws"));
   const frame = await conversation.hear(({ type }) => type === "authenticated" || type === "error");
   if (frame?.["type"] !== "authenticated") throw new Error(`Authentication on /ws failed: ${frame?.["code"] ?? "no answer"}.`);
   return conversation;
 }
 
 /** Returns the path of a socket. */
-export function pathOf(sockets: ProtocolModel["sockets"], name: string): string {
+export function socketPath(sockets: ProtocolModel["sockets"], name: string): string {
   const socket = sockets.find((one) => one.name === name);
   if (socket === undefined) throw new Error(`The spec has no socket "${name}".`);
   return socket.path;
 }
 
-async function ask(conversation: Conversation, { sent, field, expected, target }: Case, number: number): Promise<Answer> {
+async function sendMessage(conversation: Conversation, { sent, field, expected, target }: Case, number: number): Promise<Answer> {
   if (!("message" in sent)) throw new Error("The case is not a message.");
   const isRef = field === MESSAGE_OF_REF;
   const ref = isRef ? sent.message["ref"] : `case-${number}`;

@@ -4,7 +4,7 @@ import type { Case, CaseResult, Surface } from "./case.ts";
 import { bearer, type Server } from "./conversation.ts";
 import { readExamples } from "./examples.ts";
 import { concordanceCases, gatewayCases } from "./generate.ts";
-import { membersOf } from "./judge.ts";
+import { objectMembers } from "./judge.ts";
 import { runRest } from "./run-rest.ts";
 import { runAcp, runStream } from "./run-rpc.ts";
 import { runWs } from "./run-ws.ts";
@@ -86,10 +86,10 @@ function aboutSession(one: Case, session: string): Case {
 
 async function newSession(server: Server): Promise<string> {
   const headers = { ...bearer(server), "content-type": "application/json" };
-  const agents = membersOf((await call({ url: `${server.url}/api/v1/agents`, method: "GET", headers })).body)["items"];
-  const agentType = Array.isArray(agents) ? membersOf(agents[0])["agentType"] : undefined;
+  const agents = objectMembers((await call({ url: `${server.url}/api/v1/agents`, method: "GET", headers })).body)["items"];
+  const agentType = Array.isArray(agents) ? objectMembers(agents[0])["agentType"] : undefined;
   const made = await call({ url: `${server.url}/api/v1/sessions`, method: "POST", headers, body: JSON.stringify({ agentType }) });
-  const { id } = membersOf(made.body);
+  const { id } = objectMembers(made.body);
   if (typeof id !== "string") throw new Error(`Creating a session failed with status ${made.status}.`);
   return id;
 }

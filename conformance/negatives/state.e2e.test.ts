@@ -4,7 +4,7 @@ import { ConcordanceCluster, KEYS } from "../target/concordance-cluster.ts";
 import { GatewayServer } from "../target/gateway-server.ts";
 import { call } from "../wire/http.ts";
 import { bearer, type Server } from "./conversation.ts";
-import { membersOf } from "./judge.ts";
+import { objectMembers } from "./judge.ts";
 import { openWs } from "./run-ws.ts";
 import { concordanceState, gatewayState } from "./state.ts";
 
@@ -16,7 +16,7 @@ async function send(to: Server, method: string, path: string, body: unknown) {
   const headers = { ...bearer(to), "content-type": "application/json" };
   const { status, body: answer } = await call({ url: to.url + path, method, headers, body: JSON.stringify(body) });
   expect(status).toBeLessThan(300);
-  return membersOf(answer);
+  return objectMembers(answer);
 }
 
 beforeAll(async () => {

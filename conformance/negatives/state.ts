@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { call } from "../wire/http.ts";
 import { bearer, type Server } from "./conversation.ts";
-import { membersOf } from "./judge.ts";
+import { objectMembers } from "./judge.ts";
 import { openWs } from "./run-ws.ts";
 
 const FIRST_ERROR = 400;
@@ -22,7 +22,7 @@ export async function gatewayState(protocol: ProtocolModel, server: Server, sess
   const read = async ({ path, sessionParameter }: (typeof readable)[number]) => {
     const { status, body } = await get(server, `${path.replace(`{${sessionParameter}}`, session)}`);
     // An error has the ID of its request.
-    return [path, status, status < FIRST_ERROR ? body : membersOf(body)["code"]];
+    return [path, status, status < FIRST_ERROR ? body : objectMembers(body)["code"]];
   };
   const archived = await get(server, "/api/v1/sessions?includeArchived=true");
   return JSON.stringify([...(await Promise.all(readable.map(read))), archived.body, await members(protocol, server)]);
@@ -30,8 +30,8 @@ export async function gatewayState(protocol: ProtocolModel, server: Server, sess
 
 /** Returns the revision of the store, which every write increments, and the cluster members. */
 export async function concordanceState(server: Server): Promise<string> {
-  const entries = membersOf((await get(server, "/api/v1/kv/tenant:nobody")).body);
-  const cluster = membersOf((await get(server, "/api/v1/cluster/status")).body);
+  const entries = objectMembers((await get(server, "/api/v1/kv/tenant:nobody")).body);
+  const cluster = objectMembers((await get(server, "/api/v1/cluster/status")).body);
   const ids = (cluster["members"] as { nodeId: string; voter: boolean }[]).map(({ nodeId, voter }) => [nodeId, voter]);
   return JSON.stringify([entries["revision"], cluster["leader"], ids]);
 }

@@ -1,4 +1,4 @@
-import { operationOf } from "../monitors/rest-shape.ts";
+import { findOperation } from "../monitors/rest-shape.ts";
 import type { Spec } from "../spec/spec.ts";
 import type { Json, ServiceName } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
@@ -45,7 +45,7 @@ export class Callers {
     const path = one.path.split("?")[0];
     const method = "method" in one ? String(one.method) : "GET";
     const [inGateway, inConcordance] = [this.#spec.gateway, this.#spec.concordance].map(
-      (protocol) => protocol.sockets.some((socket) => socket.path === path) || operationOf(protocol, method, one.path) !== undefined,
+      (protocol) => protocol.sockets.some((socket) => socket.path === path) || findOperation(protocol, method, one.path) !== undefined,
     );
     if (inGateway === inConcordance) return undefined;
     return inGateway ? "gateway" : "concordance";
@@ -54,7 +54,7 @@ export class Callers {
   /** Returns true if the server accepted a client without a token. */
   #isLetIn(one: Extract<Observed, { kind: "opened" | "request" }>, observed: readonly Observed[]): boolean {
     if (one.kind === "request" || one.isSse) {
-      const operation = operationOf(this.#spec.gateway, one.kind === "request" ? one.method : "GET", one.path);
+      const operation = findOperation(this.#spec.gateway, one.kind === "request" ? one.method : "GET", one.path);
       return operation?.authenticated === true && !(one.kind === "request" && one.answer.status === UNAUTHENTICATED);
     }
     const own = observed.filter((other) => "on" in other && other.on === one.on);

@@ -2,7 +2,7 @@ import type { Json } from "../trace/format.ts";
 import type { KnownValues } from "./known-values.ts";
 
 /** Minimum length of a token that is recognized inside other texts. Shorter ones could be ordinary words. */
-const UNMISTAKABLE = 8;
+const MIN_TOKEN_LENGTH = 8;
 
 /** Values that the client has sent, log positions that it will send, and tokens that must not appear in the trace. */
 export class ClientValues {
@@ -40,12 +40,12 @@ export class ClientValues {
 
   /** Returns true if a text contains a token. */
   hasToken(text: string): boolean {
-    return this.isToken(text) || this.#tokens.some((token) => token.length >= UNMISTAKABLE && text.includes(token));
+    return this.isToken(text) || this.#tokens.some((token) => token.length >= MIN_TOKEN_LENGTH && text.includes(token));
   }
 
   /** Removes the tokens from a text. */
   withoutTokens(text: string): string {
-    const long = this.#tokens.filter((token) => token.length >= UNMISTAKABLE);
+    const long = this.#tokens.filter((token) => token.length >= MIN_TOKEN_LENGTH);
     return long.reduce((rest, token) => rest.replaceAll(token, "(token)"), text);
   }
 

@@ -1,5 +1,5 @@
 /** Minimum length of a value that is recognized inside other texts. Shorter ones could be ordinary words. */
-const UNMISTAKABLE = 16;
+const MIN_VALUE_LENGTH = 16;
 
 /** Values that have become variables, and the names in use. */
 export class KnownValues {
@@ -17,14 +17,14 @@ export class KnownValues {
 
   /** Creates a variable for a value of a kind, such as a type of the spec. */
   add(kind: string, value: string, name: string): string {
-    this.#names.set(key(kind, value), name);
-    if (value.length >= UNMISTAKABLE) this.#long.set(value, name);
+    this.#names.set(valueKey(kind, value), name);
+    if (value.length >= MIN_VALUE_LENGTH) this.#long.set(value, name);
     return name;
   }
 
   /** Returns the variable for a value of a kind. */
   get(kind: string, value: string): string | undefined {
-    return this.#long.get(value) ?? this.#names.get(key(kind, value));
+    return this.#long.get(value) ?? this.#names.get(valueKey(kind, value));
   }
 
   /** Finds long known values inside a text, sorted by position; at the same position, the longest first. */
@@ -38,6 +38,6 @@ export class KnownValues {
   }
 }
 
-function key(kind: string, value: string): string {
+function valueKey(kind: string, value: string): string {
   return `${kind}|${value}`;
 }

@@ -1,10 +1,10 @@
 import type { JsonSchema } from "@diminuendo/typespec-protocol/model";
-import { operationOf } from "../monitors/rest-shape.ts";
-import type { SchemasOf } from "../runner/check-context.ts";
+import { findOperation } from "../monitors/rest-shape.ts";
+import type { ProtocolSchemas } from "../runner/check-context.ts";
 import type { Spec } from "../spec/spec.ts";
 import type { Json, JsonObject, ServiceName } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
-import { jsonOr } from "../wire/body.ts";
+import { jsonOrText } from "../wire/body.ts";
 import { Callers, tokensOf } from "./callers.ts";
 import { ClientValues } from "./client-values.ts";
 import { answerSchema, callSchema, eventSchema, messageSchema, notificationSchema } from "./frame-schemas.ts";
@@ -43,7 +43,7 @@ interface Connection {
  */
 export function normalise(
   spec: Spec,
-  schemas: SchemasOf,
+  schemas: ProtocolSchemas,
   observed: readonly Observed[],
   identities: ReadonlyMap<string, string>,
 ): JsonObject[] {
@@ -62,7 +62,7 @@ class Normaliser {
   readonly #steps = new Steps();
   readonly #lines = new Map<string, Connection>();
 
-  constructor(spec: Spec, schemas: SchemasOf, observed: readonly Observed[], identities: ReadonlyMap<string, string>) {
+  constructor(spec: Spec, schemas: ProtocolSchemas, observed: readonly Observed[], identities: ReadonlyMap<string, string>) {
     this.#observed = observed;
     this.#callers = new Callers(spec, observed, identities);
     this.#shapes = {
@@ -96,7 +96,7 @@ class Normaliser {
       }
       case "request": {
         const shapes = this.#shapes[this.#callers.service(one)];
-        const operation = operationOf(shapes.protocol, one.method, one.path);
+        const operation = findOperation(shapes.protocol, one.method, one.path);
         const request = {
           method: one.method,
           ...this.#opening(one),
@@ -125,7 +125,7 @@ class Normaliser {
 
   /** Returns path, caller and headers. */
   #opening(one: Extract<Observed, { path: string }>): JsonObject {
-    const operation = operationOf(this.#shapes[this.#callers.service(one)].protocol, "method" in one ? one.method : "GET", one.path);
+    const operation = findOperation(this.#shapes[this.#callers.service(one)].protocol, "method" in one ? one.method : "GET", one.path);
     const headers = this.#http.headers(one.headers);
     return {
       path: this.#http.path(one.path, operation ?? null),
@@ -144,7 +144,7 @@ class Normaliser {
 
   #body(shapes: Shapes, schema: JsonSchema | null, body: string, headers: Readonly<Record<string, string>>): JsonObject {
     if (body === "") return {};
-    const value = headers["content-type"] === undefined ? jsonOr(Buffer.from(body)) : body;
+    const value = headers["content-type"] === undefined ? jsonOrText(Buffer.from(body)) : body;
     if (typeof value === "string" || TO_FILL_IN.test(body)) return { text: this.#sent.text(body) };
     const isCall = isObject(value) && typeof value["method"] === "string" && value["jsonrpc"] !== undefined;
     return { body: this.#sent.write(shapes, isCall ? callSchema(shapes.protocol, String(value["method"])) : schema, value) };
@@ -168,7 +168,7 @@ class Normaliser {
 
   #say(on: string, line: Connection, text: string): void {
     line.hasSent = true;
-    const frame = jsonOr(Buffer.from(text));
+    const frame = jsonOrText(Buffer.from(text));
     if (!isObject(frame) || TO_FILL_IN.test(text)) {
       this.#add({ on, sendText: this.#sent.text(text) });
       return;

@@ -9,7 +9,7 @@ export type Piece =
 
 const UUID = "[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}";
 const DATE = "\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(?:\\.\\d+)?Z";
-const SPECIAL = new RegExp(`(${UUID})|(${DATE})`, "g");
+const UUID_OR_DATE = new RegExp(`(${UUID})|(${DATE})`, "g");
 const WHOLE_UUID = new RegExp(`^${UUID}$`);
 const WHOLE_DATE = new RegExp(`^${DATE}$`);
 
@@ -36,7 +36,7 @@ export function piecesOf(text: string, known: KnownValues): Piece[] {
 function plainPieces(text: string): Piece[] {
   const pieces: Piece[] = [];
   let at = 0;
-  for (const { 0: found, 1: uuid, index } of text.matchAll(SPECIAL)) {
+  for (const { 0: found, 1: uuid, index } of text.matchAll(UUID_OR_DATE)) {
     if (index > at) pieces.push({ kind: "literal", text: text.slice(at, index) });
     pieces.push({ kind: uuid === undefined ? "date" : "uuid", text: found });
     at = index + found.length;
@@ -48,7 +48,7 @@ function plainPieces(text: string): Piece[] {
 /** Returns a regular expression for a text. Variables remain references. */
 export function expressionOf(pieces: readonly Piece[]): string {
   const parts = pieces.map((piece) => {
-    if (piece.kind === "literal") return escaped(piece.text);
+    if (piece.kind === "literal") return escapePattern(piece.text);
     if (piece.kind === "variable") return reference(piece.name);
     return piece.kind === "uuid" ? UUID : DATE;
   });
@@ -61,6 +61,6 @@ export function reference(name: string): string {
 }
 
 /** Writes `$` as a character class, since `${…}` would be a variable. */
-function escaped(text: string): string {
+function escapePattern(text: string): string {
   return text.replaceAll(/[\\^.*+?()[\]{}|/]/g, "\\$&").replaceAll("$", "[$]");
 }

@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { Outcome } from "../runner/check.ts";
 import { runChecks } from "../runner/run-checks.ts";
-import { checkOf } from "../runner/run-trace.ts";
+import { traceCheck } from "../runner/run-trace.ts";
 import { readSpec } from "../spec/spec.ts";
 import { GatewayServer } from "../target/gateway-server.ts";
 import { OWN_CONCORDANCE, OWN_GATEWAY } from "../target/own-servers.ts";
@@ -57,7 +57,7 @@ async function recorded(conversation: (url: string) => Promise<void>): Promise<s
 }
 
 async function replayed(profile: string, text: string): Promise<Partial<Outcome>> {
-  const [outcome] = await runChecks(spec, target, [checkOf(parseTrace(`${profile}/recorded`, text))]);
+  const [outcome] = await runChecks(spec, target, [traceCheck(parseTrace(`${profile}/recorded`, text))]);
   const { check: _, ms: __, ...rest } = outcome as Outcome;
   return rest;
 }

@@ -1,4 +1,4 @@
-import { type SchemasOf, schemasOf } from "../runner/check-context.ts";
+import { type ProtocolSchemas, schemasOf } from "../runner/check-context.ts";
 import type { Spec } from "../spec/spec.ts";
 import type { Json, JsonObject } from "../trace/format.ts";
 import { Callers, tokensOf } from "./callers.ts";
@@ -6,7 +6,7 @@ import { normalise } from "./normalise.ts";
 import type { Observed } from "./relay/observed.ts";
 
 /** Minimum length of a token that is searched for. Shorter ones could be ordinary words. */
-const UNMISTAKABLE = 8;
+const MIN_TOKEN_LENGTH = 8;
 
 /** Description of a recording. */
 export interface TraceTextOptions {
@@ -17,7 +17,7 @@ export interface TraceTextOptions {
   /** Names of identities by token. */
   identities: ReadonlyMap<string, string>;
   /** Validators of the spec, if already compiled. */
-  schemas?: SchemasOf;
+  schemas?: ProtocolSchemas;
 }
 
 /**
@@ -49,5 +49,5 @@ function coversOf(spec: Spec, observed: readonly Observed[]): string[] {
 function holdsToken(value: Json | JsonObject, tokens: readonly string[]): boolean {
   if (Array.isArray(value)) return value.some((one) => holdsToken(one, tokens));
   if (typeof value === "object" && value !== null) return Object.values(value).some((one) => holdsToken(one, tokens));
-  return typeof value === "string" && tokens.some((token) => token.length >= UNMISTAKABLE && value.includes(token));
+  return typeof value === "string" && tokens.some((token) => token.length >= MIN_TOKEN_LENGTH && value.includes(token));
 }

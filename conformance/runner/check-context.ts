@@ -1,7 +1,7 @@
 import { AcpSchema } from "../monitors/acp-schema.ts";
 import { Correlation } from "../monitors/correlation.ts";
 import { EventShape } from "../monitors/event-shape.ts";
-import { Hello } from "../monitors/hello.ts";
+import { Greeting } from "../monitors/hello.ts";
 import { LogOrder } from "../monitors/log-order.ts";
 import type { Monitor } from "../monitors/monitor.ts";
 import { type RestRules, restViolations } from "../monitors/rest-shape.ts";
@@ -40,11 +40,11 @@ export class CheckContext {
   readonly spec: Spec;
   readonly servers: TargetServers;
   readonly limits: ReadonlyMap<string, number>;
-  readonly #schemas: SchemasOf;
+  readonly #schemas: ProtocolSchemas;
   readonly #connections: Connection[] = [];
   #hasEnded = false;
 
-  constructor(spec: Spec, servers: TargetServers, profile: string, schemas: SchemasOf) {
+  constructor(spec: Spec, servers: TargetServers, profile: string, schemas: ProtocolSchemas) {
     this.spec = spec;
     this.servers = servers;
     this.limits = spec.limits(profile);
@@ -136,7 +136,7 @@ export class CheckContext {
         return [
           new EventShape(gateway, this.#schemas.gateway),
           new Correlation(gateway),
-          new Hello(),
+          new Greeting(),
           new LogOrder(gateway),
           new TurnOrder(),
           new StateTransitions(gateway),
@@ -156,15 +156,15 @@ export class CheckContext {
 }
 
 /** Validators of both protocols. */
-export interface SchemasOf {
+export interface ProtocolSchemas {
   gateway: Schemas;
   concordance: Schemas;
 }
 
-const known = new WeakMap<Spec, SchemasOf>();
+const known = new WeakMap<Spec, ProtocolSchemas>();
 
 /** Returns the validators of a spec. They are cached, since compiling them is slow. */
-export function schemasOf(spec: Spec): SchemasOf {
+export function schemasOf(spec: Spec): ProtocolSchemas {
   const schemas = known.get(spec) ?? { gateway: new Schemas(spec.gateway), concordance: new Schemas(spec.concordance) };
   known.set(spec, schemas);
   return schemas;

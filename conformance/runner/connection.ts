@@ -3,7 +3,7 @@ import type { Monitor, Violation } from "../monitors/monitor.ts";
 import type { FrameFilter } from "../target/target.ts";
 import type { Json, JsonObject } from "../trace/format.ts";
 import { isObject, type Mismatch, match, type Variables } from "../trace/match.ts";
-import { jsonOr } from "../wire/body.ts";
+import { jsonOrText } from "../wire/body.ts";
 import type { Incoming, Peer } from "../wire/peer.ts";
 import { redact } from "./redact.ts";
 import { RuleBroken } from "./rule-broken.ts";
@@ -47,7 +47,7 @@ export class Connection {
 
   /** Sends text. `message` is its parsed value, for the monitors; omit it for invalid messages. */
   sendText(text: string, message?: Json): void {
-    const parsed = this.#filter === undefined ? null : (message ?? jsonOr(text));
+    const parsed = this.#filter === undefined ? null : (message ?? jsonOrText(text));
     if (isObject(parsed)) this.#filter?.sending(parsed);
     if (isObject(message)) for (const monitor of this.#monitors) monitor.sent?.(message);
     this.peer.send(text);

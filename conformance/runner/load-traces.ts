@@ -6,7 +6,7 @@ import { blankComments } from "../../packages/text-files/json-with-comments.ts";
 import type { Trace } from "../trace/format.ts";
 import { parseTrace } from "../trace/parse.ts";
 
-const ENDING = ".ndjson";
+const TRACE_EXTENSION = ".ndjson";
 
 /** Folder of the traces. */
 export const TRACES = fileURLToPath(new URL("../traces/", import.meta.url));
@@ -15,12 +15,12 @@ export const TRACES = fileURLToPath(new URL("../traces/", import.meta.url));
 export async function loadTraces(folder = TRACES): Promise<Trace[]> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   const paths = entries
-    .filter((entry) => entry.isFile() && entry.name.endsWith(ENDING))
+    .filter((entry) => entry.isFile() && entry.name.endsWith(TRACE_EXTENSION))
     .map((entry) => join(entry.parentPath, entry.name))
     .sort();
   return Promise.all(
     paths.map(async (path) => {
-      const id = relative(folder, path).replaceAll("\\", "/").slice(0, -ENDING.length);
+      const id = relative(folder, path).replaceAll("\\", "/").slice(0, -TRACE_EXTENSION.length);
       return parseTrace(id, blankComments(await readText(path)));
     }),
   );

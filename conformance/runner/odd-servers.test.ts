@@ -8,7 +8,7 @@ import type { Offer } from "../target/running/offer.ts";
 import type { Check, Outcome } from "./check.ts";
 import { applyExpectedFailures } from "./expected-failures.ts";
 import { jsonReport, junitReport } from "./report-files.ts";
-import { lineOf } from "./report-text.ts";
+import { outcomeText } from "./report-text.ts";
 import { runChecks } from "./run-checks.ts";
 
 /*
@@ -59,7 +59,7 @@ async function outcomeOf(said: string | Buffer | null): Promise<Outcome> {
 /** Returns all report formats of an outcome. */
 function reportsOf(outcome: Outcome): string[] {
   const results = applyExpectedFailures([outcome], []);
-  return [jsonReport(spec, results), junitReport(spec, results), ...results.map((result) => lineOf(spec, result))];
+  return [jsonReport(spec, results), junitReport(spec, results), ...results.map((result) => outcomeText(spec, result))];
 }
 
 test.each<[string, string | Buffer | null, string]>([

@@ -1,9 +1,9 @@
 /** Maximum nesting depth shown in a report. */
-const DEEPEST = 100;
+const MAX_REPORTED_DEPTH = 100;
 /** Maximum length of a text shown in a report. */
-const MAX_LENGTH = 10_000;
+const MAX_REPORTED_LENGTH = 10_000;
 /** Minimum length of a token to redact. Shorter ones could be ordinary words. */
-const UNMISTAKABLE = 8;
+const MIN_TOKEN_LENGTH = 8;
 
 /**
  * Prepares a value for a report: redacts the tokens given to the suite, and truncates deep or long values, so that the report can
@@ -12,7 +12,7 @@ const UNMISTAKABLE = 8;
 export function redact(value: unknown, tokens: Iterable<string> = []): unknown {
   return shown(
     value,
-    [...tokens].filter(({ length }) => length >= UNMISTAKABLE),
+    [...tokens].filter(({ length }) => length >= MIN_TOKEN_LENGTH),
     0,
   );
 }
@@ -20,10 +20,10 @@ export function redact(value: unknown, tokens: Iterable<string> = []): unknown {
 function shown(value: unknown, tokens: readonly string[], depth: number): unknown {
   if (typeof value === "string") {
     const clean = tokens.reduce((text, token) => text.replaceAll(token, "(token)"), value);
-    return clean.length > MAX_LENGTH ? `${clean.slice(0, MAX_LENGTH)}… (${clean.length} characters)` : clean;
+    return clean.length > MAX_REPORTED_LENGTH ? `${clean.slice(0, MAX_REPORTED_LENGTH)}… (${clean.length} characters)` : clean;
   }
   if (typeof value !== "object" || value === null) return value;
-  if (depth >= DEEPEST) return "…";
+  if (depth >= MAX_REPORTED_DEPTH) return "…";
   if (Array.isArray(value) || value instanceof Set) return [...value].map((one) => shown(one, tokens, depth + 1));
   return Object.fromEntries(
     Object.entries(value).map(([name, one]) => [String(shown(name, tokens, depth + 1)), shown(one, tokens, depth + 1)]),

@@ -32,14 +32,14 @@ export function junitReport(spec: Spec, results: readonly ReportedOutcome[]): st
     .map(({ profile, own }) => {
       const failures = own.filter(({ isFailure }) => isFailure).length;
       const time = own.reduce((sum, { ms }) => sum + ms, 0) / 1000;
-      const head = `  <testsuite name="${escaped(profile)}" tests="${own.length}" failures="${failures}" time="${time.toFixed(3)}">`;
-      return [head, ...own.map((result) => testCase(spec, result)), "  </testsuite>"].join("\n");
+      const head = `  <testsuite name="${escapeXml(profile)}" tests="${own.length}" failures="${failures}" time="${time.toFixed(3)}">`;
+      return [head, ...own.map((result) => junitTestCase(spec, result)), "  </testsuite>"].join("\n");
     });
   return ['<?xml version="1.0" encoding="UTF-8"?>', "<testsuites>", ...suites, "</testsuites>", ""].join("\n");
 }
 
-function testCase(spec: Spec, { check, ms, isFailure, rule, what, place, expected, received, note }: ReportedOutcome): string {
-  const head = `    <testcase classname="${escaped(check.id.split("/").slice(0, -1).join("."))}" name="${escaped(check.id)}" time="${(ms / 1000).toFixed(3)}"`;
+function junitTestCase(spec: Spec, { check, ms, isFailure, rule, what, place, expected, received, note }: ReportedOutcome): string {
+  const head = `    <testcase classname="${escapeXml(check.id.split("/").slice(0, -1).join("."))}" name="${escapeXml(check.id)}" time="${(ms / 1000).toFixed(3)}"`;
   if (!isFailure) return `${head}/>`;
   const requirement = rule === undefined ? undefined : spec.requirements.get(rule);
   const text = [
@@ -49,11 +49,13 @@ function testCase(spec: Spec, { check, ms, isFailure, rule, what, place, expecte
     `expected: ${JSON.stringify(expected)}`,
     `received: ${JSON.stringify(received)}`,
   ].join("\n");
-  return [`${head}>`, `      <failure message="${escaped(what ?? note ?? "")}">${escaped(text)}</failure>`, "    </testcase>"].join("\n");
+  return [`${head}>`, `      <failure message="${escapeXml(what ?? note ?? "")}">${escapeXml(text)}</failure>`, "    </testcase>"].join(
+    "\n",
+  );
 }
 
 /** Escapes text for XML, and replaces characters that XML does not allow. */
-function escaped(text: string): string {
+function escapeXml(text: string): string {
   return text
     .replace(/[^\t\n\r\u0020-\ud7ff\ue000-\ufffd]/g, "\ufffd")
     .replaceAll("&", "&amp;")

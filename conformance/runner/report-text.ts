@@ -3,12 +3,12 @@ import type { ReportedOutcome } from "./expected-failures.ts";
 
 const MARKS = { passed: "✓", failed: "✗", missing: "!", broken: "!" } as const;
 /** Maximum length of a value shown in the text report. */
-const SHOWN = 1500;
+const MAX_SHOWN_LENGTH = 1500;
 /** Number of checks that are named for each thing that the target lacks. */
 const NAMED_CHECKS = 3;
 
 /** Formats the outcome of a check: one line, followed by the details of a failure. */
-export function lineOf(spec: Spec, result: ReportedOutcome): string {
+export function outcomeText(spec: Spec, result: ReportedOutcome): string {
   const { check, status, isFailure, ms, note } = result;
   const mark = isFailure && status === "passed" ? "✗" : isFailure ? MARKS[status] : status === "passed" ? "✓" : "~";
   const head = `${mark} ${check.id} (${Math.round(ms)} ms)`;
@@ -17,7 +17,7 @@ export function lineOf(spec: Spec, result: ReportedOutcome): string {
 }
 
 /** Formats the summary at the end of a run. */
-export function summaryOf(spec: Spec, results: readonly ReportedOutcome[]): string {
+export function summaryText(spec: Spec, results: readonly ReportedOutcome[]): string {
   const failures = results.filter(({ isFailure }) => isFailure);
   const rules = new Set(failures.flatMap(({ rule }) => (rule === undefined ? [] : [rule])));
   const missing = results.filter(({ status }) => status === "missing");
@@ -34,11 +34,17 @@ export function summaryOf(spec: Spec, results: readonly ReportedOutcome[]): stri
     return `${profile}: ${holding.length} of ${checked.length} requirements held${rest}`;
   });
   const total = `${results.length - failures.length} passed, ${failures.length - missing.length} failed`;
-  return [...lacksOf(missing), "", ...counts, "", missing.length === 0 ? total : `${total}, ${missing.length} could not run`].join("\n");
+  return [
+    ...missingPrerequisiteLines(missing),
+    "",
+    ...counts,
+    "",
+    missing.length === 0 ? total : `${total}, ${missing.length} could not run`,
+  ].join("\n");
 }
 
 /** Lists what the target lacks, with the checks that could not run for that reason, the most first. */
-function lacksOf(missing: readonly ReportedOutcome[]): string[] {
+function missingPrerequisiteLines(missing: readonly ReportedOutcome[]): string[] {
   if (missing.length === 0) return [];
   const groups = [...Map.groupBy(missing, ({ what }) => what)].sort(([, a], [, b]) => b.length - a.length);
   const lines = groups.flatMap(([what, group]) => {
@@ -57,12 +63,12 @@ function details(spec: Spec, { status, rule, what, place, expected, received, no
     ...(requirement === undefined ? [] : [["spec", requirement.source] as [string, string]]),
     ...(place === undefined ? [] : [["step", `conformance/traces/${place}`] as [string, string]]),
     [names[status], what ?? ""],
-    ...(expected === undefined ? [] : [["expected", shown(expected)] as [string, string]]),
-    ...(received === undefined ? [] : [["received", shown(received)] as [string, string]]),
+    ...(expected === undefined ? [] : [["expected", truncatedJson(expected)] as [string, string]]),
+    ...(received === undefined ? [] : [["received", truncatedJson(received)] as [string, string]]),
   ];
 }
 
-function shown(value: unknown): string {
+function truncatedJson(value: unknown): string {
   const text = JSON.stringify(value);
-  return text.length > SHOWN ? `${text.slice(0, SHOWN)}… (${text.length} characters)` : text;
+  return text.length > MAX_SHOWN_LENGTH ? `${text.slice(0, MAX_SHOWN_LENGTH)}… (${text.length} characters)` : text;
 }

@@ -3,7 +3,7 @@ import { readSpec } from "../spec/spec.ts";
 import type { Check, Outcome } from "./check.ts";
 import { applyExpectedFailures } from "./expected-failures.ts";
 import { jsonReport, junitReport } from "./report-files.ts";
-import { lineOf, summaryOf } from "./report-text.ts";
+import { outcomeText, summaryText } from "./report-text.ts";
 import { mistakesIn, selectChecks } from "./select-checks.ts";
 import { traceability, uncovered } from "./traceability.ts";
 
@@ -40,28 +40,28 @@ test.each(["failed", "missing", "broken"] as const)("%s is a failure", (status) 
 test("a report names the rule with its sentence, the line of the spec, the step, what was expected and what came", () => {
   const [result] = applyExpectedFailures([FAILED], []);
   if (result === undefined) throw new Error("There is no outcome.");
-  const text = lineOf(spec, result);
+  const text = outcomeText(spec, result);
   expect(text).toContain("✗ gateway-v1/connection/ping (12 ms)");
   expect(text).toContain(`WS-PING-1: ${spec.requirements.get("WS-PING-1")?.sentence}`);
   expect(text).toMatch(/spec\/requirements\/connection\.tsp:\d+/);
   expect(text).toContain("conformance/traces/gateway-v1/connection/ping.ndjson:5");
   expect(text).toContain('expected  {"clientTs":17}');
   expect(text).toContain('received  {"type":"pong"}');
-  expect(summaryOf(spec, [result])).toContain("0 passed, 1 failed");
+  expect(summaryText(spec, [result])).toContain("0 passed, 1 failed");
 });
 
 test("a requirement of which one check says nothing is not held because of another", () => {
   const other = { ...PASSED, check: check("gateway-v1/other", "WS-PING-1") };
-  expect(summaryOf(spec, applyExpectedFailures([PASSED, other], []))).toMatch(/gateway-v1: 1 of/);
-  expect(summaryOf(spec, applyExpectedFailures([PASSED, { ...other, status: "missing" }], []))).toMatch(/gateway-v1: not checked/);
+  expect(summaryText(spec, applyExpectedFailures([PASSED, other], []))).toMatch(/gateway-v1: 1 of/);
+  expect(summaryText(spec, applyExpectedFailures([PASSED, { ...other, status: "missing" }], []))).toMatch(/gateway-v1: not checked/);
 });
 
 test("what a run left out is not checked, and is no departure", () => {
-  const lines = summaryOf(spec, applyExpectedFailures([PASSED], [])).split("\n");
+  const lines = summaryText(spec, applyExpectedFailures([PASSED], [])).split("\n");
   expect(lines).toContain(`gateway-v1: 1 of 1 requirements held, ${spec.ofProfile("gateway-v1").length - 1} not checked`);
   expect(lines).toContain("rest-v1: not checked");
   const all = check("rest-v1/all", ...spec.ofProfile("rest-v1").map(({ id }) => id));
-  expect(summaryOf(spec, applyExpectedFailures([{ ...PASSED, check: all }], []))).toMatch(/^rest-v1: (\d+) of \1 requirements held$/m);
+  expect(summaryText(spec, applyExpectedFailures([{ ...PASSED, check: all }], []))).toMatch(/^rest-v1: (\d+) of \1 requirements held$/m);
 });
 
 test("JUnit's XML is escaped, whatever a server sends", () => {

@@ -4,13 +4,19 @@ import type { Connection } from "./connection.ts";
 import { RuleBroken } from "./rule-broken.ts";
 
 /** Calls a method and resolves with its result. @throws RuleBroken if the call fails */
-export async function resultOf(connection: Connection, method: string, params: Json, rule: string, withinMs?: number): Promise<JsonObject> {
+export async function callForResult(
+  connection: Connection,
+  method: string,
+  params: Json,
+  rule: string,
+  withinMs?: number,
+): Promise<JsonObject> {
   const { result, error } = await connection.callMethod(method, params, rule, withinMs);
   if (!isObject(result)) throw new RuleBroken({ rule, what: `\`${method}\` failed.`, expected: "a result", received: error ?? null });
   return result;
 }
 
 /** Returns the error code in a response; null for a result. */
-export function codeOf({ error }: JsonObject): string | null {
+export function rpcErrorCode({ error }: JsonObject): string | null {
   return isObject(error) && isObject(error["data"]) ? String(error["data"]["code"]) : null;
 }

@@ -16,7 +16,7 @@ const EXPECTS_OWNER = /"role":"owner"|"permissions":\{"\$has"/;
 const EXPECTS_AUTHENTICATION = /"requiresAuth":true|"logout"/;
 
 /** Creates a check that replays a trace step by step. */
-export function checkOf(trace: Trace): Check {
+export function traceCheck(trace: Trace): Check {
   const { trace: about, covers, env, restarts, nodes, waits } = trace.header;
   const steps = JSON.stringify(trace.steps);
   return {

@@ -3,7 +3,7 @@ import type { AddressInfo } from "node:net";
 import { type CryptoKey, exportJWK, generateKeyPair, SignJWT } from "jose";
 
 /** Claims of a token. */
-export interface TokenOf {
+export interface TokenClaims {
   user: string;
   tenant: string;
   /** Seconds from now; negative for an expired token, null for one without expiry. */
@@ -46,7 +46,7 @@ export class Issuer {
     return new Issuer(server, own.privateKey, forged.privateKey);
   }
 
-  token({ user, tenant, expiresIn = HOUR_S, issuer = this.url, isForged = false, isUnverified = false }: TokenOf): Promise<string> {
+  token({ user, tenant, expiresIn = HOUR_S, issuer = this.url, isForged = false, isUnverified = false }: TokenClaims): Promise<string> {
     const now = Math.floor(Date.now() / 1000);
     const token = new SignJWT({ tenant_id: tenant, email: `${user}@example.com`, ...(isUnverified && { email_verified: false }) })
       .setProtectedHeader({ alg: ALGORITHM, kid: KEY_ID })

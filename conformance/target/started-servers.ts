@@ -2,7 +2,7 @@ import type { ServiceName } from "../trace/format.ts";
 import { addMember } from "./add-member.ts";
 import { type ConcordanceCluster, KEYS } from "./concordance-cluster.ts";
 import type { GatewayServer } from "./gateway-server.ts";
-import type { Issuer, TokenOf } from "./issuer.ts";
+import type { Issuer, TokenClaims } from "./issuer.ts";
 import type { Lazy } from "./lazy.ts";
 import { MissingPrerequisite, type NodeChoice, type ServerProcess, type TargetServers } from "./target.ts";
 
@@ -72,7 +72,7 @@ export class StartedServers implements TargetServers {
     return this.#options.end(this.#isRestarted && !this.#hasGivenProcess);
   }
 
-  #identities(): Readonly<Record<string, TokenOf>> {
+  #identities(): Readonly<Record<string, TokenClaims>> {
     const { tenant } = this.#options;
     return {
       owner: { user: "owner", tenant },

@@ -29,7 +29,7 @@ const FIRST_ADDRESS = 2;
 const LAST_ADDRESS = 250;
 
 /** Returns the client address for a check, by its number. */
-function addressOf(number: number): string {
+function clientAddress(number: number): string {
   const perNetwork = LAST_ADDRESS - FIRST_ADDRESS;
   return `127.0.${Math.floor(number / perNetwork) % 256}.${FIRST_ADDRESS + (number % perNetwork)}`;
 }
@@ -78,7 +78,7 @@ export class StartedTarget implements Target {
       tenant: `t${number}-${randomBytes(4).toString("hex")}`,
       repositoryRoot: repositoriesIn(this.#folder),
       // Only Linux accepts connections on the whole loopback network without configuration.
-      localAddress: process.platform === "linux" ? addressOf(number) : undefined,
+      localAddress: process.platform === "linux" ? clientAddress(number) : undefined,
       end: async (isRestarted) => {
         if (isOwn && isRestarted && spare !== undefined) spare.push(await gateway.get());
         else if (isOwn) await gateway.end();

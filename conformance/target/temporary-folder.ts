@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { cleanUpAtExit } from "./exit-cleanup.ts";
 
-const REMOVAL = { recursive: true, force: true, maxRetries: 5 };
+const REMOVAL_OPTIONS = { recursive: true, force: true, maxRetries: 5 };
 
 /** A temporary folder that is removed when the suite ends, also if it crashes. */
 export class TemporaryFolder {
@@ -13,7 +13,7 @@ export class TemporaryFolder {
 
   private constructor(path: string) {
     this.path = path;
-    this.#isRemoved = cleanUpAtExit(() => rmSync(path, REMOVAL));
+    this.#isRemoved = cleanUpAtExit(() => rmSync(path, REMOVAL_OPTIONS));
   }
 
   static async make(name: string): Promise<TemporaryFolder> {
@@ -21,7 +21,7 @@ export class TemporaryFolder {
   }
 
   async remove(): Promise<void> {
-    await rm(this.path, REMOVAL);
+    await rm(this.path, REMOVAL_OPTIONS);
     this.#isRemoved();
   }
 }

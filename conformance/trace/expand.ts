@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { Json, JsonObject, SizeOf } from "./format.ts";
+import type { Json, JsonObject, RelativeSize } from "./format.ts";
 import { isObject, type Variables } from "./match.ts";
 
 const WHOLE = /^\$\{([\w.-]+)\}$/;
@@ -44,7 +44,7 @@ export function expand(value: Json, variables: Variables, limits: Limits): Json 
 }
 
 /** Returns the value of a limit. @throws ExpansionError */
-export function limitOf({ limit, plus = 0 }: SizeOf, limits: Limits): number {
+export function limitOf({ limit, plus = 0 }: RelativeSize, limits: Limits): number {
   const value = limits.get(limit);
   if (value === undefined) throw new ExpansionError(`The spec has no limit "${limit}".`);
   return value + plus;

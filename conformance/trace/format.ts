@@ -57,7 +57,7 @@ export interface RequestStep extends Caller {
 }
 
 /** A size relative to a limit of the spec. */
-export interface SizeOf {
+export interface RelativeSize {
   limit: string;
   plus?: number;
 }
@@ -73,7 +73,7 @@ interface Common {
 export type Step = Common &
   (
     | { on: string; open: OpenStep; refused?: Json }
-    | { on: string; send: Json; size?: SizeOf; times?: number }
+    | { on: string; send: Json; size?: RelativeSize; times?: number }
     | { on: string; sendText: string }
     | { on: string; sendBinary: string }
     | { on: string; receive: Json; from?: Json }

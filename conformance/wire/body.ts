@@ -2,16 +2,16 @@ import type { IncomingMessage } from "node:http";
 import type { Json } from "../trace/format.ts";
 
 /** Upper bound for the size of a response body, far above any that a check expects. */
-const LARGEST_BODY = 256 * 1024 * 1024;
+const MAX_BODY_BYTES = 256 * 1024 * 1024;
 
-/** Reads the whole response body. @throws Error if the connection breaks, or the body exceeds `LARGEST_BODY` */
-export async function bodyOf(response: IncomingMessage): Promise<Buffer> {
+/** Reads the whole response body. @throws Error if the connection breaks, or the body exceeds `MAX_BODY_BYTES` */
+export async function readBody(response: IncomingMessage): Promise<Buffer> {
   const chunks: Buffer[] = [];
   let bytes = 0;
   for await (const chunk of response) {
     bytes += (chunk as Buffer).byteLength;
     // Leaving the loop destroys the response, and with it the connection.
-    if (bytes > LARGEST_BODY) throw new Error(`Response body exceeds ${LARGEST_BODY} bytes.`);
+    if (bytes > MAX_BODY_BYTES) throw new Error(`Response body exceeds ${MAX_BODY_BYTES} bytes.`);
     chunks.push(chunk as Buffer);
   }
   return Buffer.concat(chunks);
@@ -23,7 +23,7 @@ export function headersOf(response: IncomingMessage): Record<string, string> {
 }
 
 /** Parses a body as JSON; returns it as text if it is not JSON, and null if it is empty. */
-export function jsonOr(body: Buffer | string): Json {
+export function jsonOrText(body: Buffer | string): Json {
   if (body.length === 0) return null;
   const text = String(body);
   try {

@@ -1,8 +1,8 @@
 import type { JsonObject } from "../trace/format.ts";
-import { jsonOr } from "./body.ts";
+import { jsonOrText } from "./body.ts";
 
 /** Parses server-sent events from a stream of text. Skips comments (keep-alives) and blocks that have only an `id`: clients receive no event for these. */
-export class EventBlocks {
+export class EventStreamParser {
   #text = "";
 
   /** Returns the events completed by this chunk, each as `{id, event, retry, data}` with the fields that it has. */
@@ -11,13 +11,13 @@ export class EventBlocks {
     const blocks = this.#text.split("\n\n");
     this.#text = blocks.pop() ?? "";
     return blocks.flatMap((block) => {
-      const frame = frameOf(block);
+      const frame = parseEventBlock(block);
       return frame === null ? [] : [{ frame, bytes: Buffer.byteLength(block) }];
     });
   }
 }
 
-function frameOf(block: string): JsonObject | null {
+function parseEventBlock(block: string): JsonObject | null {
   const fields = new Map<string, string>();
   for (const line of block.split("\n")) {
     const [, name = "", value = ""] = /^(\w+): ?(.*)$/.exec(line) ?? [];
@@ -27,6 +27,6 @@ function frameOf(block: string): JsonObject | null {
   const data = fields.get("data");
   return Object.fromEntries([
     ...["id", "event", "retry"].flatMap((name) => (fields.has(name) ? [[name, fields.get(name) ?? ""]] : [])),
-    ...(data === undefined ? [] : [["data", jsonOr(Buffer.from(data))]]),
+    ...(data === undefined ? [] : [["data", jsonOrText(Buffer.from(data))]]),
   ]);
 }

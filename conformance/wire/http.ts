@@ -1,8 +1,8 @@
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { request as secureRequest } from "node:https";
-import { bodyOf, headersOf, jsonOr } from "./body.ts";
-import { EventBlocks } from "./event-blocks.ts";
+import { headersOf, jsonOrText, readBody } from "./body.ts";
+import { EventStreamParser } from "./event-blocks.ts";
 import { Inbox } from "./inbox.ts";
 import type { HttpResponse, Incoming, Peer } from "./peer.ts";
 
@@ -46,7 +46,7 @@ async function inTime<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> 
 }
 
 async function wholeAnswer(response: IncomingMessage): Promise<HttpResponse> {
-  return { status: response.statusCode ?? 0, headers: headersOf(response), body: jsonOr(await bodyOf(response)) };
+  return { status: response.statusCode ?? 0, headers: headersOf(response), body: jsonOrText(await readBody(response)) };
 }
 
 async function begin({ url, method, headers, body, localAddress }: HttpCall, signal: AbortSignal): Promise<IncomingMessage> {
@@ -70,7 +70,7 @@ export class EventStreamPeer implements Peer {
   readonly headers: Record<string, string>;
   readonly #response: IncomingMessage;
   readonly #inbox = new Inbox<Incoming>();
-  readonly #blocks = new EventBlocks();
+  readonly #blocks = new EventStreamParser();
 
   constructor(response: IncomingMessage, headers: Record<string, string>) {
     this.#response = response;

@@ -4,14 +4,14 @@ import type { Socket } from "node:net";
 import { addAbortSignal } from "node:stream";
 import { WebSocket } from "ws";
 import type { Json } from "../trace/format.ts";
-import { bodyOf, headersOf, jsonOr } from "./body.ts";
+import { headersOf, jsonOrText, readBody } from "./body.ts";
 import { Inbox } from "./inbox.ts";
 import type { HttpResponse, Incoming, OpenOptions, Peer } from "./peer.ts";
 
 /** Timeout for the upgrade, and for the body of a rejection. */
 const HANDSHAKE_MS = 10_000;
 /** Upper bound for the size of a frame, far above any that a server sends. */
-const LARGEST_FRAME = 256 * 1024 * 1024;
+const MAX_FRAME_BYTES = 256 * 1024 * 1024;
 
 /** Status reported if the upgrade failed without a valid HTTP response. */
 const NO_ANSWER = 0;
@@ -21,7 +21,7 @@ export async function openSocket({ url, headers, offer, localAddress }: OpenOpti
   const socket = new WebSocket(url.replace(/^http/, "ws"), offer, {
     headers,
     perMessageDeflate: true,
-    maxPayload: LARGEST_FRAME,
+    maxPayload: MAX_FRAME_BYTES,
     handshakeTimeout: HANDSHAKE_MS,
     ...(localAddress === undefined ? {} : { localAddress }),
   });
@@ -40,7 +40,7 @@ export async function openSocket({ url, headers, offer, localAddress }: OpenOpti
 /** @throws Error if the body is not complete in time */
 async function rejectionOf(response: IncomingMessage): Promise<HttpResponse> {
   addAbortSignal(AbortSignal.timeout(HANDSHAKE_MS), response);
-  return { status: response.statusCode ?? 0, headers: headersOf(response), body: jsonOr(await bodyOf(response)) };
+  return { status: response.statusCode ?? 0, headers: headersOf(response), body: jsonOrText(await readBody(response)) };
 }
 
 /** Client side of a WebSocket. */

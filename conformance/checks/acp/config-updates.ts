@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { awaitedLater } from "../../runner/awaited-later.ts";
 import type { Check } from "../../runner/check.ts";
 import { type Connection, verify, verifyEqual } from "../../runner/connection.ts";
-import { codeOf, resultOf } from "../../runner/rpc-answers.ts";
+import { callForResult, rpcErrorCode } from "../../runner/rpc-answers.ts";
 import type { JsonObject } from "../../trace/format.ts";
 import { openAcp } from "./clients.ts";
 
@@ -36,7 +36,7 @@ export const CONFIG_CHECKS: Check[] = [
             connection.callMethod("config/set", { scope: "tenant", key: "count", value, cas }, "ACP-CONFIG-3"),
           ),
         );
-        const codes = answers.map(codeOf);
+        const codes = answers.map(rpcErrorCode);
         verifyEqual(
           codes.filter((code) => code === null).length,
           1,
@@ -49,7 +49,7 @@ export const CONFIG_CHECKS: Check[] = [
           "ACP-CONFIG-3",
           "Wrong number of writes that failed with a conflict.",
         );
-        const read = await resultOf(connections[0] as Connection, "config/get", { scope: "tenant", key: "count" }, "ACP-CONFIG-1");
+        const read = await callForResult(connections[0] as Connection, "config/get", { scope: "tenant", key: "count" }, "ACP-CONFIG-1");
         verifyEqual(read, { value: codes.indexOf(null), version: cas + 1 }, "ACP-CONFIG-1", "Wrong value after the write.");
       }
     },
@@ -61,11 +61,11 @@ export const CONFIG_CHECKS: Check[] = [
     needs: {},
     async run(context) {
       const writer = await openAcp(context, "ACP-CONFIG-6");
-      const { revision = 0 } = await resultOf(writer, "config/list", { scope: "tenant" }, "ACP-CONFIG-6");
+      const { revision = 0 } = await callForResult(writer, "config/list", { scope: "tenant" }, "ACP-CONFIG-6");
       const writing = awaitedLater(
         (async () => {
           for (let value = 0; value < CHANGES; value += 1) {
-            await resultOf(writer, "config/set", { scope: "tenant", key: `k${value % 7}`, value }, "ACP-CONFIG-6");
+            await callForResult(writer, "config/set", { scope: "tenant", key: `k${value % 7}`, value }, "ACP-CONFIG-6");
           }
         })(),
       );
@@ -92,13 +92,13 @@ export const CONFIG_CHECKS: Check[] = [
     async run(context) {
       const rule = "ACP-CONFIG-6";
       const connections = await Promise.all(Array.from({ length: SUBSCRIBERS }, () => openAcp(context, rule)));
-      for (const connection of connections) await resultOf(connection, "config/subscribe", { scope: "tenant" }, rule);
+      for (const connection of connections) await callForResult(connection, "config/subscribe", { scope: "tenant" }, rule);
       const writer = await openAcp(context, rule);
       const deadline = performance.now() + TIMEOUT_MS;
       for (let cas = 0; cas < CHANGES; ) {
         if (cas === CHANGES / 2) await context.servers.control("kill", "concordance", "leader");
         const answer = await writer.callMethod("config/set", { scope: "tenant", key: "k", value: cas, cas }, rule, 30_000);
-        const code = codeOf(answer);
+        const code = rpcErrorCode(answer);
         const current = (answer["error"] as { data?: JsonObject } | undefined)?.data?.["currentVersion"];
         // The version identifies each write, so a write with an unknown outcome can be retried.
         if (code === null || (code === "VERSION_CONFLICT" && current === cas + 1)) cas += 1;
@@ -115,7 +115,7 @@ export const CONFIG_CHECKS: Check[] = [
           "A subscriber received wrong changes, or in the wrong order.",
         );
       }
-      const read = await resultOf(writer, "config/get", { scope: "tenant", key: "k" }, "ACP-CONFIG-1");
+      const read = await callForResult(writer, "config/get", { scope: "tenant", key: "k" }, "ACP-CONFIG-1");
       verifyEqual(read["version"], CHANGES, "ACP-CONFIG-1", "Wrong version after all writes.");
     },
   },
@@ -128,14 +128,14 @@ export const CONFIG_CHECKS: Check[] = [
       const rule = "ACP-CONFIG-10";
       const connection = await openAcp(context, rule);
       const reader = await openAcp(context, rule);
-      await resultOf(connection, "config/subscribe", { scope: "user" }, rule);
+      await callForResult(connection, "config/subscribe", { scope: "user" }, rule);
       const expiresAt = Date.now() + 1500;
-      await resultOf(connection, "config/set", { scope: "user", key: "k", value: 1, expiresAt }, rule);
+      await callForResult(connection, "config/set", { scope: "user", key: "k", value: 1, expiresAt }, rule);
       const early = await reader.callMethod("config/get", { scope: "user", key: "k" }, rule);
-      if (Date.now() < expiresAt) verifyEqual(codeOf(early), null, rule, "The key cannot be read before its expiry.");
+      if (Date.now() < expiresAt) verifyEqual(rpcErrorCode(early), null, rule, "The key cannot be read before its expiry.");
       await delay(Math.max(0, expiresAt - Date.now()) + 1);
       const late = await reader.callMethod("config/get", { scope: "user", key: "k" }, rule);
-      verifyEqual(codeOf(late), "NOT_FOUND", rule, "The key can still be read after its expiry.");
+      verifyEqual(rpcErrorCode(late), "NOT_FOUND", rule, "The key can still be read after its expiry.");
       const expire = connection.frames.find(({ params }) => (params as JsonObject | undefined)?.["op"] === "expire");
       if (expire === undefined)
         await connection.until({ method: "config/update", params: { key: "k", op: "expire", value: null, version: 2 } }, rule);

@@ -1,10 +1,10 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Check } from "../../runner/check.ts";
 import { verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
-import { codeOf, resultOf } from "../../runner/rpc-answers.ts";
+import { callForResult, rpcErrorCode } from "../../runner/rpc-answers.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
-import { newSession, openAcp, promptOf } from "./clients.ts";
+import { newSession, openAcp, textPrompt } from "./clients.ts";
 
 /** Serializes a message to exactly `bytes` bytes, padded with spaces after the JSON. */
 function filled(message: Json, bytes: number): string {
@@ -58,7 +58,7 @@ export const LIMIT_CHECKS: Check[] = [
           jsonrpc: "2.0",
           id,
           method: "session/prompt",
-          params: { sessionId, prompt: promptOf("x"), _meta: { whenBusy: "reject" } },
+          params: { sessionId, prompt: textPrompt("x"), _meta: { whenBusy: "reject" } },
         });
       for (let count = 2; count <= most + 1; count += 1) prompt(`p${count}`);
       const answers = new Map<string, JsonObject>();
@@ -68,7 +68,7 @@ export const LIMIT_CHECKS: Check[] = [
       }
       const isWithinWindow = performance.now() - began < context.limit("messageWindow");
       for (let count = 2; count <= most; count += 1) {
-        const code = codeOf(answers.get(`p${count}`) ?? {});
+        const code = rpcErrorCode(answers.get(`p${count}`) ?? {});
         verify(code === null || code === "TURN_IN_PROGRESS", "ACP-RATE-1", `Call ${count} of ${most} was rejected.`, code);
       }
       if (isWithinWindow) {
@@ -78,7 +78,7 @@ export const LIMIT_CHECKS: Check[] = [
         verifyMatch(limited, answers.get(`p${most + 1}`), "ACP-RATE-1");
       }
       // Other methods do not count.
-      await resultOf(connection, "session/list", {}, "ACP-RATE-1");
+      await callForResult(connection, "session/list", {}, "ACP-RATE-1");
       const other = await openAcp(context, "ACP-RATE-1");
       await newSession(other, "echo", "ACP-RATE-1");
       const error = answers.get(`p${most + 1}`)?.["error"];
@@ -98,7 +98,7 @@ export const LIMIT_CHECKS: Check[] = [
       const sizes = new Map(context.spec.concordance.limits.map(({ name, value }) => [name, value]));
       const limit = (name: string) => sizes.get(name) ?? 0;
       const set = async (key: string, value: Json) =>
-        codeOf(await connection.callMethod("config/set", { scope: "user", key, value }, rule));
+        rpcErrorCode(await connection.callMethod("config/set", { scope: "user", key, value }, rule));
       const key = `${"k".repeat(limit("keyBytes") - 2)}é`;
       verifyEqual(await set(key, 1), null, rule, "The longest allowed key was rejected.");
       verifyEqual(await set(`k${key}`, 1), "INVALID_MESSAGE", rule, "Wrong result for a key above the limit.");
@@ -107,7 +107,8 @@ export const LIMIT_CHECKS: Check[] = [
       verifyEqual(await set("value", `${value}v`), "INVALID_MESSAGE", rule, "Wrong result for a value above the limit.");
       const operations = (count: number) =>
         Array.from({ length: count }, (_, at): JsonObject => ({ op: "set", scope: "user", key: String(at), value: at }));
-      const batch = async (count: number) => codeOf(await connection.callMethod("config/batch", { operations: operations(count) }, rule));
+      const batch = async (count: number) =>
+        rpcErrorCode(await connection.callMethod("config/batch", { operations: operations(count) }, rule));
       verifyEqual(await batch(limit("batchOperations")), null, "ACP-CONFIG-5", "The largest allowed batch was rejected.");
       verifyEqual(
         await batch(limit("batchOperations") + 1),
@@ -135,19 +136,19 @@ export const LIMIT_CHECKS: Check[] = [
           verifyMatch({ result: { subscribed: true } }, await connection.next(rule, 30_000), rule);
       }
       verifyEqual(
-        codeOf(await connection.callMethod("config/subscribe", target(most), rule)),
+        rpcErrorCode(await connection.callMethod("config/subscribe", target(most), rule)),
         "INVALID_STATE",
         rule,
         "Wrong result for a subscription above the limit.",
       );
       verifyEqual(
-        codeOf(await connection.callMethod("config/subscribe", target(0), rule)),
+        rpcErrorCode(await connection.callMethod("config/subscribe", target(0), rule)),
         null,
         rule,
         "Subscribing again to the same scope was rejected.",
       );
-      await resultOf(connection, "config/unsubscribe", target(1), rule);
-      verifyMatch({ subscribed: true }, await resultOf(connection, "config/subscribe", target(most), rule), rule);
+      await callForResult(connection, "config/unsubscribe", target(1), rule);
+      verifyMatch({ subscribed: true }, await callForResult(connection, "config/subscribe", target(most), rule), rule);
     },
   },
 ];

@@ -1,9 +1,9 @@
 import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { type Connection, verifyEqual } from "../../runner/connection.ts";
-import { codeOf, resultOf } from "../../runner/rpc-answers.ts";
+import { callForResult, rpcErrorCode } from "../../runner/rpc-answers.ts";
 import type { JsonObject } from "../../trace/format.ts";
-import { newSession, openAcp, promptOf } from "./clients.ts";
+import { newSession, openAcp, textPrompt } from "./clients.ts";
 
 /** Returns the rows of an access table of the spec: the required permissions by name. */
 function needsOf(context: CheckContext, table: string): ReadonlyMap<string, readonly string[]> {
@@ -28,7 +28,7 @@ function paramsOf(method: string, sessionId: string): JsonObject {
     "session/list": {},
     "session/set_mode": { sessionId, modeId: "auto" },
     "session/set_config_option": { sessionId, configId: "greeting", value: "good-day" },
-    "session/prompt": { sessionId, prompt: promptOf("/plan") },
+    "session/prompt": { sessionId, prompt: textPrompt("/plan") },
   };
   return params[method] ?? { sessionId };
 }
@@ -41,11 +41,11 @@ async function methodsOf(context: CheckContext, role: string): Promise<void> {
     const sessionId = await newSession(owner, "coding-agent", "ACP-ROLE-1");
     const allowed = may(context, role, needed);
     if (allowed && method === "session/prompt")
-      await resultOf(connection, "session/resume", paramsOf("session/resume", sessionId), "ACP-ROLE-1");
+      await callForResult(connection, "session/resume", paramsOf("session/resume", sessionId), "ACP-ROLE-1");
     const answer = await connection.callMethod(method, paramsOf(method, sessionId), "ACP-ROLE-1");
-    verifyEqual(codeOf(answer), allowed ? null : "FORBIDDEN", "ACP-ROLE-1", `Wrong result of \`${method}\` for the role ${role}.`);
+    verifyEqual(rpcErrorCode(answer), allowed ? null : "FORBIDDEN", "ACP-ROLE-1", `Wrong result of \`${method}\` for the role ${role}.`);
     if (method === "session/delete") {
-      const kept = codeOf(await owner.callMethod("session/resume", paramsOf("session/resume", sessionId), "ACP-ROLE-1")) === null;
+      const kept = rpcErrorCode(await owner.callMethod("session/resume", paramsOf("session/resume", sessionId), "ACP-ROLE-1")) === null;
       verifyEqual(kept, !allowed, "ACP-ROLE-1", "Wrong existence of the session after the call.");
     }
   }
@@ -58,16 +58,16 @@ async function cancelBy(
   { owner, connection, role }: { owner: Connection; connection: Connection; role: string },
 ): Promise<void> {
   const sessionId = await newSession(owner, "scripted", "ACP-ROLE-1");
-  await resultOf(connection, "session/resume", paramsOf("session/resume", sessionId), "ACP-ROLE-1");
+  await callForResult(connection, "session/resume", paramsOf("session/resume", sessionId), "ACP-ROLE-1");
   owner.send({
     jsonrpc: "2.0",
     id: "turn",
     method: "session/prompt",
-    params: { sessionId, prompt: promptOf("say begun\npermission Continue?\nsay done") },
+    params: { sessionId, prompt: textPrompt("say begun\npermission Continue?\nsay done") },
   });
   const asked = await owner.until({ method: "session/request_permission" }, "ACP-ROLE-1");
   connection.send({ jsonrpc: "2.0", method: "session/cancel", params: { sessionId } });
-  await resultOf(connection, "session/list", {}, "ACP-ROLE-1");
+  await callForResult(connection, "session/list", {}, "ACP-ROLE-1");
   const allowed = may(context, role, needsOf(context, "AcpMethod").get("session/cancel") ?? []);
   if (!allowed) owner.send({ jsonrpc: "2.0", id: asked["id"] ?? null, result: { outcome: { outcome: "selected", optionId: "yes" } } });
   const { result } = await owner.until({ id: "turn" }, "ACP-ROLE-1");
@@ -102,7 +102,7 @@ async function scopesOf(context: CheckContext, role: string): Promise<void> {
     ];
     for (const [method, params, code] of calls) {
       const answer = await connection.callMethod(method, params, "ACP-CONFIG-8");
-      verifyEqual(codeOf(answer), code, "ACP-CONFIG-8", `Wrong result of \`${method}\` in the scope ${scope} for the role ${role}.`);
+      verifyEqual(rpcErrorCode(answer), code, "ACP-CONFIG-8", `Wrong result of \`${method}\` in the scope ${scope} for the role ${role}.`);
     }
   }
 }

@@ -1,8 +1,8 @@
 import type { Check } from "../../runner/check.ts";
 import { type Connection, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
-import { codeOf, resultOf } from "../../runner/rpc-answers.ts";
+import { callForResult, rpcErrorCode } from "../../runner/rpc-answers.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
-import { newSession, openAcp, promptOf } from "./clients.ts";
+import { newSession, openAcp, textPrompt } from "./clients.ts";
 
 const SESSIONS = 55;
 const TURNS = 8;
@@ -29,23 +29,23 @@ export const SESSION_CHECKS: Check[] = [
       const live = await openAcp(context, rule);
       const sessionId = await newSession(live, "scripted", rule);
       for (let turn = 0; turn < TURNS; turn += 1) {
-        const prompt = promptOf(`think t${turn}\nsay one ${turn}\ntool search\nplan a, b\nfail thing\nwords 1 x y z`);
+        const prompt = textPrompt(`think t${turn}\nsay one ${turn}\ntool search\nplan a, b\nfail thing\nwords 1 x y z`);
         verifyMatch(
           { stopReason: "end_turn" },
-          await resultOf(live, "session/prompt", { sessionId, prompt }, "ACP-PROMPT-1"),
+          await callForResult(live, "session/prompt", { sessionId, prompt }, "ACP-PROMPT-1"),
           "ACP-PROMPT-1",
         );
       }
       const all = receivedUpdates(live, sessionId);
       const opening = { sessionId, cwd: "/x", mcpServers: [] };
       const second = await openAcp(context, rule);
-      const { _meta } = await resultOf(second, "session/load", opening, rule);
+      const { _meta } = await callForResult(second, "session/load", opening, rule);
       verifyEqual(receivedUpdates(second, sessionId), all, rule, "The replay differs from the live updates.");
       const { epoch = null } = _meta as JsonObject;
       const cursors = all.flatMap((update) => ((update as JsonObject)["_meta"] as JsonObject | undefined)?.["seq"] ?? []);
       for (const cursor of [cursors[0], cursors[Math.floor(cursors.length / 2)], cursors.at(-1)]) {
         const connection = await openAcp(context, rule);
-        await resultOf(connection, "session/resume", { ...opening, _meta: { afterSeq: Number(cursor), epoch } }, rule);
+        await callForResult(connection, "session/resume", { ...opening, _meta: { afterSeq: Number(cursor), epoch } }, rule);
         const rest = receivedUpdates(connection, sessionId);
         const seqs = rest.flatMap((update) => ((update as JsonObject)["_meta"] as JsonObject | undefined)?.["seq"] ?? []);
         verifyEqual(
@@ -76,7 +76,7 @@ export const SESSION_CHECKS: Check[] = [
       }
       const listed: string[] = [];
       for (let cursor: Json = null; ; ) {
-        const page: JsonObject = await resultOf(connection, "session/list", cursor === null ? {} : { cursor }, rule);
+        const page: JsonObject = await callForResult(connection, "session/list", cursor === null ? {} : { cursor }, rule);
         listed.push(...(page["sessions"] as { sessionId: string }[]).map(({ sessionId }) => sessionId));
         if (page["nextCursor"] === undefined || page["nextCursor"] === null) break;
         cursor = page["nextCursor"];
@@ -94,14 +94,14 @@ export const SESSION_CHECKS: Check[] = [
       const first = await openAcp(context, rule);
       const sessionId = await newSession(first, "scripted", rule);
       const others = await Promise.all(Array.from({ length: 4 }, () => openAcp(context, rule)));
-      for (const connection of others) await resultOf(connection, "session/resume", { sessionId, cwd: "/x", mcpServers: [] }, rule);
+      for (const connection of others) await callForResult(connection, "session/resume", { sessionId, cwd: "/x", mcpServers: [] }, rule);
       const connections = [first, ...others];
       for (const connection of connections)
         connection.send({
           jsonrpc: "2.0",
           id: "turn",
           method: "session/prompt",
-          params: { sessionId, prompt: promptOf("say mine\nwait") },
+          params: { sessionId, prompt: textPrompt("say mine\nwait") },
         });
       const chunk = { method: "session/update", params: { update: { sessionUpdate: "agent_message_chunk" } } };
       await Promise.all(connections.map((connection) => connection.until(chunk, rule)));
@@ -109,7 +109,7 @@ export const SESSION_CHECKS: Check[] = [
       const answers = await Promise.all(
         connections.map(async (connection) => connection.frames.find(({ id }) => id === "turn") ?? connection.until({ id: "turn" }, rule)),
       );
-      const codes = answers.map(codeOf);
+      const codes = answers.map(rpcErrorCode);
       verifyEqual(codes.filter((code) => code === null).length, 1, rule, "Wrong number of prompts that ran.");
       verify(
         codes.every((code) => code === null || code === "TURN_IN_PROGRESS"),
@@ -117,7 +117,7 @@ export const SESSION_CHECKS: Check[] = [
         "A prompt failed with the wrong code.",
         codes,
       );
-      const winner = answers.find((answer) => codeOf(answer) === null);
+      const winner = answers.find((answer) => rpcErrorCode(answer) === null);
       verifyMatch({ result: { stopReason: "cancelled" } }, winner, "ACP-PROMPT-1");
     },
   },

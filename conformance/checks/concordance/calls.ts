@@ -5,7 +5,7 @@ import type { Json, JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
 
 /** A call on `/stream`. */
-export interface CallOf {
+export interface StreamCall {
   method: string;
   params: JsonObject;
 }
@@ -25,7 +25,7 @@ export function openStream(context: CheckContext, rule: string, node?: number | 
  */
 export async function callAll(
   connection: Connection,
-  wanted: readonly CallOf[],
+  wanted: readonly StreamCall[],
   rule: string,
   withinMs?: number,
   onAnswer: (answer: JsonObject) => void = () => undefined,
@@ -106,7 +106,7 @@ export async function allChanges(
 }
 
 /** Returns `count` writes to one namespace. Each writes a number to its own key. */
-export function numberedWrites(namespace: string, count: number, from = 0): CallOf[] {
+export function numberedWrites(namespace: string, count: number, from = 0): StreamCall[] {
   return Array.from({ length: count }, (_, index) => {
     const value = from + index;
     return { method: "kv/set", params: { namespace, key: String(value).padStart(6, "0"), value } };

@@ -1,6 +1,6 @@
 import type { Check } from "../../runner/check.ts";
 import { verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
-import { codeOf, resultOf } from "../../runner/rpc-answers.ts";
+import { callForResult, rpcErrorCode } from "../../runner/rpc-answers.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
 import { allChanges, callAll, nextChange, openStream } from "./calls.ts";
 
@@ -18,7 +18,7 @@ export const CHANGE_LOG_CHECKS: Check[] = [
     async run(context) {
       const namespace = String(context.servers.names["tenant"]);
       const [writer, quiet] = [await openStream(context, "CC-REST-5"), await openStream(context, "CC-WATCH-4")];
-      await resultOf(quiet, "watch/subscribe", { namespace: `${namespace}-quiet` }, "CC-WATCH-4");
+      await callForResult(quiet, "watch/subscribe", { namespace: `${namespace}-quiet` }, "CC-WATCH-4");
       const size = context.limit("batchOperations");
       const kept = context.limit("changeLogChanges");
       const batches = Math.ceil(kept / size) + AT_ONCE;
@@ -34,7 +34,7 @@ export const CHANGE_LOG_CHECKS: Check[] = [
         }));
         const answers = await callAll(writer, calls, "CC-REST-5", 60_000);
         verifyEqual(
-          answers.map(codeOf),
+          answers.map(rpcErrorCode),
           calls.map(() => null),
           "CC-REST-5",
           "A batch was rejected.",
@@ -57,7 +57,7 @@ export const CHANGE_LOG_CHECKS: Check[] = [
       const late = await openStream(context, "CC-WATCH-3");
       const rejected = await late.callMethod("watch/subscribe", { namespace, sinceRevision: compactedTo - 1 }, "CC-WATCH-3");
       verifyMatch({ error: { code: -32006, data: { code: "COMPACTED", compactedTo } } }, rejected, "CC-WATCH-3");
-      await resultOf(late, "watch/subscribe", { namespace, sinceRevision: compactedTo }, "CC-WATCH-3");
+      await callForResult(late, "watch/subscribe", { namespace, sinceRevision: compactedTo }, "CC-WATCH-3");
       const { revision } = await nextChange(late, "CC-WATCH-3");
       verifyEqual(revision, changes[0]?.["revision"], "CC-WATCH-3", "Wrong first change after the cursor.");
       const progress = await quiet.until({ method: "watch/progress" }, "CC-WATCH-4", new Map(), context.limit("watchProgress") * 3);

@@ -3,17 +3,17 @@ import { awaitedLater } from "../../runner/awaited-later.ts";
 import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { type Connection, verify, verifyEqual } from "../../runner/connection.ts";
-import { codeOf, resultOf } from "../../runner/rpc-answers.ts";
+import { callForResult, rpcErrorCode } from "../../runner/rpc-answers.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
 import { allChanges, allEntries, openStream } from "./calls.ts";
-import { NODES, rolesOf } from "./nodes.ts";
-import { Writer } from "./writer.ts";
+import { currentRoles, NODES } from "./nodes.ts";
+import { NumberWriter } from "./writer.ts";
 
 const WATCHERS = 9;
 /** Acknowledged writes before the leader is killed, and after the next one is elected. */
-const BEFORE = 400;
-const AFTER = 400;
+const WRITES_BEFORE_KILL = 400;
+const WRITES_AFTER_ELECTION = 400;
 const TIMEOUT_MS = 60_000;
 
 /** A subscriber that reconnects to another node when its node dies, and resumes after the last change received. */
@@ -49,7 +49,7 @@ class Watcher {
         const connection = await openStream(this.#scene, "CC-WATCH-2", this.#node);
         // All changes of a batch share a revision, so an interrupted batch is received again in full.
         const last = Number(this.seen.at(-1)?.["revision"] ?? 0);
-        await resultOf(connection, "watch/subscribe", { namespace: this.#namespace, sinceRevision: last }, "CC-WATCH-2");
+        await callForResult(connection, "watch/subscribe", { namespace: this.#namespace, sinceRevision: last }, "CC-WATCH-2");
         return connection;
       } catch (error) {
         if (performance.now() > deadline) throw error;
@@ -70,17 +70,21 @@ export const CLUSTER_CHECKS: Check[] = [
     needs: { nodes: 3 },
     async run(context) {
       const namespace = String(context.servers.names["tenant"]);
-      const writers = NODES.map((node) => new Writer(context, namespace, node, NODES.length));
+      const writers = NODES.map((node) => new NumberWriter(context, namespace, node, NODES.length));
       let isOver = false;
       const watchers = Array.from({ length: WATCHERS }, (_, at) => new Watcher(context, namespace, NODES[at % NODES.length] ?? 1));
       let total = Number.POSITIVE_INFINITY;
       const watching = awaitedLater(Promise.all(watchers.map((watcher) => watcher.watch(() => watcher.seen.length >= total))));
       const writing = awaitedLater(Promise.all(writers.map((writer) => writer.write(() => isOver))));
       const acknowledged = () => writers.reduce((sum, { acknowledged: { length } }) => sum + length, 0);
-      await waitUntil(() => acknowledged() >= BEFORE, "CC-CLUSTER-5", "Writes were not acknowledged.");
-      await context.servers.control("kill", "concordance", (await rolesOf(context)).leader);
+      await waitUntil(() => acknowledged() >= WRITES_BEFORE_KILL, "CC-CLUSTER-5", "Writes were not acknowledged.");
+      await context.servers.control("kill", "concordance", (await currentRoles(context)).leader);
       const before = acknowledged();
-      await waitUntil(() => acknowledged() >= before + AFTER, "CC-CLUSTER-5", "No writes were acknowledged after the death of the leader.");
+      await waitUntil(
+        () => acknowledged() >= before + WRITES_AFTER_ELECTION,
+        "CC-CLUSTER-5",
+        "No writes were acknowledged after the death of the leader.",
+      );
       isOver = true;
       await writing;
       const history = await allChanges(context, namespace, 0, "CC-CLUSTER-5", "leader");
@@ -104,12 +108,12 @@ export const CLUSTER_CHECKS: Check[] = [
     async run(context) {
       const namespace = String(context.servers.names["tenant"]);
       const watcher = await openStream(context, "CC-CLUSTER-5", "leader");
-      await resultOf(watcher, "watch/subscribe", { namespace }, "CC-CLUSTER-5");
-      const writers = NODES.map((node) => new Writer(context, namespace, node, NODES.length));
+      await callForResult(watcher, "watch/subscribe", { namespace }, "CC-CLUSTER-5");
+      const writers = NODES.map((node) => new NumberWriter(context, namespace, node, NODES.length));
       let isOver = false;
       const writing = awaitedLater(Promise.all(writers.map((writer) => writer.write(() => isOver))));
       const acknowledged = () => writers.flatMap((writer) => writer.acknowledged);
-      await waitUntil(() => acknowledged().length >= BEFORE, "CC-CLUSTER-5", "Writes were not acknowledged.");
+      await waitUntil(() => acknowledged().length >= WRITES_BEFORE_KILL, "CC-CLUSTER-5", "Writes were not acknowledged.");
       isOver = true;
       await Promise.all(NODES.map((node) => context.servers.control("kill", "concordance", node)));
       await writing;
@@ -133,9 +137,9 @@ export const CLUSTER_CHECKS: Check[] = [
       const connections = await Promise.all(NODES.map((node) => openStream(context, "CC-CLUSTER-6", node)));
       for (let round = 0; round < 45; round += 1) {
         const writer = connections[round % connections.length] as Connection;
-        await resultOf(writer, "kv/set", { namespace, key: "k", value: round }, "CC-CLUSTER-1");
+        await callForResult(writer, "kv/set", { namespace, key: "k", value: round }, "CC-CLUSTER-1");
         const params = { namespace, key: "k", consistency: "linearizable" };
-        const reads = await Promise.all(connections.map((connection) => resultOf(connection, "kv/get", params, "CC-CLUSTER-6")));
+        const reads = await Promise.all(connections.map((connection) => callForResult(connection, "kv/get", params, "CC-CLUSTER-6")));
         verifyEqual(
           reads.map(({ value }) => value),
           [round, round, round],
@@ -152,9 +156,9 @@ export const CLUSTER_CHECKS: Check[] = [
     needs: { nodes: 3 },
     async run(context) {
       const namespace = String(context.servers.names["tenant"]);
-      const former = (await rolesOf(context)).leader;
+      const former = (await currentRoles(context)).leader;
       const sleeper = await openStream(context, "CC-CLUSTER-6", former);
-      await resultOf(sleeper, "kv/set", { namespace, key: "k", value: "old" }, "CC-CLUSTER-6");
+      await callForResult(sleeper, "kv/set", { namespace, key: "k", value: "old" }, "CC-CLUSTER-6");
       const process = await context.servers.process("concordance", former);
       process.signal("SIGSTOP");
       try {
@@ -178,7 +182,7 @@ export const CLUSTER_CHECKS: Check[] = [
         process.signal("SIGCONT");
       }
       const answer = await sleeper.until({ id: "read" }, "CC-CLUSTER-6");
-      const found = isObject(answer["result"]) ? answer["result"]["value"] : codeOf(answer);
+      const found = isObject(answer["result"]) ? answer["result"]["value"] : rpcErrorCode(answer);
       verify(found === "new" || found === "NO_LEADER", "CC-CLUSTER-6", "The former leader returned stale data.", answer);
     },
   },

@@ -1,6 +1,6 @@
 import type { Check } from "../../runner/check.ts";
 import { verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
-import { codeOf } from "../../runner/rpc-answers.ts";
+import { rpcErrorCode } from "../../runner/rpc-answers.ts";
 import type { JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
 import { callAll, numberedWrites, openStream } from "./calls.ts";
@@ -30,7 +30,7 @@ export const ENTRY_CHECKS: Check[] = [
         verifyEqual(winners.length, 1, "CC-CAS-1", `Wrong number of successful writes of ${WRITERS} with version ${cas}.`);
         verifyMatch({ result: { version: cas + 1 } }, winners[0], "CC-VERSION-1");
         for (const answer of answers.filter(({ result }) => result === undefined)) {
-          verifyEqual(codeOf(answer), "CAS_CONFLICT", "CC-CAS-1", "Wrong error for the other writes.");
+          verifyEqual(rpcErrorCode(answer), "CAS_CONFLICT", "CC-CAS-1", "Wrong error for the other writes.");
         }
         const value = answers.findIndex(({ result }) => isObject(result));
         const params = { namespace, key: "k", consistency: "linearizable" };
@@ -97,7 +97,7 @@ export const ENTRY_CHECKS: Check[] = [
           const answers = await Promise.all(
             connections.map((connection) => connection.callMethod("kv/get", { namespace, key }, "CC-EXPIRY-1")),
           );
-          if (isOver) verifyEqual(answers.map(codeOf), Array(3).fill("NOT_FOUND"), "CC-EXPIRY-1", "An expired entry was returned.");
+          if (isOver) verifyEqual(answers.map(rpcErrorCode), Array(3).fill("NOT_FOUND"), "CC-EXPIRY-1", "An expired entry was returned.");
           verify(performance.now() < deadline, "CC-EXPIRY-1", "The entry did not expire in time.", expiresAt);
         }
       }

@@ -1,7 +1,7 @@
 import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { type Connection, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
-import { codeOf, resultOf } from "../../runner/rpc-answers.ts";
+import { callForResult, rpcErrorCode } from "../../runner/rpc-answers.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
 import { allChanges, allEntries, callAll, numberedWrites, openStream } from "./calls.ts";
@@ -30,7 +30,7 @@ async function writes(
   code: string | null,
 ) {
   const answer = await connection.callMethod("kv/set", entry, RULE);
-  verifyEqual(codeOf(answer), code, RULE, "Wrong result of the write over /stream.");
+  verifyEqual(rpcErrorCode(answer), code, RULE, "Wrong result of the write over /stream.");
   const { namespace, key, ...body } = entry;
   const path = `/api/v1/kv/${encodeURIComponent(namespace)}/${encodeURIComponent(key)}`;
   const response = await context.request({ service: "concordance", method: "PUT", path, body });
@@ -70,9 +70,9 @@ export const LIMIT_CHECKS: Check[] = [
       await writes(context, connection, { namespace: tenant, key: "k", value: 1, actor }, null);
       await writes(context, connection, { namespace: tenant, key: "k", value: 1, actor: `${actor}é` }, "INVALID_REQUEST");
       const prefix = bytes(context.limit("keyBytes"));
-      verifyMatch({ items: [{ key: prefix }] }, await resultOf(connection, "kv/list", { namespace: tenant, prefix }, RULE), RULE);
+      verifyMatch({ items: [{ key: prefix }] }, await callForResult(connection, "kv/list", { namespace: tenant, prefix }, RULE), RULE);
       const longer = await connection.callMethod("kv/list", { namespace: tenant, prefix: bytes(context.limit("keyBytes") + 1) }, RULE);
-      verifyEqual(codeOf(longer), "INVALID_REQUEST", RULE, "Wrong result for a prefix above the limit.");
+      verifyEqual(rpcErrorCode(longer), "INVALID_REQUEST", RULE, "Wrong result for a prefix above the limit.");
     },
   },
   {
@@ -85,15 +85,15 @@ export const LIMIT_CHECKS: Check[] = [
       const place = { namespace: String(context.servers.names["tenant"]), key: "k" };
       const value = bytes(context.limit("valueBytes") - QUOTES);
       await writes(context, connection, { ...place, value }, null);
-      verifyMatch({ value, version: 2 }, await resultOf(connection, "kv/get", place, RULE), RULE);
+      verifyMatch({ value, version: 2 }, await callForResult(connection, "kv/get", place, RULE), RULE);
       await writes(context, connection, { ...place, value: `x${value}` }, "TOO_LARGE");
       const operation = { op: "set", ...place, value: `x${value}` };
       const batch = await connection.callMethod("kv/batch", { operations: [operation] }, RULE);
-      verifyEqual(codeOf(batch), "TOO_LARGE", RULE, "Wrong result for a batch with a value above the limit.");
+      verifyEqual(rpcErrorCode(batch), "TOO_LARGE", RULE, "Wrong result for a batch with a value above the limit.");
       const levels = context.limit("jsonNesting");
       // The frame and its `params` are two levels, the body of a request is one.
       const deep = await connection.callMethod("kv/set", { ...place, value: nested(levels - 2) }, RULE);
-      verifyEqual(codeOf(deep), null, RULE, "A frame with the maximum nesting was rejected.");
+      verifyEqual(rpcErrorCode(deep), null, RULE, "A frame with the maximum nesting was rejected.");
       connection.send({ jsonrpc: "2.0", id: "deeper", method: "kv/set", params: { ...place, value: nested(levels - 1) } });
       verifyMatch({ id: null, error: { data: { code: "INVALID_JSON" } } }, await connection.next(RULE), RULE);
       const path = `/api/v1/kv/${place.namespace}/${place.key}`;
@@ -116,11 +116,11 @@ export const LIMIT_CHECKS: Check[] = [
       const most = context.limit("batchOperations");
       const sets = (count: number) =>
         Array.from({ length: count }, (_, at): JsonObject => ({ op: "set", namespace: tenant, key: `few-${at}`, value: at }));
-      verifyMatch({ results: { $size: most } }, await resultOf(connection, "kv/batch", { operations: sets(most) }, RULE), RULE);
+      verifyMatch({ results: { $size: most } }, await callForResult(connection, "kv/batch", { operations: sets(most) }, RULE), RULE);
       verifyMatch({ status: 200, body: { results: { $size: most } } }, (await apply(sets(most))) as unknown as Json, RULE);
       const many = sets(most + 1);
       verifyEqual(
-        codeOf(await connection.callMethod("kv/batch", { operations: many }, RULE)),
+        rpcErrorCode(await connection.callMethod("kv/batch", { operations: many }, RULE)),
         "INVALID_REQUEST",
         RULE,
         "Wrong result for a batch with one operation too many.",
@@ -131,7 +131,7 @@ export const LIMIT_CHECKS: Check[] = [
       const full = operationsOf(tenant, total, valueBytes);
       verifyEqual(Buffer.byteLength(JSON.stringify(full)), total, RULE, "The check built a batch of the wrong size.");
       verifyEqual(
-        codeOf(await connection.callMethod("kv/batch", { operations: full }, RULE)),
+        rpcErrorCode(await connection.callMethod("kv/batch", { operations: full }, RULE)),
         null,
         RULE,
         "The largest allowed batch was rejected.",
@@ -139,7 +139,7 @@ export const LIMIT_CHECKS: Check[] = [
       verifyMatch({ status: 200 }, (await apply(full)) as unknown as Json, RULE);
       const larger = operationsOf(tenant, total + 1, valueBytes);
       verifyEqual(
-        codeOf(await connection.callMethod("kv/batch", { operations: larger }, RULE)),
+        rpcErrorCode(await connection.callMethod("kv/batch", { operations: larger }, RULE)),
         "TOO_LARGE",
         RULE,
         "Wrong result for a batch that is one byte too large.",
@@ -185,7 +185,7 @@ export const LIMIT_CHECKS: Check[] = [
       const tenant = String(context.servers.names["tenant"]);
       const most = context.limit("listLimit");
       await callAll(connection, numberedWrites(tenant, most + 1), RULE);
-      const page = await resultOf(connection, "kv/list", { namespace: tenant }, RULE);
+      const page = await callForResult(connection, "kv/list", { namespace: tenant }, RULE);
       verify(Array.isArray(page["items"]) && page["items"].length === most, RULE, "A page has the wrong number of entries.", page["items"]);
       const wanted = Array.from({ length: most + 1 }, (_, at) => at);
       const entries = await allEntries(context, tenant, RULE);
@@ -206,10 +206,10 @@ export const LIMIT_CHECKS: Check[] = [
       const { body } = await context.request({ service: "concordance", method: "GET", path });
       verifyMatch({ changes: { $size: context.limit("changesLimit") } }, body, "CC-REST-4");
       const keys = (count: number): JsonObject[] => Array.from({ length: count }, () => ({ namespace: tenant, key: "none" }));
-      const several = await resultOf(connection, "kv/mget", { keys: keys(context.limit("mgetKeys")) }, RULE);
+      const several = await callForResult(connection, "kv/mget", { keys: keys(context.limit("mgetKeys")) }, RULE);
       verifyMatch({ items: { $size: context.limit("mgetKeys"), $each: null } }, several, RULE);
       const tooMany = await connection.callMethod("kv/mget", { keys: keys(context.limit("mgetKeys") + 1) }, RULE);
-      verifyEqual(codeOf(tooMany), "INVALID_REQUEST", RULE, "Wrong result for a read with one key too many.");
+      verifyEqual(rpcErrorCode(tooMany), "INVALID_REQUEST", RULE, "Wrong result for a read with one key too many.");
     },
   },
   {
@@ -223,8 +223,8 @@ export const LIMIT_CHECKS: Check[] = [
       const value = "x".repeat(context.limit("valueBytes") - QUOTES);
       const count = Math.ceil(context.limit("pageBytes") / context.limit("valueBytes")) + 2;
       const keys = Array.from({ length: count }, (_, at): { namespace: string; key: string } => ({ namespace, key: String(at) }));
-      for (const place of keys) await resultOf(connection, "kv/set", { ...place, value }, RULE);
-      const page = await resultOf(connection, "kv/list", { namespace }, RULE);
+      for (const place of keys) await callForResult(connection, "kv/set", { ...place, value }, RULE);
+      const page = await callForResult(connection, "kv/list", { namespace }, RULE);
       verify(typeof page["nextCursor"] === "string", RULE, "A page exceeds the size limit.", (page["items"] as Json[]).length);
       const entries = await allEntries(context, namespace, "CC-REST-2");
       verifyEqual(
@@ -237,9 +237,9 @@ export const LIMIT_CHECKS: Check[] = [
       verifyEqual(changes.length, count, RULE, "The pages do not contain all changes.");
       const fitting = context.limit("pageBytes") / context.limit("valueBytes");
       const some = await connection.callMethod("kv/mget", { keys: keys.slice(0, fitting) }, RULE);
-      verifyEqual(codeOf(some), null, RULE, "A read of the maximum size was rejected.");
+      verifyEqual(rpcErrorCode(some), null, RULE, "A read of the maximum size was rejected.");
       const all = await connection.callMethod("kv/mget", { keys }, RULE);
-      verifyEqual(codeOf(all), "TOO_LARGE", RULE, "Wrong result for a read above the size limit.");
+      verifyEqual(rpcErrorCode(all), "TOO_LARGE", RULE, "Wrong result for a read above the size limit.");
     },
   },
 ];

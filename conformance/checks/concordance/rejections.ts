@@ -2,12 +2,12 @@ import { awaitedLater } from "../../runner/awaited-later.ts";
 import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { type Connection, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
-import { codeOf, resultOf } from "../../runner/rpc-answers.ts";
+import { callForResult, rpcErrorCode } from "../../runner/rpc-answers.ts";
 import { limitFileSize } from "../../target/full-disk.ts";
 import type { Json } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
 import { callAll, numberedWrites, openStream } from "./calls.ts";
-import { rolesOf } from "./nodes.ts";
+import { currentRoles } from "./nodes.ts";
 
 /** File size limit that simulates a full disk: a file cannot grow beyond its first page. */
 const FIRST_PAGE = 4096;
@@ -43,9 +43,9 @@ export const REJECTION_CHECKS: Check[] = [
     about: "While a membership change is not committed, another one fails with CHANGE_PENDING.",
     needs: { nodes: 3 },
     async run(context) {
-      const { leader, followers } = await rolesOf(context);
+      const { leader, followers } = await currentRoles(context);
       const connection = await openStream(context, "CC-CLUSTER-4", leader);
-      await resultOf(connection, "kv/set", { namespace: String(context.servers.names["tenant"]), key: "k", value: 1 }, "CC-CLUSTER-4");
+      await callForResult(connection, "kv/set", { namespace: String(context.servers.names["tenant"]), key: "k", value: 1 }, "CC-CLUSTER-4");
       await asleep(context, followers, async () => {
         for (const [index, nodeId] of ["first", "second"].entries()) {
           const params = { nodeId, address: `127.0.0.1:${index + 1}`, learner: true };
@@ -63,10 +63,10 @@ export const REJECTION_CHECKS: Check[] = [
     needs: { nodes: 3 },
     async run(context) {
       const namespace = String(context.servers.names["tenant"]);
-      const { leader, followers } = await rolesOf(context);
+      const { leader, followers } = await currentRoles(context);
       const [follower = 1] = followers;
       const connection = await openStream(context, "CC-ERROR-1", follower);
-      await resultOf(connection, "kv/set", { namespace, key: "before", value: 1 }, "CC-CLUSTER-1");
+      await callForResult(connection, "kv/set", { namespace, key: "before", value: 1 }, "CC-CLUSTER-1");
       await asleep(context, [leader], async () => {
         connection.send({ jsonrpc: "2.0", id: "lost", method: "kv/set", params: { namespace, key: "lost", value: 1 } });
         const within = context.limit("proposalTimeout") + SLACK_MS;
@@ -83,7 +83,7 @@ export const REJECTION_CHECKS: Check[] = [
         };
         verifyMatch(unknown, response as unknown as Json, "CC-ERROR-2");
       });
-      const { items } = await resultOf(connection, "kv/list", { namespace, consistency: "linearizable" }, "CC-CLUSTER-1");
+      const { items } = await callForResult(connection, "kv/list", { namespace, consistency: "linearizable" }, "CC-CLUSTER-1");
       verifyMatch({ $each: { version: 1 } }, items as Json, "CC-CLUSTER-1");
     },
   },
@@ -94,7 +94,7 @@ export const REJECTION_CHECKS: Check[] = [
     needs: { nodes: 3 },
     async run(context) {
       const namespace = String(context.servers.names["tenant"]);
-      const { leader, followers } = await rolesOf(context);
+      const { leader, followers } = await currentRoles(context);
       const connection = await openStream(context, "CC-ERROR-1", leader);
       const most = context.limit("pendingProposals");
       const extra = 50;
@@ -106,7 +106,7 @@ export const REJECTION_CHECKS: Check[] = [
           "CC-ERROR-1",
           context.limit("proposalTimeout") + SLACK_MS,
         );
-        const overloaded = answers.flatMap((answer, at) => (codeOf(answer) === "OVERLOADED" ? [at] : []));
+        const overloaded = answers.flatMap((answer, at) => (rpcErrorCode(answer) === "OVERLOADED" ? [at] : []));
         verifyEqual(
           overloaded,
           Array.from({ length: extra }, (_, at) => most + at),
@@ -119,7 +119,7 @@ export const REJECTION_CHECKS: Check[] = [
       const keys = rejected.map((key) => ({ namespace, key }));
       const deadline = performance.now() + SLACK_MS;
       let answer = await connection.callMethod("kv/mget", { keys, consistency: "linearizable" }, "CC-ERROR-1");
-      while (codeOf(answer) === "NO_LEADER" && performance.now() < deadline) {
+      while (rpcErrorCode(answer) === "NO_LEADER" && performance.now() < deadline) {
         answer = await connection.callMethod("kv/mget", { keys, consistency: "linearizable" }, "CC-ERROR-1");
       }
       verifyMatch({ result: { items: { $each: null } } }, answer, "CC-ERROR-1");
@@ -133,10 +133,10 @@ export const REJECTION_CHECKS: Check[] = [
     needs: { nodes: 3 },
     async run(context) {
       const namespace = String(context.servers.names["tenant"]);
-      const { leader, followers } = await rolesOf(context);
+      const { leader, followers } = await currentRoles(context);
       const [other = 1] = followers;
       const connection = await openStream(context, "CC-ERROR-1", leader);
-      await resultOf(connection, "kv/set", { namespace, key: "before", value: 1 }, "CC-ERROR-1");
+      await callForResult(connection, "kv/set", { namespace, key: "before", value: 1 }, "CC-ERROR-1");
       await limitFileSize(await context.servers.process("concordance", leader), FIRST_PAGE);
       await failing(connection, namespace);
       const failed = { status: 503, headers: { "retry-after": { $is: "text" } }, body: { error: { code: "STORAGE_FAILED" } } };
@@ -156,7 +156,7 @@ export const REJECTION_CHECKS: Check[] = [
       const again = await openStream(context, "CC-CLUSTER-5", leader);
       const params = { keys: ["before", "after"].map((key) => ({ namespace, key })), consistency: "linearizable" };
       let answer = await again.callMethod("kv/mget", params, "CC-CLUSTER-5");
-      while (codeOf(answer) === "NO_LEADER" && performance.now() < deadline + SLACK_MS) {
+      while (rpcErrorCode(answer) === "NO_LEADER" && performance.now() < deadline + SLACK_MS) {
         answer = await again.callMethod("kv/mget", params, "CC-CLUSTER-5");
       }
       verifyMatch({ result: { items: [{ key: "before" }, { key: "after" }] } }, answer, "CC-CLUSTER-5");
@@ -176,7 +176,7 @@ export const REJECTION_CHECKS: Check[] = [
       const kept: Json[] = [];
       const look = (frame: Record<string, Json>) => {
         if (isObject(frame["result"])) kept.push(frame["result"]["value"] as Json);
-        const code = codeOf(frame);
+        const code = rpcErrorCode(frame);
         verify(
           code === null || ["PROPOSAL_TIMEOUT", "SHUTTING_DOWN"].includes(code),
           "CC-ERROR-1",
@@ -191,7 +191,7 @@ export const REJECTION_CHECKS: Check[] = [
       await stopped;
       await context.servers.control("start", "concordance", 1);
       const again = await openStream(context, "CC-CLUSTER-5", "leader");
-      const { items } = await resultOf(again, "kv/list", { namespace, consistency: "linearizable" }, "CC-CLUSTER-5");
+      const { items } = await callForResult(again, "kv/list", { namespace, consistency: "linearizable" }, "CC-CLUSTER-5");
       const there = new Set((items as { value: Json }[]).map(({ value }) => value));
       verifyEqual(
         kept.filter((value) => !there.has(value)),
@@ -208,7 +208,7 @@ async function failing(connection: Connection, namespace: string): Promise<void>
   const deadline = performance.now() + SLACK_MS;
   while (performance.now() < deadline) {
     const answer = await connection.callMethod("kv/set", { namespace, key: "refused", value: "x".repeat(FIRST_PAGE) }, "CC-ERROR-1");
-    const code = codeOf(answer);
+    const code = rpcErrorCode(answer);
     if (code === "STORAGE_FAILED") return verifyMatch({ error: { code: -32012 } }, answer, "CC-ERROR-1");
     const isExpected = "result" in answer || code === "PROPOSAL_TIMEOUT";
     verify(isExpected, "CC-ERROR-1", "A write on a full disk returned the wrong result.", answer);

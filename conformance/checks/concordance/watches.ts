@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { awaitedLater } from "../../runner/awaited-later.ts";
 import type { Check } from "../../runner/check.ts";
 import { type Connection, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
-import { codeOf, resultOf } from "../../runner/rpc-answers.ts";
+import { callForResult, rpcErrorCode } from "../../runner/rpc-answers.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
 import { callAll, nextChange, numberedWrites, openStream } from "./calls.ts";
 
@@ -28,13 +28,13 @@ export const WATCH_CHECKS: Check[] = [
     async run(context) {
       const namespace = String(context.servers.names["tenant"]);
       const writer = await openStream(context, "CC-WATCH-2");
-      const { revision = 0 } = await resultOf(writer, "kv/list", { namespace, consistency: "linearizable" }, "CC-WATCH-2");
+      const { revision = 0 } = await callForResult(writer, "kv/list", { namespace, consistency: "linearizable" }, "CC-WATCH-2");
       const watchers = await Promise.all(Array.from({ length: WATCHERS }, () => openStream(context, "CC-WATCH-2")));
       const written = callAll(writer, numberedWrites(namespace, WRITES), "CC-WATCH-2", 30_000);
       const wanted = Array.from({ length: WRITES }, (_, at) => at);
       const seen = watchers.map(async (connection, at) => {
         await delay(at * 10);
-        await resultOf(connection, "watch/subscribe", { namespace, sinceRevision: revision }, "CC-WATCH-2");
+        await callForResult(connection, "watch/subscribe", { namespace, sinceRevision: revision }, "CC-WATCH-2");
         verifyEqual(
           await valuesOf(connection, WRITES, "CC-WATCH-2"),
           wanted,
@@ -62,7 +62,7 @@ export const WATCH_CHECKS: Check[] = [
         30_000,
       );
       verifyEqual(
-        answers.filter((answer) => codeOf(answer) !== null),
+        answers.filter((answer) => rpcErrorCode(answer) !== null),
         [],
         "CC-WATCH-6",
         "A subscription within the limit was rejected.",
@@ -70,13 +70,13 @@ export const WATCH_CHECKS: Check[] = [
       const tooMany = { error: { code: -32016, data: { code: "TOO_MANY_SUBSCRIPTIONS" } } };
       verifyMatch(tooMany, (await callAll(connection, [subscribe(most)], "CC-WATCH-6"))[0], "CC-WATCH-6");
       // Subscribing again to the same namespace does not count.
-      await resultOf(connection, "watch/subscribe", subscribe(0).params, "CC-WATCH-6");
-      const ended = await resultOf(connection, "watch/unsubscribe", { namespace: `${tenant}/1` }, "CC-WATCH-6");
+      await callForResult(connection, "watch/subscribe", subscribe(0).params, "CC-WATCH-6");
+      const ended = await callForResult(connection, "watch/unsubscribe", { namespace: `${tenant}/1` }, "CC-WATCH-6");
       verifyEqual(ended["unsubscribed"], true, "CC-WATCH-6", "The subscription did not exist.");
-      await resultOf(connection, "watch/subscribe", subscribe(most).params, "CC-WATCH-6");
-      await resultOf(connection, "kv/set", { namespace: `${tenant}/${most}`, key: "k", value: 1 }, "CC-WATCH-6");
-      await resultOf(connection, "kv/set", { namespace: `${tenant}/2`, key: "k", value: 2 }, "CC-WATCH-6");
-      await resultOf(connection, "kv/set", { namespace: `${tenant}/1`, key: "k", value: 3 }, "CC-WATCH-5");
+      await callForResult(connection, "watch/subscribe", subscribe(most).params, "CC-WATCH-6");
+      await callForResult(connection, "kv/set", { namespace: `${tenant}/${most}`, key: "k", value: 1 }, "CC-WATCH-6");
+      await callForResult(connection, "kv/set", { namespace: `${tenant}/2`, key: "k", value: 2 }, "CC-WATCH-6");
+      await callForResult(connection, "kv/set", { namespace: `${tenant}/1`, key: "k", value: 3 }, "CC-WATCH-5");
       const received = connection.frames
         .filter(({ method }) => method === "watch/change")
         .map(({ params }) => (params as JsonObject)["value"]);
@@ -93,12 +93,12 @@ export const WATCH_CHECKS: Check[] = [
       const namespace = String(context.servers.names["tenant"]);
       const [sleeper, reader, writer] = await Promise.all([1, 2, 3].map(() => openStream(context, "CC-WATCH-1")));
       if (!sleeper || !reader || !writer) throw new Error("Expected three connections.");
-      for (const connection of [sleeper, reader]) await resultOf(connection, "watch/subscribe", { namespace }, "CC-WATCH-1");
+      for (const connection of [sleeper, reader]) await callForResult(connection, "watch/subscribe", { namespace }, "CC-WATCH-1");
       sleeper.peer.pause();
       const value = "x".repeat(context.limit("valueBytes") / 2);
       const count = Math.ceil((context.limit("subscriberBufferBytes") * 3 + SYSTEM_BUFFER_BYTES) / value.length);
       const keys = Array.from({ length: count }, (_, at) => String(at));
-      for (const key of keys) await resultOf(writer, "kv/set", { namespace, key, value }, "CC-WATCH-1");
+      for (const key of keys) await callForResult(writer, "kv/set", { namespace, key, value }, "CC-WATCH-1");
       const read: Json[] = [];
       while (read.length < count) read.push((await nextChange(reader, "CC-WATCH-1"))["key"] as Json);
       verifyEqual(read, keys, "CC-WATCH-1", "Another subscriber received the wrong changes.");
@@ -112,7 +112,7 @@ export const WATCH_CHECKS: Check[] = [
       const had = sleeper.frames.filter(({ method }) => method === "watch/change").map(({ params }) => params as JsonObject);
       verify(had.length < count, "CC-WATCH-1", "A client that did not read received every change.");
       const again = await openStream(context, "CC-WATCH-2");
-      await resultOf(again, "watch/subscribe", { namespace, sinceRevision: had.at(-1)?.["revision"] ?? 0 }, "CC-WATCH-2");
+      await callForResult(again, "watch/subscribe", { namespace, sinceRevision: had.at(-1)?.["revision"] ?? 0 }, "CC-WATCH-2");
       const all = had.map(({ key }) => key);
       while (all.length < count) all.push((await nextChange(again, "CC-WATCH-2"))["key"]);
       verifyEqual(all, keys, "CC-WATCH-2", "The changes before and after reconnecting are not complete.");
@@ -126,7 +126,7 @@ export const WATCH_CHECKS: Check[] = [
     async run(context) {
       const namespace = String(context.servers.names["tenant"]);
       const connection = await openStream(context, "CC-REST-4");
-      const { revision } = await resultOf(connection, "kv/set", { namespace, key: "k", value: 0 }, "CC-REST-4");
+      const { revision } = await callForResult(connection, "kv/set", { namespace, key: "k", value: 0 }, "CC-REST-4");
       const poll = (waitMs: number) =>
         context.request({
           service: "concordance",
@@ -135,12 +135,12 @@ export const WATCH_CHECKS: Check[] = [
         });
       const began = performance.now();
       const waiting = awaitedLater(poll(context.limit("longPoll")));
-      await resultOf(connection, "kv/set", { namespace: `${namespace}-other`, key: "k", value: 0 }, "CC-REST-4");
+      await callForResult(connection, "kv/set", { namespace: `${namespace}-other`, key: "k", value: 0 }, "CC-REST-4");
       await delay(300);
-      await resultOf(connection, "kv/set", { namespace, key: "k", value: 1 }, "CC-REST-4");
+      await callForResult(connection, "kv/set", { namespace, key: "k", value: 1 }, "CC-REST-4");
       verifyMatch({ status: 200, body: { changes: [{ value: 1 }] } }, (await waiting) as unknown as Json, "CC-REST-4");
       verify(performance.now() - began < context.limit("longPoll"), "CC-REST-4", "The long poll did not return at the change.");
-      const { revision: last } = await resultOf(connection, "kv/get", { namespace, key: "k" }, "CC-REST-4");
+      const { revision: last } = await callForResult(connection, "kv/get", { namespace, key: "k" }, "CC-REST-4");
       const quiet = performance.now();
       const path = `/api/v1/changes?namespace=${namespace}&since=${String(last)}&waitMs=1000`;
       const answer = await context.request({ service: "concordance", method: "GET", path });

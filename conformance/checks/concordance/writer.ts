@@ -6,10 +6,10 @@ import { isObject } from "../../trace/match.ts";
 import { callAll, openStream } from "./calls.ts";
 
 /** Number of concurrent calls. */
-const AT_ONCE = 10;
+const CONCURRENT_WRITES = 10;
 
 /** Writes numbers that no other writer uses, each once, and records the acknowledged ones. Tolerates the death of its node. */
-export class Writer {
+export class NumberWriter {
   readonly acknowledged: number[] = [];
   readonly #scene: CheckContext;
   readonly #namespace: string;
@@ -33,8 +33,8 @@ export class Writer {
   }
 
   async #some(connection: Connection): Promise<void> {
-    const values = Array.from({ length: AT_ONCE }, (_, at) => this.#next + at * this.#step);
-    this.#next += AT_ONCE * this.#step;
+    const values = Array.from({ length: CONCURRENT_WRITES }, (_, at) => this.#next + at * this.#step);
+    this.#next += CONCURRENT_WRITES * this.#step;
     const calls = values.map((value) => ({
       method: "kv/set",
       params: { namespace: this.#namespace, key: String(value).padStart(8, "0"), value },

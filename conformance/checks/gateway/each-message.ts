@@ -4,7 +4,7 @@ import { neededPermissions } from "../../target/needed-permissions.ts";
 import type { JsonObject } from "../../trace/format.ts";
 
 /** A valid message with the permissions that it requires. */
-export interface Sample {
+export interface MessageSample {
   message: JsonObject & { type: string };
   reply: string;
   permissions: string[];
@@ -18,7 +18,7 @@ const NO_PROCESS = "00000000-0000-4000-8000-000000000002";
 /** Messages whose values depend on what the agent offers. */
 const FOR_AGENTS: ReadonlySet<string> = new Set(["set_mode", "set_option"]);
 /** Required fields of messages besides `type` and `sessionId`. Messages not listed here have none. */
-const FIELDS: Readonly<Record<string, JsonObject>> = {
+const REQUIRED_FIELDS: Readonly<Record<string, JsonObject>> = {
   authenticate: { token: "no.such.token" },
   create_session: { agentType: "echo" },
   rename_session: { name: "Another name" },
@@ -44,7 +44,7 @@ const FIELDS: Readonly<Record<string, JsonObject>> = {
   set_option: { optionId: "none", value: true },
 };
 /** Required fields of `manage_members` by action. */
-const ACTIONS: Readonly<Record<string, JsonObject>> = {
+const MEMBER_ACTION_FIELDS: Readonly<Record<string, JsonObject>> = {
   list: {},
   add: { userId: "somebody-new", role: "viewer" },
   set_role: { userId: "nobody-here", role: "viewer" },
@@ -52,20 +52,20 @@ const ACTIONS: Readonly<Record<string, JsonObject>> = {
 };
 
 /** Returns each message of the spec, once for each permission that it may require. `delete_session` comes last. */
-export function eachMessage({ spec }: CheckContext, sessionId: string): Sample[] {
-  const samples = spec.gateway.messages.flatMap((message) => samplesOf(message, sessionId));
-  const isLast = ({ message }: Sample) => message.type === "delete_session";
+export function eachMessage({ spec }: CheckContext, sessionId: string): MessageSample[] {
+  const samples = spec.gateway.messages.flatMap((message) => messageSamples(message, sessionId));
+  const isLast = ({ message }: MessageSample) => message.type === "delete_session";
   return [...samples.filter((sample) => !isLast(sample)), ...samples.filter(isLast)];
 }
 
-function samplesOf(model: MessageModel, sessionId: string): Sample[] {
+function messageSamples(model: MessageModel, sessionId: string): MessageSample[] {
   const { type, reply, permissionWhen, sessionProperty } = model;
   const isAboutSession = sessionProperty !== null;
   const isForAgent = FOR_AGENTS.has(type);
-  const bare = { type, ...(isAboutSession ? { [sessionProperty]: sessionId } : {}), ...FIELDS[type] };
+  const bare = { type, ...(isAboutSession ? { [sessionProperty]: sessionId } : {}), ...REQUIRED_FIELDS[type] };
   if (permissionWhen === null) return [{ message: bare, reply, permissions: neededPermissions(model), isAboutSession, isForAgent }];
   return Object.entries(permissionWhen.byValue).map(([value, needed]) => ({
-    message: { ...bare, [permissionWhen.property]: value, ...ACTIONS[value] },
+    message: { ...bare, [permissionWhen.property]: value, ...MEMBER_ACTION_FIELDS[value] },
     reply,
     permissions: neededPermissions({ ...model, permission: needed }),
     isAboutSession,

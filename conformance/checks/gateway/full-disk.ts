@@ -3,7 +3,7 @@ import type { Check } from "../../runner/check.ts";
 import { type Connection, verify, verifyMatch } from "../../runner/connection.ts";
 import { limitFileSize } from "../../target/full-disk.ts";
 import type { JsonObject } from "../../trace/format.ts";
-import { createSession, endOf, join, runTurn } from "./session-steps.ts";
+import { createSession, join, runTurn, waitForTurnEnd } from "./session-steps.ts";
 
 const RETRY_MS = 100;
 /** Time for the server to notice that the disk has space again. */
@@ -21,7 +21,7 @@ export const FULL_DISK_CHECKS: readonly Check[] = [
       const connection = await context.connect();
       const sessionId = await createSession(connection, "echo");
       await join(connection, sessionId);
-      await endOf(connection, await runTurn(connection, sessionId, "Before"));
+      await waitForTurnEnd(connection, await runTurn(connection, sessionId, "Before"));
       const before = await connection.ask({ type: "get_events", sessionId }, "WS-EVENTS-1");
       const server = await context.servers.process("gateway");
       await limitFileSize(server, 1);

@@ -8,7 +8,7 @@ import { createSession, readLog } from "./session-steps.ts";
 const NOBODY = "00000000-0000-4000-8000-000000000000";
 
 /** Returns everything that a client can see of a tenant and a session, to detect changes. */
-async function stateOf(context: CheckContext, sessionId: string): Promise<unknown> {
+async function visibleState(context: CheckContext, sessionId: string): Promise<unknown> {
   const connection = await context.connect();
   const sessions = await connection.ask({ type: "list_sessions", includeArchived: true }, "WS-SESSION-3");
   const members = await connection.ask({ type: "manage_members", action: "list" }, "WS-MEMBER-2");
@@ -53,7 +53,7 @@ export const MESSAGE_CHECKS: readonly Check[] = [
     async run(context) {
       const owner = await context.connect();
       const sessionId = await createSession(owner, "echo");
-      const before = await stateOf(context, sessionId);
+      const before = await visibleState(context, sessionId);
       const connection = await context.open({ path: "/ws", as: null }, "WS-AUTH-4");
       await connection.until({ type: "connected" }, "WS-AUTH-4");
       const early = new Set(context.spec.gateway.messages.filter((one) => one.beforeAuthentication).map(({ type }) => type));
@@ -61,7 +61,7 @@ export const MESSAGE_CHECKS: readonly Check[] = [
         const answer = await connection.ask(message, "WS-AUTH-4");
         verifyMatch({ type: "error", code: "UNAUTHENTICATED", messageType: message.type }, answer, "WS-AUTH-4");
       }
-      verifyEqual(await stateOf(context, sessionId), before, "WS-AUTH-4", "A rejected message had an effect.");
+      verifyEqual(await visibleState(context, sessionId), before, "WS-AUTH-4", "A rejected message had an effect.");
     },
   },
   {
@@ -72,7 +72,7 @@ export const MESSAGE_CHECKS: readonly Check[] = [
     async run(context) {
       const owner = await context.connect();
       const sessionId = await createSession(owner, "echo");
-      const before = await stateOf(context, sessionId);
+      const before = await visibleState(context, sessionId);
       const stranger = await context.connect("stranger");
       const answerTo = async (message: JsonObject) => {
         const { ref: _ref, sessionId: _session, ...answer } = await stranger.ask(message, "WS-SESSION-8");
@@ -88,7 +88,7 @@ export const MESSAGE_CHECKS: readonly Check[] = [
           `\`${message.type}\` reveals whether a session of another tenant exists.`,
         );
       }
-      verifyEqual(await stateOf(context, sessionId), before, "WS-TENANT-1", "A rejected message had an effect.");
+      verifyEqual(await visibleState(context, sessionId), before, "WS-TENANT-1", "A rejected message had an effect.");
     },
   },
   ...["owner", "admin", "billing_admin", "member", "viewer"].map(
@@ -104,13 +104,13 @@ export const MESSAGE_CHECKS: readonly Check[] = [
         const connection = await context.connect(role);
         const samples = eachMessage(context, sessionId).filter(({ permissions }) => permissions.length > 0);
         const isGranted = ({ permissions }: (typeof samples)[number]) => permissions.every((permission) => granted.includes(permission));
-        const before = await stateOf(context, sessionId);
+        const before = await visibleState(context, sessionId);
         for (const { message, permissions } of samples.filter((sample) => !isGranted(sample))) {
           const answer = await connection.ask(message, "WS-ROLE-1");
           verifyMatch({ type: "error", code: "FORBIDDEN", messageType: message.type }, answer, "WS-ROLE-1");
           verify(!connection.isClosed, "WS-ROLE-1", `The connection was closed because ${permissions.join(" or ")} is missing.`);
         }
-        verifyEqual(await stateOf(context, sessionId), before, "WS-ROLE-1", "A rejected message had an effect.");
+        verifyEqual(await visibleState(context, sessionId), before, "WS-ROLE-1", "A rejected message had an effect.");
         for (const { message, isForAgent } of samples.filter(isGranted)) {
           const { type, code } = await connection.ask(message, "WS-ROLE-2");
           const isAllowed = code !== "FORBIDDEN" && (code !== "INVALID_MESSAGE" || isForAgent);

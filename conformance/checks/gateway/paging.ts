@@ -1,7 +1,7 @@
 import type { Check } from "../../runner/check.ts";
 import { verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
 import type { JsonObject } from "../../trace/format.ts";
-import { createSession, endOf, eventsOf, join, readLog, runTurn, TURN_MS } from "./session-steps.ts";
+import { createSession, durableEvents, join, readLog, runTurn, TURN_MS, waitForTurnEnd } from "./session-steps.ts";
 
 /** More sessions than fit on the largest page. */
 const SESSIONS = 205;
@@ -65,10 +65,10 @@ export const PAGING_CHECKS: readonly Check[] = [
       const turns: string[] = [];
       for (let turn = 0; turn < TURNS; turn += 1) {
         turns.push(await runTurn(connection, sessionId, `flood ${TURN_KIB}`, { whenBusy: "queue" }));
-        await endOf(connection, turns.at(-1) ?? "");
+        await waitForTurnEnd(connection, turns.at(-1) ?? "");
       }
       await connection.until({ type: "session_state", status: "ready" }, "WS-STATE-1");
-      const live = eventsOf(context, connection.frames, sessionId);
+      const live = durableEvents(context, connection.frames, sessionId);
       const most = context.limit("eventsPageBytes");
       const reader = await context.connect();
       const page = await reader.ask({ type: "get_events", sessionId, limit: 1000 }, "WS-EVENTS-1", TURN_MS);

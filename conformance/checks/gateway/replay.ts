@@ -4,7 +4,7 @@ import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { type Connection, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
 import type { JsonObject } from "../../trace/format.ts";
-import { createSession, ENDS, endOf, eventsOf, join, readLog, runTurn, TURN_MS } from "./session-steps.ts";
+import { createSession, durableEvents, ENDS, join, readLog, runTurn, TURN_MS, waitForTurnEnd } from "./session-steps.ts";
 
 /** Number of clients that join during a turn, each with another cursor. */
 const JOINERS = 12;
@@ -42,10 +42,10 @@ export const REPLAY_CHECKS: readonly Check[] = [
     async run(context) {
       const { connection, sessionId, turnId } = await streaming(context);
       const joiners: { connection: Connection; afterSeq: number }[] = [];
-      const ending = awaitedLater(endOf(connection, turnId));
+      const ending = awaitedLater(waitForTurnEnd(connection, turnId));
       for (let index = 0; index < JOINERS; index += 1) {
         const joiner = await context.connect();
-        const afterSeq = Math.max(0, Number(eventsOf(context, connection.frames, sessionId).at(-1)?.["seq"] ?? 0) - 3 * index);
+        const afterSeq = Math.max(0, Number(durableEvents(context, connection.frames, sessionId).at(-1)?.["seq"] ?? 0) - 3 * index);
         joiner.send({ type: "join_session", sessionId, afterSeq });
         joiners.push({ connection: joiner, afterSeq });
         await delay(PACE_MS * 5);
@@ -54,7 +54,7 @@ export const REPLAY_CHECKS: readonly Check[] = [
       const log = await readLog(connection, sessionId);
       for (const joiner of joiners) {
         await readTo(joiner.connection, sessionId, Number(seq), "WS-JOIN-2");
-        const seen = eventsOf(context, joiner.connection.frames, sessionId).filter((event) => Number(event["seq"]) <= Number(seq));
+        const seen = durableEvents(context, joiner.connection.frames, sessionId).filter((event) => Number(event["seq"]) <= Number(seq));
         verifyEqual(
           seen,
           log.slice(joiner.afterSeq, Number(seq)),
@@ -79,13 +79,13 @@ export const REPLAY_CHECKS: readonly Check[] = [
       await join(connection, sessionId);
       const prompt = "think One\nsay Two\ntool search\nfail thing\nwrite a.txt hello\nplan one, two\nrun echo hi\nusage 12\nsay Thrée";
       const turnId = await runTurn(connection, sessionId, prompt);
-      await endOf(connection, turnId);
+      await waitForTurnEnd(connection, turnId);
       await connection.until({ type: "session_state", status: "ready" }, "WS-STATE-1");
-      const live = eventsOf(context, connection.frames, sessionId);
+      const live = durableEvents(context, connection.frames, sessionId);
       verifyEqual(await readLog(connection, sessionId), live, "WS-LOG-4", "The events of `get_events` differ from the live ones.");
       const late = await context.connect();
       await join(late, sessionId);
-      verifyEqual(eventsOf(context, late.frames, sessionId), live, "WS-LOG-4", "The replayed events differ from the live ones.");
+      verifyEqual(durableEvents(context, late.frames, sessionId), live, "WS-LOG-4", "The replayed events differ from the live ones.");
       const path = `/api/v1/sessions/${sessionId}/events?afterSeq=0`;
       const stream = await context.open({ path, sse: true, headers: { accept: "text/event-stream" } }, "WS-LOG-4");
       const streamed: unknown[] = [];
@@ -121,7 +121,7 @@ export const REPLAY_CHECKS: readonly Check[] = [
       for (const connection of connections) {
         await readTo(connection, sessionId, last, "WS-LOG-3");
         verifyEqual(
-          eventsOf(context, connection.frames, sessionId).slice(0, last),
+          durableEvents(context, connection.frames, sessionId).slice(0, last),
           log,
           "WS-LOG-3",
           "A client received different events, or in a different order.",
@@ -149,14 +149,14 @@ export const REPLAY_CHECKS: readonly Check[] = [
         await context.servers.control("kill", "gateway");
         for (const { connection, sessionId } of playing) {
           await connection.closed("WS-LOG-2");
-          seen.set(sessionId, eventsOf(context, connection.frames, sessionId));
+          seen.set(sessionId, durableEvents(context, connection.frames, sessionId));
         }
         await context.servers.control("start", "gateway");
       }
       const after = await context.connect();
       for (const [sessionId, events] of seen) {
         await join(after, sessionId, 0, "WS-LOG-2");
-        const log = eventsOf(context, after.frames, sessionId);
+        const log = durableEvents(context, after.frames, sessionId);
         verifyEqual(log.slice(0, events.length), events, "WS-LOG-2", "Events that a client received are missing or have changed.");
       }
       for (const [clientTurnId, { sessionId, turnId }] of accepted) {

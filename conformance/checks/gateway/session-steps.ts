@@ -32,12 +32,12 @@ export async function runTurn(connection: Connection, sessionId: string, text: s
 }
 
 /** Waits for the event that ends a turn. @throws RuleBroken on a timeout */
-export function endOf(connection: Connection, turnId: string, rule = "WS-TURN-2"): Promise<JsonObject> {
+export function waitForTurnEnd(connection: Connection, turnId: string, rule = "WS-TURN-2"): Promise<JsonObject> {
   return connection.until({ turnId, type: { $oneOf: ENDS } }, rule, new Map(), TURN_MS);
 }
 
 /** Selects the durable events of a session from received frames, in the order received. */
-export function eventsOf(context: CheckContext, frames: readonly JsonObject[], sessionId: string): JsonObject[] {
+export function durableEvents(context: CheckContext, frames: readonly JsonObject[], sessionId: string): JsonObject[] {
   const durable = new Set(context.spec.gateway.events.filter((event) => event.durable).map(({ type }) => type));
   return frames.filter((frame) => frame["sessionId"] === sessionId && durable.has(String(frame["type"])));
 }

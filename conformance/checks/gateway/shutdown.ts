@@ -1,7 +1,7 @@
 import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { Connection, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
-import { createSession, ENDS, eventsOf, join, readLog, runTurn } from "./session-steps.ts";
+import { createSession, durableEvents, ENDS, join, readLog, runTurn } from "./session-steps.ts";
 
 /** Tolerance for delays on a busy machine. */
 const SLACK_MS = 5000;
@@ -56,7 +56,7 @@ export const SHUTDOWN_CHECKS: readonly Check[] = [
       const log = await readLog(back, sessionId);
       const ends = log.filter((event) => event["turnId"] === turnId && ENDS.includes(String(event["type"])));
       verifyEqual(ends.length, 1, "WS-TURN-2", "The running turn did not end exactly once.");
-      const seen = eventsOf(context, busy.frames, sessionId);
+      const seen = durableEvents(context, busy.frames, sessionId);
       verifyEqual(log.slice(0, seen.length), seen, "WS-LOG-2", "Events that a client received are missing after the restart.");
     },
   },

@@ -2,7 +2,7 @@ import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { type Connection, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
 import type { JsonObject } from "../../trace/format.ts";
-import { createSession, endOf, eventsOf, join, runTurn, TURN_MS } from "./session-steps.ts";
+import { createSession, durableEvents, join, runTurn, TURN_MS, waitForTurnEnd } from "./session-steps.ts";
 
 /** Text of a turn in KiB, which fits into one event. It is sent twice: in chunks, and again in the last event. */
 const TURN_KIB = 700;
@@ -18,7 +18,7 @@ async function floodBeside(context: CheckContext, active: Connection, sessionId:
   const asking = await context.connect();
   for (let turn = 0; turn < turns; turn += 1) {
     const turnId = await runTurn(asking, sessionId, `flood ${TURN_KIB}`, { whenBusy: "queue" });
-    await endOf(active, turnId, "WS-SLOW-2");
+    await waitForTurnEnd(active, turnId, "WS-SLOW-2");
   }
   const asked = performance.now();
   verifyMatch({ type: "pong" }, await asking.ask({ type: "ping" }, "WS-SLOW-2"), "WS-SLOW-2");
@@ -29,7 +29,7 @@ async function floodBeside(context: CheckContext, active: Connection, sessionId:
 
 /** Reads until an event arrives. Resolves with the close code if the connection closes before, otherwise with null. @throws RuleBroken */
 async function readOn(connection: Connection, context: CheckContext, sessionId: string, last: number): Promise<number | null> {
-  while (Number(eventsOf(context, connection.frames.slice(-1), sessionId)[0]?.["seq"] ?? 0) < last) {
+  while (Number(durableEvents(context, connection.frames.slice(-1), sessionId)[0]?.["seq"] ?? 0) < last) {
     if ((await connection.poll(TURN_MS)) === null) return (await connection.closed("WS-SLOW-1", 0)).code;
   }
   return null;
@@ -58,11 +58,11 @@ export const SLOW_READER_CHECKS: readonly Check[] = [
         slow.peer.pause();
         await floodBeside(context, active, sessionId, turns);
         slow.peer.resume();
-        const last = Number(eventsOf(context, active.frames, sessionId).at(-1)?.["seq"] ?? 0);
+        const last = Number(durableEvents(context, active.frames, sessionId).at(-1)?.["seq"] ?? 0);
         const code = await readOn(slow, context, sessionId, last);
         wasClosedAsSlow = code === 4408;
         verify(code === null || code === 4408 || code === 1006, "WS-SLOW-1", "Wrong close code.", code);
-        const got = eventsOf(context, slow.frames, sessionId);
+        const got = durableEvents(context, slow.frames, sessionId);
         const bytes = got.reduce((sum, event) => sum + Buffer.byteLength(JSON.stringify(event)), 0);
         verify(bytes < context.limit("sendBufferBytes") + KERNELS_BYTES, "WS-SLOW-1", "More data was buffered than allowed.", bytes);
         verify(
@@ -77,8 +77,8 @@ export const SLOW_READER_CHECKS: readonly Check[] = [
       verify(wasClosedAsSlow, "WS-SLOW-1", "No connection was closed with the code for slow consumers.");
       const back = await context.connect();
       await join(back, sessionId, seen.length, "WS-SLOW-1");
-      const all = eventsOf(context, active.frames, sessionId);
-      const whole = [...seen, ...eventsOf(context, back.frames, sessionId)];
+      const all = durableEvents(context, active.frames, sessionId);
+      const whole = [...seen, ...durableEvents(context, back.frames, sessionId)];
       verifyEqual(whole.slice(0, all.length), all, "WS-SLOW-1", "Events are missing, or differ from the live ones.");
     },
   },

@@ -44,7 +44,7 @@ export const ACCESS_CHECKS: readonly Check[] = [
     needs: {},
     async run(context) {
       const place = await createResources(context);
-      const before = await stateOf(context, place);
+      const before = await visibleState(context, place);
       for (const { name: role, permissions } of context.spec.gateway.roles) {
         for (const operation of authenticatedOperations(context)) {
           const isAllowed = neededPermissions(operation).every((permission) => permissions.includes(permission));
@@ -61,7 +61,7 @@ export const ACCESS_CHECKS: readonly Check[] = [
           verifyMatch({ status: FORBIDDEN, body: { code: "FORBIDDEN" } }, { status, body, what }, "REST-ROLE-1");
         }
       }
-      verifyEqual(await stateOf(context, place), before, "REST-ROLE-1", "A forbidden request had an effect.");
+      verifyEqual(await visibleState(context, place), before, "REST-ROLE-1", "A forbidden request had an effect.");
     },
   },
   {
@@ -88,7 +88,7 @@ export const ACCESS_CHECKS: readonly Check[] = [
     needs: {},
     async run(context) {
       const place = await createResources(context);
-      const before = await stateOf(context, place);
+      const before = await visibleState(context, place);
       for (const operation of authenticatedOperations(context).filter(({ path }) => path.includes("{"))) {
         // `PUT` creates a device of the caller. Repositories are GitHub's, and belong to no tenant.
         if (operation.method === "PUT" || operation.path.startsWith("/api/v1/github/")) continue;
@@ -105,7 +105,7 @@ export const ACCESS_CHECKS: readonly Check[] = [
           verify(!text.includes(id), "REST-TENANT-1", `${operation.path} reveals data of another tenant.`, text);
         }
       }
-      verifyEqual(await stateOf(context, place), before, "REST-TENANT-1", "A request from another tenant had an effect.");
+      verifyEqual(await visibleState(context, place), before, "REST-TENANT-1", "A request from another tenant had an effect.");
     },
   },
 ];
@@ -123,7 +123,7 @@ async function createResources(context: CheckContext): Promise<PathIds> {
 }
 
 /** Reads everything that the owner can see, to detect changes. */
-async function stateOf(context: CheckContext, { sessionId, projectId }: PathIds): Promise<Json[]> {
+async function visibleState(context: CheckContext, { sessionId, projectId }: PathIds): Promise<Json[]> {
   const paths = [
     `sessions/${sessionId}`,
     `sessions/${sessionId}/events`,

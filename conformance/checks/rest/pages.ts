@@ -2,7 +2,7 @@ import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
-import { createSession, endOf, join, runTurn } from "../gateway/session-steps.ts";
+import { createSession, join, runTurn, waitForTurnEnd } from "../gateway/session-steps.ts";
 
 const MANY = 45;
 /** A page size that does not divide `MANY`. */
@@ -86,7 +86,7 @@ export const PAGE_CHECKS: readonly Check[] = [
           after,
           connection: await context.open({ path, sse: true, headers: { "last-event-id": String(after) } }, "REST-SSE-1"),
         });
-        await endOf(connection, turnId);
+        await waitForTurnEnd(connection, turnId);
         last = Number((await connection.until({ type: "session_state", status: "ready" }, "WS-STATE-1"))["seq"]);
       }
       const log = (await pagesOf(context, `sessions/${sessionId}/events`, 50)).flat();

@@ -9,7 +9,7 @@ import { LACKS } from "../../target/running/lacks.ts";
 import { MissingPrerequisite } from "../../target/target.ts";
 import { TemporaryFolder } from "../../target/temporary-folder.ts";
 import type { JsonObject } from "../../trace/format.ts";
-import { createSession, endOf, join, runTurn, TURN_MS } from "../gateway/session-steps.ts";
+import { createSession, join, runTurn, TURN_MS, waitForTurnEnd } from "../gateway/session-steps.ts";
 
 const FORK = "REST-FORK-4";
 const FAILURES = "REST-COMPARISON-5";
@@ -68,7 +68,7 @@ async function forkWithSource(context: CheckContext, repositoryId: string): Prom
   const fork = await create(context, `sessions/${await createSession(connection, "echo")}/fork`, body, FORK);
   await join(connection, fork);
   // A turn waits for the clone.
-  await endOf(connection, await runTurn(connection, fork, "Hello"));
+  await waitForTurnEnd(connection, await runTurn(connection, fork, "Hello"));
   verifyMatch({ content: "one" }, await connection.ask({ type: "read_file", sessionId: fork, path: "value" }, FORK), FORK);
   const again = await context.request({ method: "POST", path: `/api/v1/sessions/${fork}/fork`, body });
   verifyMatch({ code: "INVALID_MESSAGE" }, again.body, FORK);

@@ -8,7 +8,7 @@ import { FaultyProxy } from "./faulty-proxy.ts";
 import type { RealGateway } from "./real-gateway.ts";
 
 /** Options of the actions without a time limit. No limit ends them, and no request is repeated because its response is slow. */
-const PATIENT = { requestTimeoutMs: 600_000, handshakeTimeoutMs: 600_000, probeAfterMs: 600_000 };
+const LONG_TIMEOUTS = { requestTimeoutMs: 600_000, handshakeTimeoutMs: 600_000, probeAfterMs: 600_000 };
 const DELAYS = { minDelayMs: 50, maxDelayMs: 5000 };
 /** Time by which the driver's clock may pass a time limit, in ms. It is below the SDKs' other limits, which must not end the action. */
 const SLACK_MS = 6000;
@@ -36,7 +36,7 @@ export async function runFailure(
     const [{ port, sessionId }] = await Promise.all([gateway.session(), driver.ready()]);
     const { path = "", tokenHangs, buffers, handshakeTimeoutMs } = row;
     for (const expected of row.expect) {
-      const limits = expected.timeLimitMs === undefined ? PATIENT : { requestTimeoutMs: expected.timeLimitMs };
+      const limits = expected.timeLimitMs === undefined ? LONG_TIMEOUTS : { requestTimeoutMs: expected.timeLimitMs };
       const options = { ...DELAYS, ...limits, ...(handshakeTimeoutMs === undefined ? {} : { handshakeTimeoutMs }) };
       for (const action of expected.actions) {
         const proxy = new FaultyProxy(port, row.proxy, action === "resume");
@@ -93,7 +93,7 @@ async function runCell(
   const start = performance.now();
   const outcome = await use({ text, streams, abortAfterMs });
   const ms = Math.round(performance.now() - start);
-  const problem = departureOf(expected, outcome);
+  const problem = outcomeMismatch(expected, outcome);
   if (problem !== null) return problem;
   if (ms < (expected.atLeastMs ?? 0)) return `took ${ms} ms, expected at least ${expected.atLeastMs}`;
   if (proxy.requests !== (expected.requests ?? proxy.requests)) return `sent ${proxy.requests} requests, expected ${expected.requests}`;
@@ -105,7 +105,7 @@ async function runCell(
 }
 
 /** Describes how an outcome differs from the expected one; returns null if it does not. Pure. */
-function departureOf({ fails, code, says }: Expectation, outcome: Outcome): string | null {
+function outcomeMismatch({ fails, code, says }: Expectation, outcome: Outcome): string | null {
   const pattern = new RegExp(says ?? "");
   if ("error" in outcome) {
     const { error } = outcome;

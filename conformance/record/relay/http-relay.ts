@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { request as begin, type IncomingMessage, type ServerResponse } from "node:http";
-import { bodyOf, headersOf, jsonOr } from "../../wire/body.ts";
-import { EventBlocks } from "../../wire/event-blocks.ts";
+import { headersOf, jsonOrText, readBody } from "../../wire/body.ts";
+import { EventStreamParser } from "../../wire/event-blocks.ts";
 import type { Recording } from "./recording.ts";
 import { requestHeadOf } from "./request-head.ts";
 
@@ -20,7 +20,7 @@ export class HttpRelay {
 
   async pass(request: IncomingMessage, response: ServerResponse): Promise<void> {
     try {
-      const body = await bodyOf(request);
+      const body = await readBody(request);
       const headers = Object.fromEntries(Object.entries(request.headers).filter(([name]) => !OWN_TO_A_CONNECTION.test(name)));
       const length = body.byteLength === 0 ? {} : { "content-length": String(body.byteLength) };
       const outgoing = begin(`${this.#to}${request.url}`, { method: request.method, headers: { ...headers, ...length }, agent: false });
@@ -47,12 +47,12 @@ export class HttpRelay {
     response: ServerResponse,
     place: ReturnType<Recording["place"]>,
   ): Promise<void> {
-    const answer = await bodyOf(incoming);
+    const answer = await readBody(incoming);
     place({
       kind: "request",
       method: request.method ?? "GET",
       body: String(body),
-      answer: { status: incoming.statusCode ?? 0, headers: headersOf(incoming), body: jsonOr(answer) },
+      answer: { status: incoming.statusCode ?? 0, headers: headersOf(incoming), body: jsonOrText(answer) },
       ...requestHeadOf(request),
     });
     response.end(answer);
@@ -60,7 +60,7 @@ export class HttpRelay {
 
   #stream(request: IncomingMessage, incoming: IncomingMessage, response: ServerResponse): void {
     const on = this.#recording.name();
-    const blocks = new EventBlocks();
+    const blocks = new EventStreamParser();
     let isOver = false;
     const end = (by: "client" | "server") => {
       if (!isOver) this.#recording.add({ kind: "closed", on, by, code: 0 });

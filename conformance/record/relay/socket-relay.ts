@@ -2,12 +2,12 @@ import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import { type RawData, WebSocket, WebSocketServer } from "ws";
 import type { Json } from "../../trace/format.ts";
-import { bodyOf, headersOf, jsonOr } from "../../wire/body.ts";
+import { headersOf, jsonOrText, readBody } from "../../wire/body.ts";
 import type { Recording } from "./recording.ts";
-import { offerOf, requestHeadOf } from "./request-head.ts";
+import { offeredSubprotocols, requestHeadOf } from "./request-head.ts";
 
 /** Upper bound for the size of a frame, far above any that either side sends. */
-const LARGEST_FRAME = 256 * 1024 * 1024;
+const MAX_FRAME_BYTES = 256 * 1024 * 1024;
 /** Headers that belong to a single connection, and are not forwarded. */
 const OWN_TO_A_CONNECTION = /^(host|connection|upgrade|sec-websocket-.*)$/;
 /** Close codes that are reported locally and must not be sent. */
@@ -29,12 +29,12 @@ export class SocketRelay {
 
   /** Opens the same connection to the server, and forwards its response to the client. */
   pass(request: IncomingMessage, socket: Duplex, head: Buffer): void {
-    const offer = offerOf(request);
+    const offer = offeredSubprotocols(request);
     const headers = Object.fromEntries(Object.entries(request.headers).filter(([name]) => !OWN_TO_A_CONNECTION.test(name)));
     const server = new WebSocket(`${this.#to}${request.url}`, offer, {
       headers: headers as Record<string, string>,
       perMessageDeflate: false,
-      maxPayload: LARGEST_FRAME,
+      maxPayload: MAX_FRAME_BYTES,
     });
     socket.on("error", () => server.terminate());
     server.on("unexpected-response", (_request, response) => void this.#reject(request, socket, response));
@@ -45,7 +45,7 @@ export class SocketRelay {
       const accepting = new WebSocketServer({
         noServer: true,
         perMessageDeflate: false,
-        maxPayload: LARGEST_FRAME,
+        maxPayload: MAX_FRAME_BYTES,
         handleProtocols: () => server.protocol || false,
       });
       accepting.handleUpgrade(request, socket, head, (client) => this.#join(request, offer, client, server));
@@ -69,7 +69,7 @@ export class SocketRelay {
     });
     server.on("message", (data, isBinary) => {
       if (isOver) return;
-      this.#recording.add({ kind: "received", on, frame: jsonOr(bufferOf(data)) as Json });
+      this.#recording.add({ kind: "received", on, frame: jsonOrText(bufferOf(data)) as Json });
       client.send(data, { binary: isBinary });
     });
     for (const [end, other, by] of [
@@ -89,14 +89,14 @@ export class SocketRelay {
   }
 
   async #reject(request: IncomingMessage, socket: Duplex, response: IncomingMessage): Promise<void> {
-    const body = await bodyOf(response);
+    const body = await readBody(response);
     const headers = headersOf(response);
     const status = response.statusCode ?? 0;
     this.#recording.add({
       kind: "refused",
       on: this.#recording.name(),
-      offer: offerOf(request),
-      answer: { status, headers, body: jsonOr(body) },
+      offer: offeredSubprotocols(request),
+      answer: { status, headers, body: jsonOrText(body) },
       ...requestHeadOf(request),
     });
     const lines = Object.entries(headers)

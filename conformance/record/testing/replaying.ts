@@ -1,6 +1,6 @@
 import type { CheckContext } from "../../runner/check-context.ts";
 import { Connection } from "../../runner/connection.ts";
-import { checkOf } from "../../runner/run-trace.ts";
+import { traceCheck } from "../../runner/run-trace.ts";
 import type { Json } from "../../trace/format.ts";
 import { parseTrace } from "../../trace/parse.ts";
 import { Inbox } from "../../wire/inbox.ts";
@@ -19,7 +19,7 @@ export async function replayAgainst(profile: string, text: string, observed: rea
     tryOpen: async () => new Connection(new SeenPeer(observed, names.shift() ?? ""), [], ({ type }) => type === "heartbeat", "WS-FRAME-7"),
     request: async () => answers.shift(),
   };
-  await checkOf(parseTrace(`${profile}/recorded`, text)).run(context as unknown as CheckContext);
+  await traceCheck(parseTrace(`${profile}/recorded`, text)).run(context as unknown as CheckContext);
 }
 
 /** A connection that has already received everything observed on it. */

@@ -1,5 +1,5 @@
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
-import { operationOf } from "../../monitors/rest-shape.ts";
+import { findOperation } from "../../monitors/rest-shape.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
 import { neededPermissions } from "../needed-permissions.ts";
@@ -36,8 +36,8 @@ export function actionOfMessage({ messages }: ProtocolModel, message: JsonObject
 /** Classifies a message of `/acp`. */
 export function actionOfCall(message: JsonObject): Action {
   const { method } = message;
-  const params = membersOf(message["params"]);
-  const meta = membersOf(params["_meta"]);
+  const params = objectMembers(message["params"]);
+  const meta = objectMembers(params["_meta"]);
   if (typeof method !== "string") return HARMLESS;
   if (method === "authenticate") return { ...HARMLESS, token: meta["token"] };
   // With a `folderId`, the agent works in a folder of the gateway's machine.
@@ -50,18 +50,18 @@ export function actionOfCall(message: JsonObject): Action {
 
 /** Classifies an HTTP request other than a message of `/acp`. */
 export function actionOfRequest(protocol: ProtocolModel, method: string, path: string, body: Json | undefined): Action {
-  const operation = operationOf(protocol, method, path);
+  const operation = findOperation(protocol, method, path);
   if (operation === undefined) return HARMLESS;
   const endpoint = `${method} ${operation.path}`;
   const permissions = neededPermissions(operation);
   if (endpoint === "POST /api/v1/sessions") {
-    return { isConfined: true, permissions, creates: true, agentType: membersOf(body)["agentType"] ?? null };
+    return { isConfined: true, permissions, creates: true, agentType: objectMembers(body)["agentType"] ?? null };
   }
   if (endpoint === "POST /api/v1/sessions/{sessionId}/fork") return { isConfined: true, permissions, creates: true };
   const isPublic = method === "GET" && !operation.authenticated;
   return { isConfined: operation.sessionParameter !== null || isPublic || NEUTRAL_ENDPOINTS.has(endpoint), permissions };
 }
 
-export function membersOf(value: Json | undefined): JsonObject {
+export function objectMembers(value: Json | undefined): JsonObject {
   return isObject(value) ? value : {};
 }

@@ -5,11 +5,11 @@ import type { Identity } from "./offer.ts";
 /** Fields whose value is the ID of a user. */
 const USER_FIELD = /^userId$|By$/;
 /** No field of the protocol is nested deeper. A faulty server may send any depth. */
-const DEEPEST = 16;
+const MAX_FIELD_DEPTH = 16;
 
 /** Renames the users and tenants of a running gateway to those that checks expect, which a gateway started by the suite has. */
 export function withAliases(value: Json, identities: readonly Identity[], tenant: string, depth = 0): Json {
-  if (depth > DEEPEST) return value;
+  if (depth > MAX_FIELD_DEPTH) return value;
   const inner = (one: Json) => withAliases(one, identities, tenant, depth + 1);
   if (Array.isArray(value)) return value.map(inner);
   if (!isObject(value)) return value;
@@ -25,12 +25,12 @@ function aliasOf(field: string, value: Json, parent: JsonObject, identities: rea
   }
   if (field === "email") {
     const found = identities.find(({ userId, email }) => userId === parent["userId"] && email === value);
-    return found && `${userOf(found)}@example.com`;
+    return found && `${expectedUserId(found)}@example.com`;
   }
   const found = USER_FIELD.test(field) ? identities.find(({ userId }) => userId === value) : undefined;
-  return found && userOf(found);
+  return found && expectedUserId(found);
 }
 
-function userOf({ name }: Identity): string {
+function expectedUserId({ name }: Identity): string {
   return name === "stranger" ? "owner" : name;
 }

@@ -23,7 +23,7 @@ export class UnusableTarget extends Error {
 /** Finds out what a running gateway offers. Only reads. @throws UnusableTarget */
 export async function probeGateway(spec: Spec, url: string, tokens: ReadonlyMap<string, string>): Promise<Offer> {
   // `requiresAuth` is false for every connection that has a token.
-  const greeting = await greetingOf(url, undefined);
+  const greeting = await readGreeting(url, undefined);
   const requiresAuth = greeting.get("welcome")?.["requiresAuth"] !== false;
   const token = tokens.get("owner") ?? (requiresAuth ? undefined : ANY_TOKEN);
   if (token === undefined) {
@@ -32,18 +32,18 @@ export async function probeGateway(spec: Spec, url: string, tokens: ReadonlyMap<
     throw new UnusableTarget(`${url} requires authentication: give an owner's token or API key with --token.`);
   }
   const me = await get(url, ME, token);
-  const owner = identityOf(spec, "owner", token, await userOf(url, "owner", token, me));
+  const owner = identityOf(spec, "owner", token, await readUser(url, "owner", token, me));
   const others: Identity[] = [];
   for (const [name, given] of tokens) {
     if (name === "owner" || (name !== "stranger" && !spec.gateway.roles.some((role) => role.name === name))) continue;
-    const other = await userOf(url, name, given, await get(url, ME, given));
+    const other = await readUser(url, name, given, await get(url, ME, given));
     verifyPart(name, other, owner);
     others.push(identityOf(spec, name, given, other));
   }
   return {
     requiresAuth,
     identities: [owner, ...others],
-    agents: await agentsOf(url, token),
+    agents: await readAgents(url, token),
     ratePolicy: me.headers["ratelimit-policy"] ?? null,
     time: Number(greeting.get("connected")?.["ts"]) || Date.parse(me.headers["date"] ?? "") || Date.now(),
   };
@@ -63,9 +63,9 @@ function identityOf({ gateway }: Spec, name: string, token: string, user: User):
 }
 
 /** Returns the user of a token. @param me the answer to `GET /api/v1/me` with it @throws UnusableTarget */
-async function userOf(url: string, name: string, token: string, me: HttpResponse): Promise<User> {
+async function readUser(url: string, name: string, token: string, me: HttpResponse): Promise<User> {
   // A server may implement only one of the two transports.
-  const user = userIn(me.body) ?? userIn((await greetingOf(url, token)).get("authenticated")?.["identity"]);
+  const user = userIn(me.body) ?? userIn((await readGreeting(url, token)).get("authenticated")?.["identity"]);
   if (user !== null) return user;
   const code = isObject(me.body) ? me.body["code"] : undefined;
   if (typeof code !== "string") throw noGateway(url, me);
@@ -90,7 +90,7 @@ function userIn(value: Json | undefined): User | null {
 }
 
 /** Returns the first frames of `/ws` by their type; none if it cannot be opened. */
-async function greetingOf(url: string, token: string | undefined): Promise<Map<Json | undefined, JsonObject>> {
+async function readGreeting(url: string, token: string | undefined): Promise<Map<Json | undefined, JsonObject>> {
   const frames = new Map<Json | undefined, JsonObject>();
   const peer = await openSocket({ url: `${url}/ws`, headers: bearer(token), offer: [] });
   if ("status" in peer) return frames;
@@ -104,7 +104,7 @@ async function greetingOf(url: string, token: string | undefined): Promise<Map<J
   return frames;
 }
 
-async function agentsOf(url: string, token: string): Promise<OfferedAgent[]> {
+async function readAgents(url: string, token: string): Promise<OfferedAgent[]> {
   const agents: OfferedAgent[] = [];
   let query = "";
   for (let page = 0; page < MOST; page++) {

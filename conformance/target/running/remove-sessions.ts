@@ -1,5 +1,5 @@
 import { call } from "../../wire/http.ts";
-import { membersOf } from "./actions.ts";
+import { objectMembers } from "./actions.ts";
 import type { Identity, Offer } from "./offer.ts";
 
 const NOT_FOUND = 404;
@@ -16,7 +16,7 @@ export async function removeSessions(url: string, offer: Offer, sessions: Readon
       const { status, body } = await send("GET");
       if (status === NOT_FOUND) continue;
       // A faulty server may have answered with a session that existed before.
-      const isNew = new Date(membersOf(body)["createdAt"] as string | number).getTime() >= offer.time;
+      const isNew = new Date(objectMembers(body)["createdAt"] as string | number).getTime() >= offer.time;
       if (!isNew || (await send("DELETE")).status >= FIRST_ERROR) remaining.push(id);
     } catch {
       remaining.push(id);

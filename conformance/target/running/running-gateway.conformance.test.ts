@@ -17,7 +17,7 @@ import { Issuer } from "../issuer.ts";
 import { OWN_GATEWAY } from "../own-servers.ts";
 import { RemoteTarget } from "../remote-target.ts";
 import { TemporaryFolder } from "../temporary-folder.ts";
-import { membersOf } from "./actions.ts";
+import { objectMembers } from "./actions.ts";
 import { probeGateway } from "./probe.ts";
 
 const MAIN = fileURLToPath(new URL("../../main.ts", import.meta.url));
@@ -35,7 +35,7 @@ async function api(url: string, token: string, method: string, path: string, bod
   const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
   const answer = await call({ url: `${url}/api/v1/${path}`, method, headers, ...(body !== undefined && { body: JSON.stringify(body) }) });
   expect(answer.status, JSON.stringify(answer.body)).toBeLessThan(300);
-  return membersOf(answer.body);
+  return objectMembers(answer.body);
 }
 
 describe("a gateway in dev mode", async () => {

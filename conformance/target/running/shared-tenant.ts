@@ -1,13 +1,13 @@
 import { createHash, randomUUID } from "node:crypto";
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
-import { operationOf } from "../../monitors/rest-shape.ts";
+import { findOperation } from "../../monitors/rest-shape.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
-import { jsonOr } from "../../wire/body.ts";
+import { jsonOrText } from "../../wire/body.ts";
 import type { HttpResponse } from "../../wire/peer.ts";
 import { agentsFile } from "../agents-file.ts";
 import { type FrameFilter, MissingPrerequisite, type Outgoing, type TrafficFilter } from "../target.ts";
-import { type Action, actionOfCall, actionOfMessage, actionOfRequest, membersOf } from "./actions.ts";
+import { type Action, actionOfCall, actionOfMessage, actionOfRequest, objectMembers } from "./actions.ts";
 import { withAliases } from "./aliases.ts";
 import { LACKS } from "./lacks.ts";
 import type { Identity, Offer } from "./offer.ts";
@@ -64,10 +64,10 @@ export class SharedTenant implements TrafficFilter {
         if (action.creates) creating.add(message[isAcp ? "id" : "ref"]);
       },
       isForeign: (frame) => {
-        const message = offered === null ? membersOf(frame["data"]) : frame;
+        const message = offered === null ? objectMembers(frame["data"]) : frame;
         const key = isAcp ? ("method" in message ? undefined : message["id"]) : message["ref"];
         if (key !== undefined && creating.delete(key)) {
-          this.#created(isAcp ? membersOf(message["result"])["sessionId"] : membersOf(message["session"])["id"], caller);
+          this.#created(isAcp ? objectMembers(message["result"])["sessionId"] : objectMembers(message["session"])["id"], caller);
         }
         if (offered === null || "ref" in frame || !ANNOUNCEMENT.test(String(frame["type"]))) return false;
         const text = JSON.stringify(frame);
@@ -81,17 +81,17 @@ export class SharedTenant implements TrafficFilter {
   async request(outgoing: Outgoing, send: (outgoing: Outgoing) => Promise<HttpResponse>): Promise<HttpResponse> {
     const { protocol } = this.#options;
     const { method, path, headers } = outgoing;
-    const body = outgoing.body === undefined ? undefined : jsonOr(outgoing.body);
+    const body = outgoing.body === undefined ? undefined : jsonOrText(outgoing.body);
     const token = bearerIn(headers);
     const isAcp = isAcpPath(path);
-    const isPublic = token === undefined && !isAcp && operationOf(protocol, method, path)?.authenticated !== true;
+    const isPublic = token === undefined && !isAcp && findOperation(protocol, method, path)?.authenticated !== true;
     const caller = isPublic ? undefined : this.#identify(token);
-    const action = isAcp ? actionOfCall(membersOf(body)) : actionOfRequest(protocol, method, path, body);
+    const action = isAcp ? actionOfCall(objectMembers(body)) : actionOfRequest(protocol, method, path, body);
     this.#permit(action, caller);
-    if (isAcp && action.creates) this.#creatingOverHttp.add(membersOf(body)["id"]);
+    if (isAcp && action.creates) this.#creatingOverHttp.add(objectMembers(body)["id"]);
     const answer = await send({ ...outgoing, headers: this.#withOwnKey(headers) });
     if (answer.status === TOO_MANY_REQUESTS && "ratelimit-policy" in answer.headers) throw new MissingPrerequisite(LACKS.noRateLimit);
-    if (action.creates && answer.status === CREATED) this.#created(membersOf(answer.body)["id"], caller);
+    if (action.creates && answer.status === CREATED) this.#created(objectMembers(answer.body)["id"], caller);
     return { ...answer, body: this.#aliased(answer.body) };
   }
 

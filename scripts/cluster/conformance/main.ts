@@ -1,7 +1,7 @@
 import { appendFile, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { lineOf, summaryOf } from "../../../conformance/runner/report-text.ts";
+import { outcomeText, summaryText } from "../../../conformance/runner/report-text.ts";
 import { readSpec } from "../../../conformance/spec/spec.ts";
 import { TemporaryFolder } from "../../../conformance/target/temporary-folder.ts";
 import { Postgres } from "../postgres.ts";
@@ -38,10 +38,10 @@ if (values.help) {
       only: values.only,
       takeoverTime: process.env["TAKEOVER_TIME"],
       ...(replacements === undefined ? {} : { replacements }),
-      onResult: (result) => print(lineOf(spec, result)),
+      onResult: (result) => print(outcomeText(spec, result)),
       onRepeat: ({ check, what }) => print(`↻ ${check.id} has met a drain, and runs again: ${what}`),
     });
-    print(results.length === 0 ? "No check matches --only." : summaryOf(spec, results));
+    print(results.length === 0 ? "No check matches --only." : summaryText(spec, results));
     if (results.length === 0 || results.some(({ isFailure }) => isFailure)) process.exitCode = 1;
   };
   try {

@@ -1,5 +1,5 @@
 import { expect, inject, test } from "vitest";
-import { lineOf } from "../../../conformance/runner/report-text.ts";
+import { outcomeText } from "../../../conformance/runner/report-text.ts";
 import { readSpec } from "../../../conformance/spec/spec.ts";
 import { runOnCluster } from "./run-on-cluster.ts";
 
@@ -25,6 +25,6 @@ const SAMPLE = [
 test("a sample of the conformance suite passes with each connection to another of three gateways", async () => {
   const spec = await readSpec();
   const results = await runOnCluster({ takeoverTime: "600000", spec, postgresUrl: inject("postgresUrl"), only: SAMPLE });
-  expect(results.filter(({ isFailure }) => isFailure).map((result) => lineOf(spec, result))).toEqual([]);
+  expect(results.filter(({ isFailure }) => isFailure).map((result) => outcomeText(spec, result))).toEqual([]);
   expect(results.map(({ check }) => check.id).sort()).toEqual(SAMPLE.toSorted());
 });
