@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { loadChecks } from "./checks/load-checks.ts";
 import { applyExpectedFailures, type ExpectedFailure } from "./runner/expected-failures.ts";
-import { outcomeText } from "./runner/report-text.ts";
+import { outcomeText } from "./runner/reports.ts";
 import { runChecks } from "./runner/run-checks.ts";
 import { mistakesIn } from "./runner/select-checks.ts";
 import { traceability, uncovered } from "./runner/traceability.ts";

@@ -2,7 +2,7 @@ import type { CaseResult, Surface } from "../negatives/case.ts";
 import { runConcordance, runGateway, type SurfaceResults } from "../negatives/run.ts";
 import type { Check } from "../runner/check.ts";
 import type { CheckContext } from "../runner/check-context.ts";
-import { RuleBroken } from "../runner/rule-broken.ts";
+import { RuleBroken } from "../runner/connection.ts";
 
 /** Maximum number of failures reported for a surface. */
 const MAX_REPORTED = 5;

@@ -1,8 +1,8 @@
 import type { ConditionWaiter } from "./condition-waiter.ts";
 import type { Driver } from "./driver.ts";
 import { firstMismatch, show, substitute } from "./pattern.ts";
+import type { ScriptedStream } from "./scripted-gateway.ts";
 import { type Received, type ScriptedConnection, ScriptedGateway } from "./scripted-gateway.ts";
-import type { ScriptedStream } from "./scripted-stream.ts";
 
 /** State of a running scenario. */
 export class ScenarioRun {

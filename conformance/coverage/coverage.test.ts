@@ -4,9 +4,7 @@ import { loadTraces } from "../runner/load-traces.ts";
 import { readSpec } from "../spec/spec.ts";
 import type { Json } from "../trace/format.ts";
 import { parseTrace } from "../trace/parse.ts";
-import { coverageOf, gapsIn } from "./coverage.ts";
-import { readExceptions } from "./exceptions.ts";
-import { coverageTable } from "./table.ts";
+import { coverageOf, coverageTable, gapsIn, readExceptions } from "./coverage.ts";
 
 const { document } = await readSpec();
 

@@ -1,7 +1,20 @@
+import { fileURLToPath } from "node:url";
 import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
+import { readText } from "../../packages/text-files/decode-text.ts";
+import { parseJsonWithComments } from "../../packages/text-files/json-with-comments.ts";
 import type { Trace } from "../trace/format.ts";
-import { type Item, itemKey, specItems } from "./items.ts";
+import { type Item, itemKey, KINDS, specItems } from "./items.ts";
 import { exercisedItems, type Surface } from "./touches.ts";
+
+const EXCEPTIONS_FILE = fileURLToPath(new URL("../coverage-exceptions.json", import.meta.url));
+
+const TABLE_HEAD = `<!-- Written by \`npm run conformance:coverage\`. Do not edit. -->
+
+# Coverage of the spec by traces
+
+Each row names the first trace that exercises an item. The build fails for an item without a trace, unless
+\`coverage-exceptions.json\` gives a reason. Limits and close codes are optional.
+`;
 
 /** An item of the spec with the traces that exercise it. */
 export interface Covered extends Item {
@@ -44,4 +57,47 @@ export function gapsIn(covered: readonly Covered[], exceptions: readonly Coverag
       return exception.reason.trim() === "" ? [`The exception for the ${names(item)} has no reason.`] : [];
     }),
   ];
+}
+
+/** Reads the items that no trace has to exercise, with the reasons. */
+export async function readExceptions(): Promise<CoverageException[]> {
+  return parseJsonWithComments(await readText(EXCEPTIONS_FILE)) as CoverageException[];
+}
+
+/** Formats the coverage as Markdown, aligned for reading as plain text. */
+export function coverageTable(covered: readonly Covered[], exceptions: readonly CoverageException[]): string {
+  return `${TABLE_HEAD}\n${KINDS.map((kind) => {
+    const items = covered.filter((item) => item.kind === kind);
+    const touched = items.filter(({ traces }) => traces.length > 0).length;
+    const reasons = new Map(exceptions.filter((one) => one.kind === kind).map(({ name, reason }) => [name, reason]));
+    return [`## ${kindTitle(kind)}: ${touched} of ${items.length}`, "", ...tableRows(items, reasons)].join("\n");
+  }).join("\n\n")}\n`;
+}
+
+/** Formats the counts only. */
+export function coverageSummary(covered: readonly Covered[]): string {
+  return KINDS.map((kind) => {
+    const items = covered.filter((item) => item.kind === kind);
+    return `${kindTitle(kind).padEnd(14)}${items.filter(({ traces }) => traces.length > 0).length} of ${items.length}`;
+  }).join("\n");
+}
+
+function tableRows(items: readonly Covered[], reasons: ReadonlyMap<string, string>): string[] {
+  const hasSurfaces = items.some(({ surfaces }) => surfaces.length > 0);
+  const cells = [
+    ["name", ...(hasSurfaces ? ["seen over"] : []), "traces", "for instance"],
+    ...items.map(({ name, traces, surfaces }) => {
+      const example = traces[0] ?? (reasons.has(name) ? `none: ${reasons.get(name)}` : "**none**");
+      return [`\`${name}\``, ...(hasSurfaces ? [surfaces.join(", ")] : []), String(traces.length), example];
+    }),
+  ];
+  const widths = (cells[0] ?? []).map((_, column) => Math.max(3, ...cells.map((row) => row[column]?.length ?? 0)));
+  const lines = cells.map((row) => row.map((cell, column) => cell.padEnd(column === row.length - 1 ? 0 : (widths[column] ?? 0))));
+  const rule = widths.map((width, column) => "-".repeat(column === widths.length - 1 ? 3 : width));
+  const [head = [], ...rest] = lines;
+  return [head, rule, ...rest].map((row) => `| ${row.join(" | ")} |`);
+}
+
+function kindTitle(kind: string): string {
+  return `${kind.charAt(0).toUpperCase()}${kind.slice(1)}s`;
 }

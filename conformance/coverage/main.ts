@@ -2,9 +2,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { loadTraces } from "../runner/load-traces.ts";
 import { readSpec } from "../spec/spec.ts";
-import { coverageOf, gapsIn } from "./coverage.ts";
-import { readExceptions } from "./exceptions.ts";
-import { coverageSummary, coverageTable } from "./table.ts";
+import { coverageOf, coverageSummary, coverageTable, gapsIn, readExceptions } from "./coverage.ts";
 
 const TABLE = fileURLToPath(new URL("../coverage.md", import.meta.url));
 

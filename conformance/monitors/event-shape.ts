@@ -1,8 +1,8 @@
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { Schemas } from "../spec/schemas.ts";
 import type { JsonObject } from "../trace/format.ts";
-import { exposesInternals } from "./internals.ts";
 import type { Monitor, Violation } from "./monitor.ts";
+import { exposesInternals } from "./monitor.ts";
 
 /** Checks that every frame on `/ws` is an event of the spec and matches its schema. */
 export class EventShape implements Monitor {

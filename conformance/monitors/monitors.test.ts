@@ -4,14 +4,11 @@ import { readSpec } from "../spec/spec.ts";
 import type { JsonObject } from "../trace/format.ts";
 import { AcpSchema } from "./acp-schema.ts";
 import { Correlation } from "./correlation.ts";
+import { Greeting, LogOrder, StateTransitions, TurnOrder } from "./event-order.ts";
 import { EventShape } from "./event-shape.ts";
-import { Greeting } from "./hello.ts";
-import { LogOrder } from "./log-order.ts";
 import type { Monitor } from "./monitor.ts";
 import { findOperation, restViolations } from "./rest-shape.ts";
 import { RpcShape } from "./rpc-shape.ts";
-import { StateTransitions } from "./state-transitions.ts";
-import { TurnOrder } from "./turn-order.ts";
 
 const { gateway, concordance } = await readSpec();
 const schemas = new Schemas(gateway);

@@ -2,8 +2,8 @@ import type { JsonSchema, OperationModel, ProtocolModel } from "@diminuendo/type
 import type { Schemas } from "../spec/schemas.ts";
 import { isObject } from "../trace/match.ts";
 import type { HttpResponse } from "../wire/peer.ts";
-import { exposesInternals } from "./internals.ts";
 import type { Violation } from "./monitor.ts";
+import { exposesInternals } from "./monitor.ts";
 
 /** Rules to report for invalid HTTP responses. */
 export interface RestRules {

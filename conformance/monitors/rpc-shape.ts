@@ -2,8 +2,8 @@ import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { Schemas } from "../spec/schemas.ts";
 import type { JsonObject } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
-import { exposesInternals } from "./internals.ts";
 import type { Monitor, Violation } from "./monitor.ts";
+import { exposesInternals } from "./monitor.ts";
 
 /** Rules to report for violations on a JSON-RPC connection. */
 export interface RpcRules {

@@ -1,7 +1,7 @@
 import type { JsonObject } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
 import type { Mutant } from "./mutant.ts";
-import { changed, confusingIdentities, onClientFrame, onServerFrame, onSocket } from "./tamper.ts";
+import { changed, confusingIdentities, onClientFrame, onHttp, onServerFrame, onSocket } from "./tamper.ts";
 
 /** Servers that violate the requirements for sessions, logs and tenants. */
 export const SESSION_MUTANTS: readonly Mutant[] = [
@@ -151,6 +151,47 @@ export const SESSION_MUTANTS: readonly Mutant[] = [
   confusingIdentities({ name: "foreign-events", rule: "WS-TENANT-3", about: "Sends events to another tenant." }, { stranger: "owner" }),
 ];
 
+/** Servers that violate the requirements for epochs. */
+export const EPOCH_MUTANTS: readonly Mutant[] = [
+  onServerFrame({ name: "history-without-epoch", rule: "WS-EPOCH-1", about: "Omits the epoch of the history." }, (frame) =>
+    frame["type"] === "history" ? changed(frame, { epoch: undefined }) : frame,
+  ),
+  {
+    name: "epoch-lost-by-kill",
+    rule: "WS-EPOCH-2",
+    about: "Resets every cursor after a restart.",
+    service: "gateway",
+    begin() {
+      let isRestarted = false;
+      return {
+        restarted() {
+          isRestarted = true;
+        },
+        socket: () => ({ toServer: (frame) => (isRestarted && "epoch" in frame ? changed(frame, { epoch: "other" }) : frame) }),
+      };
+    },
+  },
+];
+
+/** Servers that violate the requirements for forks. */
+export const FORK_MUTANTS: readonly Mutant[] = [
+  ignoringForkField("seq", "fork-takes-all", "REST-FORK-1"),
+  ignoringForkField("agentType", "fork-keeps-agent", "REST-FORK-2"),
+  ignoringForkField("settings", "fork-keeps-settings", "REST-FORK-3"),
+  ignoringForkField("source", "fork-without-clone", "REST-FORK-4"),
+  ignoringForkField("mcpServerNames", "fork-keeps-servers", "REST-FORK-5"),
+];
+
+/** Servers that violate the requirements for the running turn in a snapshot. */
+export const TURN_SNAPSHOT_MUTANTS: readonly Mutant[] = [
+  omittingTurnField("retry", { name: "wait-unexplained", rule: "WS-RETRYING-1", about: "Omits a wait for the model from the snapshot." }),
+  omittingTurnField("separatedText", {
+    name: "texts-joined",
+    rule: "WS-SEPARATED-1",
+    about: "Joins the texts around a tool call in the snapshot.",
+  }),
+];
+
 /** Changes the events between a snapshot and `session_synced`. `count` numbers them from 1. */
 function inReplay(tamper: (frame: JsonObject, count: number) => JsonObject | readonly JsonObject[] | null) {
   let count = 0;
@@ -210,4 +251,23 @@ function textFallsBehind() {
 
 function shifted(frame: JsonObject, by: number): JsonObject {
   return { ...frame, seq: Number(frame["seq"]) + by };
+}
+
+function ignoringForkField(field: string, name: string, rule: string): Mutant {
+  return onHttp({ name, rule, about: `Ignores \`${field}\` of a fork.` }, () => ({
+    request(request) {
+      if (!request.path.endsWith("/fork")) return request;
+      const body = changed(JSON.parse(String(request.body) || "{}"), { [field]: undefined });
+      return { ...request, body: Buffer.from(JSON.stringify(body)) };
+    },
+  }));
+}
+
+/** Returns a server that omits a field of the running turn from its snapshots. */
+function omittingTurnField(field: string, description: Parameters<typeof onServerFrame>[0]): Mutant {
+  return onServerFrame(description, (frame) =>
+    frame["type"] === "state_snapshot" && frame["activeTurn"]
+      ? changed(frame, { activeTurn: changed(frame["activeTurn"] as typeof frame, { [field]: undefined }) })
+      : frame,
+  );
 }

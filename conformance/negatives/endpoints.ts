@@ -1,11 +1,10 @@
 import type { OperationModel, ParameterModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { attempts, CaseIds, expectedResult } from "./attempts.ts";
 import type { Case, HttpRequest, Kind, Surface } from "./case.ts";
 import type { Examples } from "./examples.ts";
-import { CaseIds, expectedResult } from "./expectations.ts";
 import { brokenTexts, keptTexts } from "./parameters.ts";
 import { resolved, typeName } from "./schema.ts";
 import { isLimitKnown, withoutEffect } from "./side-effects.ts";
-import { attempts } from "./trials.ts";
 import { sampleOf } from "./value-fields.ts";
 import { ofWrongType } from "./values.ts";
 

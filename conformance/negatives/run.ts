@@ -1,13 +1,11 @@
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { call } from "../wire/http.ts";
 import type { Case, CaseResult, Surface } from "./case.ts";
+import { objectMembers } from "./case.ts";
 import { bearer, type Server } from "./conversation.ts";
 import { readExamples } from "./examples.ts";
 import { concordanceCases, gatewayCases } from "./generate.ts";
-import { objectMembers } from "./judge.ts";
-import { runRest } from "./run-rest.ts";
-import { runAcp, runStream } from "./run-rpc.ts";
-import { runWs } from "./run-ws.ts";
+import { runAcp, runRest, runStream, runWs } from "./send-cases.ts";
 import { concordanceState, gatewayState } from "./state.ts";
 
 /** Results of the cases of a surface. */

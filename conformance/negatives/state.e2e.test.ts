@@ -3,9 +3,9 @@ import { readSpec } from "../spec/spec.ts";
 import { ConcordanceCluster, KEYS } from "../target/concordance-cluster.ts";
 import { GatewayServer } from "../target/gateway-server.ts";
 import { call } from "../wire/http.ts";
+import { objectMembers } from "./case.ts";
 import { bearer, type Server } from "./conversation.ts";
-import { objectMembers } from "./judge.ts";
-import { openWs } from "./run-ws.ts";
+import { openWs } from "./send-cases.ts";
 import { concordanceState, gatewayState } from "./state.ts";
 
 const { gateway } = await readSpec();

@@ -1,9 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { call } from "../wire/http.ts";
+import { objectMembers } from "./case.ts";
 import { bearer, type Server } from "./conversation.ts";
-import { objectMembers } from "./judge.ts";
-import { openWs } from "./run-ws.ts";
+import { openWs } from "./send-cases.ts";
 
 const FIRST_ERROR = 400;
 const UNAVAILABLE = 503;

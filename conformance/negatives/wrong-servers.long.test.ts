@@ -6,9 +6,7 @@ import { readSpec } from "../spec/spec.ts";
 import type { Case, CaseResult } from "./case.ts";
 import { readExamples } from "./examples.ts";
 import { concordanceCases, gatewayCases } from "./generate.ts";
-import { runRest } from "./run-rest.ts";
-import { runStream } from "./run-rpc.ts";
-import { runWs } from "./run-ws.ts";
+import { runRest, runStream, runWs } from "./send-cases.ts";
 
 /*
  * Checks that the generated cases detect servers with one fault each.

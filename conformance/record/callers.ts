@@ -2,7 +2,7 @@ import { findOperation } from "../monitors/rest-shape.ts";
 import type { Spec } from "../spec/spec.ts";
 import type { Json, ServiceName } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
-import type { Observed, RequestHead } from "./relay/observed.ts";
+import type { Observed, RequestHead } from "./relay/recording.ts";
 
 /** Identity of steps without `as`. */
 const DEFAULTS: Readonly<Record<ServiceName, string>> = { gateway: "owner", concordance: "full" };

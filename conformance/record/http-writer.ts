@@ -2,12 +2,12 @@ import type { OperationModel } from "@diminuendo/typespec-protocol/model";
 import type { Json, JsonObject } from "../trace/format.ts";
 import type { HttpResponse } from "../wire/peer.ts";
 import type { ClientValues } from "./client-values.ts";
-import { answerSchema } from "./frame-schemas.ts";
 import type { KnownValues } from "./known-values.ts";
+import { reference } from "./known-values.ts";
 import type { MessageWriter } from "./message-writer.ts";
 import type { PatternWriter } from "./pattern-writer.ts";
-import { reference } from "./pieces.ts";
 import type { Shapes } from "./shapes.ts";
+import { answerSchema } from "./shapes.ts";
 
 /** Response headers that the contract specifies. */
 const KEPT = /^(etag|location|idempotency-replayed|www-authenticate|content-range|content-disposition|acp-.*)$/;

@@ -1,11 +1,27 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
-import { RECORD_USAGE, type RecordOptions, readRecordOptions } from "../command-line/record-options.ts";
+import { parseArgs } from "node:util";
+import { namedToken, originOf, UsageError } from "../command-line/options.ts";
 import { readSpec } from "../spec/spec.ts";
-import type { Observed } from "./relay/observed.ts";
 import { RecordingProxy } from "./relay/proxy.ts";
+import type { Observed } from "./relay/recording.ts";
 import { Recording } from "./relay/recording.ts";
 import { traceText } from "./trace-text.ts";
+
+const RECORD_USAGE = `Usage: diminuendo-conformance record --to URL --out FILE.ndjson [options]
+
+Records the conversation between clients and a server as a trace that can be replayed. It listens on a loopback port and prints
+its address; let the client connect there instead of to the server. Press Ctrl-C to write the trace.
+
+  --to URL                server, for example http://127.0.0.1:8080: a gateway or a Concordance node
+  --out FILE              file for the trace
+  --listen PORT           port to listen on; by default any free one
+  --connections N         stop after this number of connections has ended
+  --trace SENTENCE        subject of the trace
+  --covers ID,ID          requirements that hold if the trace passes
+  --token [NAME=]TOKEN    identity of a token, if the server does not report it: owner (the default), viewer, full, …
+  --help                  show this help
+`;
 
 /** Runs `diminuendo-conformance record` and returns the exit status. @throws UsageError */
 export async function record(args: readonly string[]): Promise<number> {
@@ -38,4 +54,67 @@ async function recorded({ to, port, connections }: RecordOptions): Promise<Obser
   const observed = [...recording.observed];
   await proxy.end();
   return observed;
+}
+
+/** Options of `record`. */
+interface RecordOptions {
+  to: string;
+  out: string;
+  port: number;
+  connections: number | null;
+  trace: string;
+  covers: string[];
+  /** Names of identities by token. */
+  identities: Map<string, string>;
+}
+
+/** Parses the arguments after `record`; returns null for `--help`. @throws UsageError */
+function readRecordOptions(args: readonly string[]): RecordOptions | null {
+  const {
+    to,
+    out,
+    listen = "0",
+    connections,
+    trace = "A recorded conversation.",
+    covers = "",
+    token = [],
+    help,
+  } = parseRecordArguments(args);
+  if (help) return null;
+  if (to === undefined) throw new UsageError("Missing --to, the address of the server to record.");
+  if (out === undefined) throw new UsageError("Missing --out, the file for the trace.");
+  return {
+    to: originOf(to),
+    out,
+    port: parseWholeNumber("--listen", listen),
+    connections: connections === undefined ? null : parseWholeNumber("--connections", connections),
+    trace,
+    covers: covers.split(",").filter((id) => id !== ""),
+    identities: new Map(token.map(namedToken).map(([name, value]) => [value, name])),
+  };
+}
+
+function parseRecordArguments(args: readonly string[]) {
+  try {
+    return parseArgs({
+      args: [...args],
+      options: {
+        to: { type: "string" },
+        out: { type: "string" },
+        listen: { type: "string" },
+        connections: { type: "string" },
+        trace: { type: "string" },
+        covers: { type: "string" },
+        token: { type: "string", multiple: true },
+        help: { type: "boolean", short: "h" },
+      },
+    }).values;
+  } catch (error) {
+    throw new UsageError(error instanceof Error ? error.message : String(error));
+  }
+}
+
+function parseWholeNumber(name: string, text: string): number {
+  if (!/^\d{1,5}$/.test(text)) throw new UsageError(`${name} must be a number with at most five digits.`);
+  return Number(text);
 }

@@ -3,7 +3,7 @@ import type { Json } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
 import type { ClientValues } from "./client-values.ts";
 import type { KnownValues } from "./known-values.ts";
-import { piecesOf, reference } from "./pieces.ts";
+import { piecesOf, reference } from "./known-values.ts";
 import type { Shapes } from "./shapes.ts";
 
 const PLACES = ["Seq", "Count", "Revision", "ConfigRevision"];

@@ -4,7 +4,7 @@ import { useSample } from "../../scripts/test/sample.ts";
 import { schemasOf } from "../runner/check-context.ts";
 import { readSpec } from "../spec/spec.ts";
 import type { JsonObject } from "../trace/format.ts";
-import type { Observed } from "./relay/observed.ts";
+import type { Observed } from "./relay/recording.ts";
 import { replayAgainst } from "./testing/replaying.ts";
 import { type Act, talk, World } from "./testing/talk.ts";
 import { traceText } from "./trace-text.ts";

@@ -3,7 +3,7 @@ import type { Json, JsonObject } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
 import type { ClientValues } from "./client-values.ts";
 import type { KnownValues } from "./known-values.ts";
-import { expressionOf, isDate, isUuid, piecesOf, reference } from "./pieces.ts";
+import { expressionOf, isDate, isUuid, piecesOf, reference } from "./known-values.ts";
 import type { Shape, Shapes } from "./shapes.ts";
 import { pieceIn } from "./streams.ts";
 

@@ -1,8 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Json, JsonObject } from "../trace/format.ts";
-import { isObject } from "../trace/match.ts";
-import { valueAt } from "../trace/pointer.ts";
-import { reference } from "./pieces.ts";
+import { isObject, valueAt } from "../trace/match.ts";
+import { reference } from "./known-values.ts";
 
 /** A streamed text that may continue. */
 interface Open {

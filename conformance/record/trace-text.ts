@@ -3,7 +3,7 @@ import type { Spec } from "../spec/spec.ts";
 import type { Json, JsonObject } from "../trace/format.ts";
 import { Callers, tokensOf } from "./callers.ts";
 import { normalise } from "./normalise.ts";
-import type { Observed } from "./relay/observed.ts";
+import type { Observed } from "./relay/recording.ts";
 
 /** Minimum length of a token that is searched for. Shorter ones could be ordinary words. */
 const MIN_TOKEN_LENGTH = 8;

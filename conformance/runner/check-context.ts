@@ -1,13 +1,10 @@
 import { AcpSchema } from "../monitors/acp-schema.ts";
 import { Correlation } from "../monitors/correlation.ts";
+import { Greeting, LogOrder, StateTransitions, TurnOrder } from "../monitors/event-order.ts";
 import { EventShape } from "../monitors/event-shape.ts";
-import { Greeting } from "../monitors/hello.ts";
-import { LogOrder } from "../monitors/log-order.ts";
 import type { Monitor } from "../monitors/monitor.ts";
 import { type RestRules, restViolations } from "../monitors/rest-shape.ts";
 import { RpcShape } from "../monitors/rpc-shape.ts";
-import { StateTransitions } from "../monitors/state-transitions.ts";
-import { TurnOrder } from "../monitors/turn-order.ts";
 import { Schemas } from "../spec/schemas.ts";
 import type { Spec } from "../spec/spec.ts";
 import type { Outgoing, TargetServers } from "../target/target.ts";
@@ -15,8 +12,7 @@ import type { Caller, OpenStep, RequestStep, ServiceName } from "../trace/format
 import { call, openEventStream } from "../wire/http.ts";
 import type { HttpResponse, Peer } from "../wire/peer.ts";
 import { openSocket } from "../wire/socket.ts";
-import { Connection, type Ignore } from "./connection.ts";
-import { RuleBroken } from "./rule-broken.ts";
+import { Connection, type Ignore, RuleBroken } from "./connection.ts";
 
 const NOTHING_IGNORED: Ignore = ({ type }) => type === "heartbeat";
 

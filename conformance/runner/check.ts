@@ -35,3 +35,9 @@ export interface Outcome {
 export function profileOf({ id }: Check): string {
   return id.split("/")[0] ?? "";
 }
+
+/** Returns a promise that a check awaits only after others. If it fails before, that then fails the check instead of ending the suite. */
+export function awaitedLater<Result>(promise: Promise<Result>): Promise<Result> {
+  promise.catch(() => undefined);
+  return promise;
+}

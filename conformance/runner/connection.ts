@@ -6,7 +6,6 @@ import { isObject, type Mismatch, match, type Variables } from "../trace/match.t
 import { jsonOrText } from "../wire/body.ts";
 import type { Incoming, Peer } from "../wire/peer.ts";
 import { redact } from "./redact.ts";
-import { RuleBroken } from "./rule-broken.ts";
 
 /** Default timeout of each step. */
 export const TIMEOUT_MS = 20_000;
@@ -213,4 +212,36 @@ export function verifyEqual(received: unknown, expected: unknown, rule: string, 
 /** Checks a condition. @throws RuleBroken */
 export function verify(holds: boolean, rule: string, what: string, received?: unknown): asserts holds {
   if (!holds) throw new RuleBroken({ rule, what, received });
+}
+
+/** Calls a method and resolves with its result. @throws RuleBroken if the call fails */
+export async function callForResult(
+  connection: Connection,
+  method: string,
+  params: Json,
+  rule: string,
+  withinMs?: number,
+): Promise<JsonObject> {
+  const { result, error } = await connection.callMethod(method, params, rule, withinMs);
+  if (!isObject(result)) throw new RuleBroken({ rule, what: `\`${method}\` failed.`, expected: "a result", received: error ?? null });
+  return result;
+}
+
+/** Returns the error code in a response; null for a result. */
+export function rpcErrorCode({ error }: JsonObject): string | null {
+  return isObject(error) && isObject(error["data"]) ? String(error["data"]["code"]) : null;
+}
+
+/** The server violated a requirement. */
+export class RuleBroken extends Error {
+  override readonly name = "RuleBroken";
+  readonly violation: Violation;
+  /** Position in the trace, as `path:line`. */
+  readonly place: string | undefined;
+
+  constructor(violation: Violation, place?: string) {
+    super(violation.what);
+    this.violation = violation;
+    this.place = place;
+  }
 }

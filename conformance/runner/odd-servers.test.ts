@@ -7,8 +7,7 @@ import { RemoteTarget } from "../target/remote-target.ts";
 import type { Offer } from "../target/running/offer.ts";
 import type { Check, Outcome } from "./check.ts";
 import { applyExpectedFailures } from "./expected-failures.ts";
-import { jsonReport, junitReport } from "./report-files.ts";
-import { outcomeText } from "./report-text.ts";
+import { jsonReport, junitReport, outcomeText } from "./reports.ts";
 import { runChecks } from "./run-checks.ts";
 
 /*

@@ -2,8 +2,7 @@ import { expect, test } from "vitest";
 import { readSpec } from "../spec/spec.ts";
 import type { Check, Outcome } from "./check.ts";
 import { applyExpectedFailures } from "./expected-failures.ts";
-import { jsonReport, junitReport } from "./report-files.ts";
-import { outcomeText, summaryText } from "./report-text.ts";
+import { jsonReport, junitReport, outcomeText, summaryText } from "./reports.ts";
 import { mistakesIn, selectChecks } from "./select-checks.ts";
 import { traceability, uncovered } from "./traceability.ts";
 

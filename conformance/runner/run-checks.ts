@@ -2,8 +2,8 @@ import type { Spec } from "../spec/spec.ts";
 import { MissingPrerequisite, type Target, type TargetServers } from "../target/target.ts";
 import { type Check, type Outcome, profileOf } from "./check.ts";
 import { CheckContext, schemasOf } from "./check-context.ts";
+import { RuleBroken } from "./connection.ts";
 import { redact } from "./redact.ts";
-import { RuleBroken } from "./rule-broken.ts";
 
 /**
  * Runs checks against a target, as many in parallel as it allows, plus those that only wait for timeouts. Returns the outcomes in

@@ -2,12 +2,10 @@ import { setTimeout as delay } from "node:timers/promises";
 import { MissingPrerequisite } from "../target/target.ts";
 import { expand, limitOf, padded } from "../trace/expand.ts";
 import type { Json, JsonObject, ServiceName, Step, Trace } from "../trace/format.ts";
-import { isObject, match, type Variables } from "../trace/match.ts";
-import { valueAt } from "../trace/pointer.ts";
+import { isObject, match, type Variables, valueAt } from "../trace/match.ts";
 import type { Check } from "./check.ts";
 import type { CheckContext } from "./check-context.ts";
-import { Connection, type Ignore, TIMEOUT_MS, verifyMatch } from "./connection.ts";
-import { RuleBroken } from "./rule-broken.ts";
+import { Connection, type Ignore, RuleBroken, TIMEOUT_MS, verifyMatch } from "./connection.ts";
 
 const POLL_MS = 50;
 /** Finds a pattern for the role or the permissions of an owner. */

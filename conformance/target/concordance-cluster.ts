@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { TemporaryFolder } from "./cleanup.ts";
 import { StartedProcess } from "./started-process.ts";
 import type { NodeChoice } from "./target.ts";
-import { TemporaryFolder } from "./temporary-folder.ts";
 
 /** API keys of a cluster that the suite starts. */
 export const KEYS = { full: "conformance-full-key", agent: "conformance-agent-key" } as const;

@@ -1,5 +1,5 @@
+import { TemporaryFolder } from "./cleanup.ts";
 import { StartedProcess } from "./started-process.ts";
-import { TemporaryFolder } from "./temporary-folder.ts";
 
 /** A gateway process started by the suite, with an empty data folder. */
 export class GatewayServer {

@@ -3,9 +3,8 @@ import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { ServiceName } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
 import { call } from "../wire/http.ts";
-import { LACKS } from "./running/lacks.ts";
-import type { Offer } from "./running/offer.ts";
-import { removeSessions } from "./running/remove-sessions.ts";
+import { objectMembers } from "./running/actions.ts";
+import { type Identity, LACKS, type Offer } from "./running/offer.ts";
 import { SharedTenant } from "./running/shared-tenant.ts";
 import {
   IDENTITIES,
@@ -17,6 +16,9 @@ import {
   type TargetServers,
   type TrafficFilter,
 } from "./target.ts";
+
+const NOT_FOUND = 404;
+const FIRST_ERROR = 400;
 
 /** Addresses and credentials of a running target. */
 export interface RemoteOptions {
@@ -130,4 +132,24 @@ class RemoteServers implements TargetServers {
     }
     throw new MissingPrerequisite(`A ${role} among the given nodes: give --concordance for each node.`);
   }
+}
+
+/** Deletes the sessions that a check has created. Returns the IDs of those that remain. */
+async function removeSessions(url: string, offer: Offer, sessions: ReadonlyMap<string, Identity>): Promise<string[]> {
+  const remaining: string[] = [];
+  for (const [id, creator] of sessions) {
+    const { token } = creator.name === "stranger" ? creator : offer.identities[0];
+    const send = (method: string) =>
+      call({ url: `${url}/api/v1/sessions/${encodeURIComponent(id)}`, method, headers: { authorization: `Bearer ${token}` } });
+    try {
+      const { status, body } = await send("GET");
+      if (status === NOT_FOUND) continue;
+      // A faulty server may have answered with a session that existed before.
+      const isNew = new Date(objectMembers(body)["createdAt"] as string | number).getTime() >= offer.time;
+      if (!isNew || (await send("DELETE")).status >= FIRST_ERROR) remaining.push(id);
+    } catch {
+      remaining.push(id);
+    }
+  }
+  return remaining;
 }

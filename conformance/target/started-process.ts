@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { cleanUpAtExit } from "./exit-cleanup.ts";
+import { cleanUpAtExit } from "./cleanup.ts";
 import type { ServerProcess } from "./target.ts";
 
 /** Command line and additional environment of a server. */

@@ -1,15 +1,14 @@
 import { randomBytes } from "node:crypto";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { agentsFile } from "./agents-file.ts";
+import { agentsFile, type LimitedModel, startLimitedModel } from "./agents-file.ts";
+import { TemporaryFolder } from "./cleanup.ts";
 import { ConcordanceCluster, KEYS } from "./concordance-cluster.ts";
 import { GatewayServer } from "./gateway-server.ts";
 import { Issuer } from "./issuer.ts";
 import { Lazy } from "./lazy.ts";
-import { type LimitedModel, startLimitedModel } from "./limited-model.ts";
 import { StartedServers } from "./started-servers.ts";
 import { MissingPrerequisite, type ServerRequirements, type Target, type TargetServers } from "./target.ts";
-import { TemporaryFolder } from "./temporary-folder.ts";
 
 /** Commands that start the servers to be checked. */
 export interface StartedOptions {

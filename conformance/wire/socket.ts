@@ -5,8 +5,8 @@ import { addAbortSignal } from "node:stream";
 import { WebSocket } from "ws";
 import type { Json } from "../trace/format.ts";
 import { headersOf, jsonOrText, readBody } from "./body.ts";
-import { Inbox } from "./inbox.ts";
 import type { HttpResponse, Incoming, OpenOptions, Peer } from "./peer.ts";
+import { Inbox } from "./peer.ts";
 
 /** Timeout for the upgrade, and for the body of a rejection. */
 const HANDSHAKE_MS = 10_000;

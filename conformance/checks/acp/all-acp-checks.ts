@@ -1,7 +1,6 @@
 import type { Check } from "../../runner/check.ts";
 import { CONFIG_CHECKS } from "./config-updates.ts";
-import { HTTP_CHECKS } from "./http.ts";
-import { LIMIT_CHECKS } from "./limits.ts";
+import { HTTP_CHECKS, LIMIT_CHECKS } from "./limits.ts";
 import { ROLE_CHECKS } from "./roles.ts";
 import { SESSION_CHECKS } from "./sessions.ts";
 

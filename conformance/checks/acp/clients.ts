@@ -1,6 +1,5 @@
 import type { CheckContext } from "../../runner/check-context.ts";
-import { type Connection, verify } from "../../runner/connection.ts";
-import { callForResult } from "../../runner/rpc-answers.ts";
+import { type Connection, callForResult, verify } from "../../runner/connection.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
 
 /** Version of the Agent Client Protocol. */

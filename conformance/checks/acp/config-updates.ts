@@ -1,8 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { awaitedLater } from "../../runner/awaited-later.ts";
 import type { Check } from "../../runner/check.ts";
-import { type Connection, verify, verifyEqual } from "../../runner/connection.ts";
-import { callForResult, rpcErrorCode } from "../../runner/rpc-answers.ts";
+import { awaitedLater } from "../../runner/check.ts";
+import { type Connection, callForResult, rpcErrorCode, verify, verifyEqual } from "../../runner/connection.ts";
 import type { JsonObject } from "../../trace/format.ts";
 import { openAcp } from "./clients.ts";
 

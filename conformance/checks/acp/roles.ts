@@ -1,7 +1,6 @@
 import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
-import { type Connection, verifyEqual } from "../../runner/connection.ts";
-import { callForResult, rpcErrorCode } from "../../runner/rpc-answers.ts";
+import { type Connection, callForResult, rpcErrorCode, verifyEqual } from "../../runner/connection.ts";
 import type { JsonObject } from "../../trace/format.ts";
 import { newSession, openAcp, textPrompt } from "./clients.ts";
 

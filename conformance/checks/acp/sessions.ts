@@ -1,6 +1,5 @@
 import type { Check } from "../../runner/check.ts";
-import { type Connection, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
-import { callForResult, rpcErrorCode } from "../../runner/rpc-answers.ts";
+import { type Connection, callForResult, rpcErrorCode, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
 import { newSession, openAcp, textPrompt } from "./clients.ts";
 

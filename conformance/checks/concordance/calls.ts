@@ -1,8 +1,10 @@
 import type { CheckContext } from "../../runner/check-context.ts";
-import type { Connection } from "../../runner/connection.ts";
-import { verify } from "../../runner/connection.ts";
+import { type Connection, verify } from "../../runner/connection.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
+
+/** Numbers of the nodes in a cluster of three. */
+export const NODES = [1, 2, 3];
 
 /** A call on `/stream`. */
 export interface StreamCall {
@@ -111,4 +113,12 @@ export function numberedWrites(namespace: string, count: number, from = 0): Stre
     const value = from + index;
     return { method: "kv/set", params: { namespace, key: String(value).padStart(6, "0"), value } };
   });
+}
+
+/** Returns the current leader and followers. */
+export async function currentRoles(context: CheckContext): Promise<{ leader: number; followers: number[] }> {
+  const url = await context.servers.url("concordance", "leader");
+  const urls = await Promise.all(NODES.map((node) => context.servers.url("concordance", node)));
+  const leader = urls.indexOf(url) + 1;
+  return { leader, followers: NODES.filter((node) => node !== leader) };
 }

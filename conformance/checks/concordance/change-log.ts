@@ -1,6 +1,5 @@
 import type { Check } from "../../runner/check.ts";
-import { verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
-import { callForResult, rpcErrorCode } from "../../runner/rpc-answers.ts";
+import { callForResult, rpcErrorCode, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
 import { allChanges, callAll, nextChange, openStream } from "./calls.ts";
 

@@ -1,20 +1,20 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { awaitedLater } from "../../runner/awaited-later.ts";
 import type { Check } from "../../runner/check.ts";
+import { awaitedLater } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
-import { type Connection, verify, verifyEqual } from "../../runner/connection.ts";
-import { callForResult, rpcErrorCode } from "../../runner/rpc-answers.ts";
+import { type Connection, callForResult, rpcErrorCode, verify, verifyEqual } from "../../runner/connection.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
-import { allChanges, allEntries, openStream } from "./calls.ts";
-import { currentRoles, NODES } from "./nodes.ts";
-import { NumberWriter } from "./writer.ts";
+import { allChanges, allEntries, callAll, currentRoles, NODES, openStream } from "./calls.ts";
 
 const WATCHERS = 9;
 /** Acknowledged writes before the leader is killed, and after the next one is elected. */
 const WRITES_BEFORE_KILL = 400;
 const WRITES_AFTER_ELECTION = 400;
 const TIMEOUT_MS = 60_000;
+
+/** Number of concurrent calls. */
+const CONCURRENT_WRITES = 10;
 
 /** A subscriber that reconnects to another node when its node dies, and resumes after the last change received. */
 class Watcher {
@@ -194,5 +194,49 @@ async function waitUntil(holds: () => boolean, rule: string, what: string): Prom
   while (!holds()) {
     verify(performance.now() < deadline, rule, what);
     await delay(20);
+  }
+}
+
+/** Writes numbers that no other writer uses, each once, and records the acknowledged ones. Tolerates the death of its node. */
+class NumberWriter {
+  readonly acknowledged: number[] = [];
+  readonly #scene: CheckContext;
+  readonly #namespace: string;
+  readonly #node: number;
+  readonly #step: number;
+  #next: number;
+
+  /** @param step number of writers; each one writes every `step`-th number */
+  constructor(context: CheckContext, namespace: string, node: number, step: number) {
+    this.#scene = context;
+    this.#namespace = namespace;
+    this.#node = node;
+    this.#step = step;
+    this.#next = node;
+  }
+
+  /** Writes until `isOver` returns true, or the node dies. */
+  async write(isOver: () => boolean): Promise<void> {
+    const connection = await openStream(this.#scene, "CC-CLUSTER-1", this.#node);
+    while (!isOver() && !connection.isClosed) await this.#some(connection);
+  }
+
+  async #some(connection: Connection): Promise<void> {
+    const values = Array.from({ length: CONCURRENT_WRITES }, (_, at) => this.#next + at * this.#step);
+    this.#next += CONCURRENT_WRITES * this.#step;
+    const calls = values.map((value) => ({
+      method: "kv/set",
+      params: { namespace: this.#namespace, key: String(value).padStart(8, "0"), value },
+    }));
+    const kept = (frame: JsonObject) => {
+      if (isObject(frame["result"])) this.acknowledged.push(Number(frame["result"]["value"]));
+    };
+    try {
+      const answers = await callAll(connection, calls, "CC-CLUSTER-1", 15_000, kept);
+      // Without a leader, every write fails.
+      if (answers.every(({ result }) => result === undefined)) await delay(50);
+    } catch (error) {
+      if (!connection.isClosed) throw error;
+    }
   }
 }

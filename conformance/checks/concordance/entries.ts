@@ -1,6 +1,5 @@
 import type { Check } from "../../runner/check.ts";
-import { verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
-import { rpcErrorCode } from "../../runner/rpc-answers.ts";
+import { rpcErrorCode, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
 import type { JsonObject } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
 import { callAll, numberedWrites, openStream } from "./calls.ts";

@@ -1,13 +1,11 @@
-import { awaitedLater } from "../../runner/awaited-later.ts";
 import type { Check } from "../../runner/check.ts";
+import { awaitedLater } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
-import { type Connection, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
-import { callForResult, rpcErrorCode } from "../../runner/rpc-answers.ts";
+import { type Connection, callForResult, rpcErrorCode, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
 import { limitFileSize } from "../../target/full-disk.ts";
 import type { Json } from "../../trace/format.ts";
 import { isObject } from "../../trace/match.ts";
-import { callAll, numberedWrites, openStream } from "./calls.ts";
-import { currentRoles } from "./nodes.ts";
+import { callAll, currentRoles, numberedWrites, openStream } from "./calls.ts";
 
 /** File size limit that simulates a full disk: a file cannot grow beyond its first page. */
 const FIRST_PAGE = 4096;

@@ -1,8 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { awaitedLater } from "../../runner/awaited-later.ts";
 import type { Check } from "../../runner/check.ts";
-import { type Connection, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
-import { callForResult, rpcErrorCode } from "../../runner/rpc-answers.ts";
+import { awaitedLater } from "../../runner/check.ts";
+import { type Connection, callForResult, rpcErrorCode, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
 import { callAll, nextChange, numberedWrites, openStream } from "./calls.ts";
 

@@ -1,11 +1,54 @@
+import type { MessageModel } from "@diminuendo/typespec-protocol/model";
 import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
+import { neededPermissions } from "../../target/needed-permissions.ts";
 import type { JsonObject } from "../../trace/format.ts";
-import { eachMessage } from "./each-message.ts";
+import { SocketPeer } from "../../wire/socket.ts";
 import { createSession, readLog } from "./session-steps.ts";
 
 const NOBODY = "00000000-0000-4000-8000-000000000000";
+
+const NO_TURN = "00000000-0000-4000-8000-000000000001";
+const NO_PROCESS = "00000000-0000-4000-8000-000000000002";
+/** Messages whose values depend on what the agent offers. */
+const FOR_AGENTS: ReadonlySet<string> = new Set(["set_mode", "set_option"]);
+/** Required fields of messages besides `type` and `sessionId`. Messages not listed here have none. */
+const REQUIRED_FIELDS: Readonly<Record<string, JsonObject>> = {
+  authenticate: { token: "no.such.token" },
+  create_session: { agentType: "echo" },
+  rename_session: { name: "Another name" },
+  run_turn: { text: "Hello" },
+  steer: { content: "Hello" },
+  answer_question: { requestId: "nobody-asked", dismissed: true },
+  read_file: { path: "none.txt" },
+  file_history: { path: "none.txt" },
+  file_at_iteration: { path: "none.txt", iteration: 1 },
+  restore_file: { path: "none.txt", iteration: 1 },
+  rewind_session: { turnId: NO_TURN },
+  change_queued_turn: { turnId: NO_TURN },
+  withdraw_turn: { turnId: NO_TURN },
+  attach_process: { processId: NO_PROCESS },
+  detach_process: { processId: NO_PROCESS },
+  write_process: { processId: NO_PROCESS, data: "a" },
+  resize_process: { processId: NO_PROCESS, columns: 80, rows: 24 },
+  set_mode: { modeId: "none" },
+  join_room: { roomId: "no-such-room" },
+  leave_room: { roomId: "no-such-room" },
+  subscribe_room: { roomId: "no-such-room", events: [] },
+  trigger: { roomId: "no-such-room", event: "message" },
+  set_option: { optionId: "none", value: true },
+};
+/** Required fields of `manage_members` by action. */
+const MEMBER_ACTION_FIELDS: Readonly<Record<string, JsonObject>> = {
+  list: {},
+  add: { userId: "somebody-new", role: "viewer" },
+  set_role: { userId: "nobody-here", role: "viewer" },
+  remove: { userId: "nobody-here" },
+};
+
+/** Invalid UTF-8: a lone continuation byte, an overlong encoding, half of a surrogate pair, and a truncated sequence. */
+const INVALID_UTF8 = [[0x80], [0xc0, 0xaf], [0xed, 0xa0, 0x80], [0xf0, 0x9f, 0x98]];
 
 /** Returns everything that a client can see of a tenant and a session, to detect changes. */
 async function visibleState(context: CheckContext, sessionId: string): Promise<unknown> {
@@ -122,4 +165,56 @@ export const MESSAGE_CHECKS: readonly Check[] = [
       },
     }),
   ),
+];
+
+/** A valid message with the permissions that it requires. */
+interface MessageSample {
+  message: JsonObject & { type: string };
+  reply: string;
+  permissions: string[];
+  isAboutSession: boolean;
+  /** Whether the agent may reject the values of a valid message with `INVALID_MESSAGE`. */
+  isForAgent: boolean;
+}
+
+/** Returns each message of the spec, once for each permission that it may require. `delete_session` comes last. */
+function eachMessage({ spec }: CheckContext, sessionId: string): MessageSample[] {
+  const samples = spec.gateway.messages.flatMap((message) => messageSamples(message, sessionId));
+  const isLast = ({ message }: MessageSample) => message.type === "delete_session";
+  return [...samples.filter((sample) => !isLast(sample)), ...samples.filter(isLast)];
+}
+
+function messageSamples(model: MessageModel, sessionId: string): MessageSample[] {
+  const { type, reply, permissionWhen, sessionProperty } = model;
+  const isAboutSession = sessionProperty !== null;
+  const isForAgent = FOR_AGENTS.has(type);
+  const bare = { type, ...(isAboutSession ? { [sessionProperty]: sessionId } : {}), ...REQUIRED_FIELDS[type] };
+  if (permissionWhen === null) return [{ message: bare, reply, permissions: neededPermissions(model), isAboutSession, isForAgent }];
+  return Object.entries(permissionWhen.byValue).map(([value, needed]) => ({
+    message: { ...bare, [permissionWhen.property]: value, ...MEMBER_ACTION_FIELDS[value] },
+    reply,
+    permissions: neededPermissions({ ...model, permission: needed }),
+    isAboutSession,
+    isForAgent,
+  }));
+}
+
+/** Checks of frames that a WebSocket library does not send. */
+export const FRAME_CHECKS: readonly Check[] = [
+  {
+    id: "gateway-v1/frames/not-utf8",
+    covers: ["WS-FRAME-1"],
+    about: "A text frame with invalid UTF-8 is rejected, and the connection stays open.",
+    needs: {},
+    async run(context) {
+      const connection = await context.connect();
+      const { peer } = connection;
+      if (!(peer instanceof SocketPeer)) return;
+      for (const bytes of INVALID_UTF8) {
+        peer.sendRawText(Buffer.concat([Buffer.from('{"type":"ping","pad":"'), Buffer.from(bytes), Buffer.from('"}')]));
+        verifyMatch({ type: "error", code: "INVALID_JSON" }, await connection.next("WS-FRAME-1"), "WS-FRAME-1");
+      }
+      verifyMatch({ type: "pong" }, await connection.ask({ type: "ping" }, "WS-FRAME-1"), "WS-FRAME-1");
+    },
+  },
 ];

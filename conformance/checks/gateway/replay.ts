@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { awaitedLater } from "../../runner/awaited-later.ts";
 import type { Check } from "../../runner/check.ts";
+import { awaitedLater } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { type Connection, verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
 import type { JsonObject } from "../../trace/format.ts";

@@ -1,9 +1,12 @@
+import type { OperationModel } from "@diminuendo/typespec-protocol/model";
+import { type Examples, readExamples, smallestBody } from "../../negatives/examples.ts";
+import { sampleOf } from "../../negatives/value-fields.ts";
 import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { verify, verifyEqual, verifyMatch } from "../../runner/connection.ts";
 import { neededPermissions } from "../../target/needed-permissions.ts";
 import type { Json, JsonObject } from "../../trace/format.ts";
-import { authenticatedOperations, callEndpoint, type PathIds } from "./endpoints.ts";
+import type { HttpResponse } from "../../wire/peer.ts";
 
 const FORBIDDEN = 403;
 const NOT_FOUND = 404;
@@ -137,4 +140,37 @@ async function visibleState(context: CheckContext, { sessionId, projectId }: Pat
   const state: Json[] = [];
   for (const path of paths) state.push((await context.request({ method: "GET", path: `/api/v1/${path}` })).body);
   return state;
+}
+
+/** IDs of resources by the name of their path parameter. Other parameters get a valid value that names no resource. */
+type PathIds = Readonly<Record<string, string>>;
+
+let examples: Examples | undefined;
+
+/** Returns the endpoints for the members of a tenant. */
+function authenticatedOperations({ spec }: CheckContext): OperationModel[] {
+  return spec.gateway.operations.filter(({ authenticated, forOperators }) => authenticated && !forOperators);
+}
+
+/** Sends a well-formed request to an endpoint. @throws RuleBroken if the response does not match the spec */
+async function callEndpoint(
+  context: CheckContext,
+  operation: OperationModel,
+  ids: PathIds,
+  as: string | null,
+  extraHeaders: Record<string, string> = {},
+): Promise<HttpResponse> {
+  const { gateway } = context.spec;
+  examples ??= await readExamples(gateway);
+  let { path } = operation;
+  const query = new URLSearchParams();
+  const headers = { ...extraHeaders };
+  for (const { wireName, in: place, schema } of operation.parameters.filter(({ required }) => required)) {
+    const sample = String(sampleOf(gateway, schema));
+    if (place === "path") path = path.replace(`{${wireName}}`, encodeURIComponent(ids[wireName] ?? sample));
+    else if (place === "query") query.set(wireName, sample);
+    else headers[wireName] = sample;
+  }
+  const body = operation.body === null ? {} : { body: smallestBody(gateway, operation.body, examples) as Json };
+  return context.request({ method: operation.method, path: query.size === 0 ? path : `${path}?${query}`, as, headers, ...body });
 }

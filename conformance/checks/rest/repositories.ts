@@ -5,9 +5,9 @@ import { promisify } from "node:util";
 import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { verifyMatch } from "../../runner/connection.ts";
-import { LACKS } from "../../target/running/lacks.ts";
+import { TemporaryFolder } from "../../target/cleanup.ts";
+import { LACKS } from "../../target/running/offer.ts";
 import { MissingPrerequisite } from "../../target/target.ts";
-import { TemporaryFolder } from "../../target/temporary-folder.ts";
 import type { JsonObject } from "../../trace/format.ts";
 import { createSession, join, runTurn, TURN_MS, waitForTurnEnd } from "../gateway/session-steps.ts";
 

@@ -1,9 +1,9 @@
 import { once } from "node:events";
 import { request as begin, type IncomingMessage, type ServerResponse } from "node:http";
 import { headersOf, jsonOrText, readBody } from "../../wire/body.ts";
-import { EventStreamParser } from "../../wire/event-blocks.ts";
+import { EventStreamParser } from "../../wire/http.ts";
 import type { Recording } from "./recording.ts";
-import { requestHeadOf } from "./request-head.ts";
+import { requestHeadOf } from "./recording.ts";
 
 const OWN_TO_A_CONNECTION = /^(host|connection|keep-alive|transfer-encoding|content-length|accept-encoding)$/;
 const BAD_GATEWAY = 502;

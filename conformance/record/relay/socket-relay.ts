@@ -4,7 +4,7 @@ import { type RawData, WebSocket, WebSocketServer } from "ws";
 import type { Json } from "../../trace/format.ts";
 import { headersOf, jsonOrText, readBody } from "../../wire/body.ts";
 import type { Recording } from "./recording.ts";
-import { offeredSubprotocols, requestHeadOf } from "./request-head.ts";
+import { offeredSubprotocols, requestHeadOf } from "./recording.ts";
 
 /** Upper bound for the size of a frame, far above any that either side sends. */
 const MAX_FRAME_BYTES = 256 * 1024 * 1024;

@@ -3,9 +3,9 @@ import { Connection } from "../../runner/connection.ts";
 import { traceCheck } from "../../runner/run-trace.ts";
 import type { Json } from "../../trace/format.ts";
 import { parseTrace } from "../../trace/parse.ts";
-import { Inbox } from "../../wire/inbox.ts";
 import type { Incoming, Peer } from "../../wire/peer.ts";
-import type { Observed } from "../relay/observed.ts";
+import { Inbox } from "../../wire/peer.ts";
+import type { Observed } from "../relay/recording.ts";
 
 const UUID = /[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/gi;
 

@@ -12,11 +12,11 @@ import { runChecks } from "../../runner/run-checks.ts";
 import { readSpec } from "../../spec/spec.ts";
 import type { Json } from "../../trace/format.ts";
 import { call } from "../../wire/http.ts";
+import { TemporaryFolder } from "../cleanup.ts";
 import { GatewayServer } from "../gateway-server.ts";
 import { Issuer } from "../issuer.ts";
 import { OWN_GATEWAY } from "../own-servers.ts";
 import { RemoteTarget } from "../remote-target.ts";
-import { TemporaryFolder } from "../temporary-folder.ts";
 import { objectMembers } from "./actions.ts";
 import { probeGateway } from "./probe.ts";
 

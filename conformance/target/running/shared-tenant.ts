@@ -8,9 +8,7 @@ import type { HttpResponse } from "../../wire/peer.ts";
 import { agentsFile } from "../agents-file.ts";
 import { type FrameFilter, MissingPrerequisite, type Outgoing, type TrafficFilter } from "../target.ts";
 import { type Action, actionOfCall, actionOfMessage, actionOfRequest, objectMembers } from "./actions.ts";
-import { withAliases } from "./aliases.ts";
-import { LACKS } from "./lacks.ts";
-import type { Identity, Offer } from "./offer.ts";
+import { type Identity, LACKS, type Offer } from "./offer.ts";
 
 /** Events that all connections of a tenant or a user get. */
 const ANNOUNCEMENT = /^(session_(created|updated|archived|unarchived|deleted)|member_updated|automation_run|inbox_\w+|flags_changed)$/;
@@ -21,6 +19,11 @@ const TEST_AGENTS: ReadonlySet<Json> = new Set(Object.keys(agentsFile(null)));
 const MODEL_AGENTS: ReadonlySet<Json> = new Set(Object.keys(agentsFile("")).filter((name) => !TEST_AGENTS.has(name)));
 const TOO_MANY_REQUESTS = 429;
 const CREATED = 201;
+
+/** Fields whose value is the ID of a user. */
+const USER_FIELD = /^userId$|By$/;
+/** No field of the protocol is nested deeper. A faulty server may send any depth. */
+const MAX_FIELD_DEPTH = 16;
 
 export interface SharedTenantOptions {
   protocol: ProtocolModel;
@@ -152,4 +155,32 @@ function isAcpPath(path: string): boolean {
 
 function bearerIn(headers: Record<string, string>): string | undefined {
   return headers["authorization"]?.replace(/^Bearer +/i, "");
+}
+
+/** Renames the users and tenants of a running gateway to those that checks expect, which a gateway started by the suite has. */
+function withAliases(value: Json, identities: readonly Identity[], tenant: string, depth = 0): Json {
+  if (depth > MAX_FIELD_DEPTH) return value;
+  const inner = (one: Json) => withAliases(one, identities, tenant, depth + 1);
+  if (Array.isArray(value)) return value.map(inner);
+  if (!isObject(value)) return value;
+  const renamed = (field: string, one: Json) => aliasOf(field, one, value, identities, tenant) ?? inner(one);
+  return Object.fromEntries(Object.entries(value).map(([field, one]) => [field, renamed(field, one)]));
+}
+
+function aliasOf(field: string, value: Json, parent: JsonObject, identities: readonly Identity[], tenant: string): string | undefined {
+  if (typeof value !== "string") return undefined;
+  if (field === "tenantId") {
+    const found = identities.find(({ tenantId }) => tenantId === value);
+    return found && (found.name === "stranger" ? `${tenant}-2` : tenant);
+  }
+  if (field === "email") {
+    const found = identities.find(({ userId, email }) => userId === parent["userId"] && email === value);
+    return found && `${expectedUserId(found)}@example.com`;
+  }
+  const found = USER_FIELD.test(field) ? identities.find(({ userId }) => userId === value) : undefined;
+  return found && expectedUserId(found);
+}
+
+function expectedUserId({ name }: Identity): string {
+  return name === "stranger" ? "owner" : name;
 }

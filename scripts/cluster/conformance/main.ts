@@ -1,9 +1,9 @@
 import { appendFile, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { outcomeText, summaryText } from "../../../conformance/runner/report-text.ts";
+import { outcomeText, summaryText } from "../../../conformance/runner/reports.ts";
 import { readSpec } from "../../../conformance/spec/spec.ts";
-import { TemporaryFolder } from "../../../conformance/target/temporary-folder.ts";
+import { TemporaryFolder } from "../../../conformance/target/cleanup.ts";
 import { Postgres } from "../postgres.ts";
 import { runOnCluster } from "./run-on-cluster.ts";
 

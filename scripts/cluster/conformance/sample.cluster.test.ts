@@ -1,5 +1,5 @@
 import { expect, inject, test } from "vitest";
-import { outcomeText } from "../../../conformance/runner/report-text.ts";
+import { outcomeText } from "../../../conformance/runner/reports.ts";
 import { readSpec } from "../../../conformance/spec/spec.ts";
 import { runOnCluster } from "./run-on-cluster.ts";
 

@@ -1,0 +1,73 @@
+import type { Mutant } from "./mutant.ts";
+import { changed, onHttp, onServerFrame, replacedInBody, withoutField } from "./tamper.ts";
+
+/** Servers that violate the requirements for file versions. */
+export const FILE_VERSION_MUTANTS: readonly Mutant[] = [
+  onServerFrame(
+    { name: "ignored-folders-kept", rule: "WS-VERSIONS-1", about: "Creates versions of files in folders excluded by .gitignore." },
+    (frame) => (frame["path"] === "kept" ? changed(frame, { path: "out/made" }) : frame),
+  ),
+];
+
+/** Servers that violate the requirements for checkpoints. */
+export const CHECKPOINT_MUTANTS: readonly Mutant[] = [
+  onServerFrame(
+    { name: "checkpoint-of-another-state", rule: "WS-CHECKPOINT-1", about: "Gives an unchanged workspace another checkpoint." },
+    (frame) => (frame["moment"] === "before_turn" ? changed(frame, { checkpoint: "0".repeat(40) }) : frame),
+  ),
+];
+
+const JSON_TYPE = { "content-type": "application/json" };
+
+/** Servers that violate the requirements for the changes of sessions. */
+export const CHANGE_MUTANTS: readonly Mutant[] = [
+  onHttp({ name: "delivery-of-nothing", rule: "REST-CHANGES-1", about: "Reports a delivery for a session without a repository." }, () => ({
+    answer: ({ method, path }, answer) =>
+      method === "POST" && answer.status === 409 && /\/sessions\/[^/]+\/deliveries$/.test(path)
+        ? { status: 200, headers: JSON_TYPE, body: { how: "apply" } }
+        : answer,
+  })),
+  onHttp({ name: "unreviewed-commit", rule: "REST-CHANGES-2", about: "Reports a commit of files that were not reviewed." }, () => ({
+    answer: ({ method, path }, answer) =>
+      method === "POST" && /\/sessions\/[^/]+\/commits$/.test(path) && JSON.stringify(answer.body).includes('"CONFLICT"')
+        ? { status: 200, headers: JSON_TYPE, body: { commit: "0".repeat(40), tree: "0".repeat(40) } }
+        : answer,
+  })),
+  onHttp({ name: "settings-unmarked", rule: "REST-CHANGES-3", about: "Shows local settings as the work of the session." }, () => ({
+    answer: (_request, answer) => withoutField(answer, "personal"),
+  })),
+  onHttp({ name: "settings-committed", rule: "REST-CHANGES-4", about: "Commits local settings that nobody has named." }, () => ({
+    request: (request) =>
+      request.path.endsWith("/commits") ? replacedInBody(request, "{", '{"paths":["CLAUDE.local.md","notes"],') : request,
+  })),
+];
+
+/** Servers that violate the requirements for registering repositories. */
+export const REGISTRATION_MUTANTS: readonly Mutant[] = [
+  onHttp({ name: "repository-with-password", rule: "REST-REPOSITORY-1", about: "Accepts a URL with a password." }, () => ({
+    request: (request) => replacedInBody(request, /(?<=https:\/\/)[^/"@]+@/, ""),
+  })),
+  onHttp({ name: "repository-stays", rule: "REST-REPOSITORY-3", about: "Ignores a new location." }, () => ({
+    request: (request) => (request.method === "PATCH" ? replacedInBody(request, /"location":"[^"]*"/, "") : request),
+  })),
+];
+
+/** Servers that violate the requirements for terminals. */
+export const PROCESS_MUTANTS: readonly Mutant[] = [
+  onServerFrame({ name: "snapshot-empty", rule: "WS-PROCESS-1", about: "Forgets the earlier output of a process." }, (frame) =>
+    frame["type"] === "process.screen" && frame["snapshot"] === true ? changed(frame, { data: "" }) : frame,
+  ),
+  onHttp({ name: "processes-unlisted", rule: "REST-PROCESS-1", about: "Lists no process." }, () => ({
+    answer: (request, answer) =>
+      request.path.endsWith("/processes") && answer.status === 200 ? { ...answer, body: { items: [] } } : answer,
+  })),
+  onHttp({ name: "ports-unlisted", rule: "WS-PORTS-1", about: "Lists no port." }, () => ({
+    answer: (request, answer) =>
+      request.path.endsWith("/processes") && answer.status === 200
+        ? { ...answer, body: { ...(answer.body as object), ports: [] } }
+        : answer,
+  })),
+  onHttp({ name: "preview-without-target", rule: "REST-PREVIEW-1", about: "Accepts a preview without a port or a path." }, () => ({
+    request: (request) => (request.path.endsWith("/previews") ? replacedInBody(request, "{}", '{"port":5173}') : request),
+  })),
+];
