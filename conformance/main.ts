@@ -3,7 +3,7 @@ import { constants } from "node:os";
 import { readText } from "../packages/text-files/decode-text.ts";
 import { parseJsonWithComments } from "../packages/text-files/json-with-comments.ts";
 import { loadChecks } from "./checks/load-checks.ts";
-import { readOptions, type SuiteOptions, USAGE, UsageError } from "./command-line/options.ts";
+import { readOptions, type SuiteOptions, USAGE, UsageError } from "./options.ts";
 import { record } from "./record/main.ts";
 import { applyExpectedFailures, type ExpectedFailure, isExpected } from "./runner/expected-failures.ts";
 import { jsonReport, junitReport, outcomeText, summaryText } from "./runner/reports.ts";

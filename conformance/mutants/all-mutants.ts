@@ -1,26 +1,38 @@
-import { ACCESS_MUTANTS, IDENTITY_MUTANTS } from "./access-mutants.ts";
-import { ACP_MUTANTS } from "./acp-mutants.ts";
-import { ACTIVITY_MUTANTS } from "./activity-mutants.ts";
-import { AGENT_REPORT_MUTANTS, AGENT_START_MUTANTS, MCP_MUTANTS, OUTLIVING_MUTANTS, TENANT_AGENT_MUTANTS } from "./agent-mutants.ts";
-import { AUTOMATION_MUTANTS } from "./automation-mutants.ts";
-import { BILLING_MUTANTS } from "./billing-mutants.ts";
-import { COMPARISON_MUTANTS } from "./comparison-mutants.ts";
-import { CONCORDANCE_MUTANTS } from "./concordance-mutants.ts";
-import { CONNECTION_MUTANTS } from "./connection-mutants.ts";
-import { JOB_MUTANTS, TRANSFER_MUTANTS } from "./job-mutants.ts";
-import { JOURNAL_MUTANTS, WEBHOOK_MUTANTS } from "./journal-mutants.ts";
+import { ACCESS_MUTANTS, IDENTITY_MUTANTS } from "./definitions/access-mutants.ts";
+import { ACP_MUTANTS } from "./definitions/acp-mutants.ts";
+import { ACTIVITY_MUTANTS } from "./definitions/activity-mutants.ts";
+import {
+  AGENT_REPORT_MUTANTS,
+  AGENT_START_MUTANTS,
+  MCP_MUTANTS,
+  OUTLIVING_MUTANTS,
+  TENANT_AGENT_MUTANTS,
+} from "./definitions/agent-mutants.ts";
+import { AUTOMATION_MUTANTS } from "./definitions/automation-mutants.ts";
+import { BILLING_MUTANTS } from "./definitions/billing-mutants.ts";
+import { COMPARISON_MUTANTS } from "./definitions/comparison-mutants.ts";
+import { CONCORDANCE_MUTANTS } from "./definitions/concordance-mutants.ts";
+import { CONNECTION_MUTANTS } from "./definitions/connection-mutants.ts";
+import { JOB_MUTANTS, TRANSFER_MUTANTS } from "./definitions/job-mutants.ts";
+import { JOURNAL_MUTANTS, WEBHOOK_MUTANTS } from "./definitions/journal-mutants.ts";
+import { NETWORK_MUTANTS } from "./definitions/network-mutants.ts";
+import { NOTIFICATION_MUTANTS } from "./definitions/notification-mutants.ts";
+import { GATEWAY_LIST_MUTANTS, TENANT_MUTANTS } from "./definitions/operator-mutants.ts";
+import { OUTPUT_MUTANTS } from "./definitions/output-mutants.ts";
+import { FRONT_END_MUTANTS, REST_MUTANTS } from "./definitions/rest-mutants.ts";
+import { ROOM_MUTANTS } from "./definitions/room-mutants.ts";
+import { SEARCH_MUTANTS } from "./definitions/search-mutants.ts";
+import { EPOCH_MUTANTS, FORK_MUTANTS, SESSION_MUTANTS, TURN_SNAPSHOT_MUTANTS } from "./definitions/session-mutants.ts";
+import { TURN_CALL_MUTANTS, TURN_MUTANTS } from "./definitions/turn-mutants.ts";
+import { UPLOAD_MUTANTS } from "./definitions/upload-mutants.ts";
+import {
+  CHANGE_MUTANTS,
+  CHECKPOINT_MUTANTS,
+  FILE_VERSION_MUTANTS,
+  PROCESS_MUTANTS,
+  REGISTRATION_MUTANTS,
+} from "./definitions/workspace-mutants.ts";
 import type { Mutant } from "./mutant.ts";
-import { NETWORK_MUTANTS } from "./network-mutants.ts";
-import { NOTIFICATION_MUTANTS } from "./notification-mutants.ts";
-import { GATEWAY_LIST_MUTANTS, TENANT_MUTANTS } from "./operator-mutants.ts";
-import { OUTPUT_MUTANTS } from "./output-mutants.ts";
-import { FRONT_END_MUTANTS, REST_MUTANTS } from "./rest-mutants.ts";
-import { ROOM_MUTANTS } from "./room-mutants.ts";
-import { SEARCH_MUTANTS } from "./search-mutants.ts";
-import { EPOCH_MUTANTS, FORK_MUTANTS, SESSION_MUTANTS, TURN_SNAPSHOT_MUTANTS } from "./session-mutants.ts";
-import { TURN_CALL_MUTANTS, TURN_MUTANTS } from "./turn-mutants.ts";
-import { UPLOAD_MUTANTS } from "./upload-mutants.ts";
-import { CHANGE_MUTANTS, CHECKPOINT_MUTANTS, FILE_VERSION_MUTANTS, PROCESS_MUTANTS, REGISTRATION_MUTANTS } from "./workspace-mutants.ts";
 
 export const MUTANTS: readonly Mutant[] = [
   ...CONNECTION_MUTANTS,

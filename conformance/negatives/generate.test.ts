@@ -2,8 +2,8 @@ import { deepStrictEqual } from "node:assert";
 import { expect, test } from "vitest";
 import { readSpec } from "../spec/spec.ts";
 import { readExamples } from "./examples.ts";
+import { fieldConstraints } from "./field-constraints.ts";
 import { concordanceCases, gatewayCases, sentFields } from "./generate.ts";
-import { fieldConstraints } from "./rules.ts";
 
 const { gateway, concordance } = await readSpec();
 const GATEWAY = gatewayCases(gateway, await readExamples(gateway));

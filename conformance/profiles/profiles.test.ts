@@ -1,7 +1,7 @@
 import { readdir, readFile } from "node:fs/promises";
 import { basename } from "node:path";
 import { expect, test } from "vitest";
-import { readOptions } from "../command-line/options.ts";
+import { readOptions } from "../options.ts";
 import { readSpec } from "../spec/spec.ts";
 
 const spec = await readSpec();

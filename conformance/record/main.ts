@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { parseArgs } from "node:util";
-import { namedToken, originOf, UsageError } from "../command-line/options.ts";
+import { namedToken, originOf, UsageError } from "../options.ts";
 import { readSpec } from "../spec/spec.ts";
 import { RecordingProxy } from "./relay/proxy.ts";
 import type { Observed } from "./relay/recording.ts";

@@ -1,7 +1,7 @@
-import type { JsonObject } from "../trace/format.ts";
-import { isObject } from "../trace/match.ts";
-import type { Mutant } from "./mutant.ts";
-import { changed, confusingIdentities, onClientFrame, onHttp, onServerFrame, onSocket } from "./tamper.ts";
+import type { JsonObject } from "../../trace/format.ts";
+import { isObject } from "../../trace/match.ts";
+import type { Mutant } from "../mutant.ts";
+import { changed, confusingIdentities, onClientFrame, onHttp, onServerFrame, onSocket } from "../tamper.ts";
 
 /** Servers that violate the requirements for sessions, logs and tenants. */
 export const SESSION_MUTANTS: readonly Mutant[] = [

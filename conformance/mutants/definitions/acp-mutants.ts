@@ -1,8 +1,8 @@
-import { ERROR_CODES } from "../../generated/gateway/error-codes.ts";
-import type { JsonObject } from "../trace/format.ts";
-import { isObject } from "../trace/match.ts";
-import type { FrameHandlers, Mutant } from "./mutant.ts";
-import { changed, confusingIdentities, onHttp, onSocket } from "./tamper.ts";
+import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
+import type { JsonObject } from "../../trace/format.ts";
+import { isObject } from "../../trace/match.ts";
+import type { FrameHandlers, Mutant } from "../mutant.ts";
+import { changed, confusingIdentities, onHttp, onSocket } from "../tamper.ts";
 
 /** Changes the parameters of calls of a method. */
 function params(method: string, change: (params: JsonObject) => JsonObject): FrameHandlers {

@@ -1,6 +1,6 @@
-import type { JsonObject } from "../trace/format.ts";
-import type { Mutant, MutantRun } from "./mutant.ts";
-import { changed, onHttp, onServerFrame } from "./tamper.ts";
+import type { JsonObject } from "../../trace/format.ts";
+import type { Mutant, MutantRun } from "../mutant.ts";
+import { changed, onHttp, onServerFrame } from "../tamper.ts";
 
 /** Servers that violate the requirements for the list of gateways and for draining. */
 export const GATEWAY_LIST_MUTANTS: readonly Mutant[] = [

@@ -1,5 +1,5 @@
-import type { Mutant } from "./mutant.ts";
-import { changed, onClientFrame, onHttp, onServerFrame, withoutHeader } from "./tamper.ts";
+import type { Mutant } from "../mutant.ts";
+import { changed, onClientFrame, onHttp, onServerFrame, withoutHeader } from "../tamper.ts";
 
 /** Creates a mutant that confirms events which it has to reject with an error code. */
 function confirming(about: Pick<Mutant, "name" | "rule" | "about">, code: string): Mutant {

@@ -1,5 +1,5 @@
-import type { Mutant } from "./mutant.ts";
-import { changed, onHttp, onServerFrame, replacedInBody } from "./tamper.ts";
+import type { Mutant } from "../mutant.ts";
+import { changed, onHttp, onServerFrame, replacedInBody } from "../tamper.ts";
 
 /** Servers that violate the requirements for the start of agent processes, and for their models. */
 export const AGENT_START_MUTANTS: readonly Mutant[] = [

@@ -1,7 +1,7 @@
-import type { JsonObject } from "../trace/format.ts";
-import { isObject } from "../trace/match.ts";
-import type { FrameHandlers, Mutant } from "./mutant.ts";
-import { changed, onServerFrame, onSocket } from "./tamper.ts";
+import type { JsonObject } from "../../trace/format.ts";
+import { isObject } from "../../trace/match.ts";
+import type { FrameHandlers, Mutant } from "../mutant.ts";
+import { changed, onServerFrame, onSocket } from "../tamper.ts";
 
 /** Delays events, from each `first` one to the next `last` one, and sends the last one before the others. `seq` stays in order. */
 function lastBefore(first: string, last: string): FrameHandlers {

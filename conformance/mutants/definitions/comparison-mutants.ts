@@ -1,6 +1,6 @@
-import { isObject } from "../trace/match.ts";
-import type { Mutant, PassedAnswer } from "./mutant.ts";
-import { onHttp, replacedInBody } from "./tamper.ts";
+import { isObject } from "../../trace/match.ts";
+import type { Mutant, PassedAnswer } from "../mutant.ts";
+import { onHttp, replacedInBody } from "../tamper.ts";
 
 /** Servers that violate the requirements for comparisons. */
 export const COMPARISON_MUTANTS: readonly Mutant[] = [

@@ -1,6 +1,6 @@
-import { isObject } from "../trace/match.ts";
-import type { Mutant } from "./mutant.ts";
-import { confusingIdentities, onHttp, replacedInBody, withoutHeader, withoutParameter } from "./tamper.ts";
+import { isObject } from "../../trace/match.ts";
+import type { Mutant } from "../mutant.ts";
+import { confusingIdentities, onHttp, replacedInBody, withoutHeader, withoutParameter } from "../tamper.ts";
 
 /** Servers that violate the requirements of the REST API. */
 export const REST_MUTANTS: readonly Mutant[] = [

@@ -1,5 +1,5 @@
-import type { Mutant } from "./mutant.ts";
-import { changed, onHttp, onServerFrame, replacedInBody, withoutField } from "./tamper.ts";
+import type { Mutant } from "../mutant.ts";
+import { changed, onHttp, onServerFrame, replacedInBody, withoutField } from "../tamper.ts";
 
 /** Servers that violate the requirements for file versions. */
 export const FILE_VERSION_MUTANTS: readonly Mutant[] = [

@@ -1,6 +1,6 @@
-import type { JsonObject } from "../trace/format.ts";
-import type { Mutant } from "./mutant.ts";
-import { changed, onHttp } from "./tamper.ts";
+import type { JsonObject } from "../../trace/format.ts";
+import type { Mutant } from "../mutant.ts";
+import { changed, onHttp } from "../tamper.ts";
 
 /** Answers a search with the last answer to the same query that had results. */
 function cachedAnswers(concerns: (item: JsonObject) => boolean) {

@@ -1,6 +1,6 @@
-import type { JsonObject } from "../trace/format.ts";
-import type { Mutant, PassedAnswer } from "./mutant.ts";
-import { changed, confusingIdentities, onHttp, onServerFrame } from "./tamper.ts";
+import type { JsonObject } from "../../trace/format.ts";
+import type { Mutant, PassedAnswer } from "../mutant.ts";
+import { changed, confusingIdentities, onHttp, onServerFrame } from "../tamper.ts";
 
 const KEY = /^\/api\/v1\/api-keys\/[^/]+$/;
 const ROLE = /^\/api\/v1\/roles\/[^/]+$/;

@@ -1,8 +1,8 @@
-import { LIMITS } from "../../generated/gateway/limits.ts";
-import { isObject } from "../trace/match.ts";
-import { jsonOrText } from "../wire/body.ts";
-import type { Mutant, PassedRequest } from "./mutant.ts";
-import { changed, onHttp, onSocket, withoutHeader } from "./tamper.ts";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { isObject } from "../../trace/match.ts";
+import { jsonOrText } from "../../wire/body.ts";
+import type { Mutant, PassedRequest } from "../mutant.ts";
+import { changed, onHttp, onSocket, withoutHeader } from "../tamper.ts";
 
 /** Changes the `If-Match` of a request, if it has one. */
 function withIfMatch(request: PassedRequest, change: (listed: string) => string): PassedRequest {

@@ -1,8 +1,8 @@
-import { ERROR_CODES } from "../../generated/concordance/error-codes.ts";
-import type { JsonObject } from "../trace/format.ts";
-import { isObject } from "../trace/match.ts";
-import type { FrameHandlers, Mutant, PassedRequest } from "./mutant.ts";
-import { changed, confusingIdentities, onHttp, withoutHeader, withoutParameter } from "./tamper.ts";
+import { ERROR_CODES } from "../../../generated/concordance/error-codes.ts";
+import type { JsonObject } from "../../trace/format.ts";
+import { isObject } from "../../trace/match.ts";
+import type { FrameHandlers, Mutant, PassedRequest } from "../mutant.ts";
+import { changed, confusingIdentities, onHttp, withoutHeader, withoutParameter } from "../tamper.ts";
 
 /** `*` or a list of entity tags. */
 const CONDITION = /^(\*|(W\/)?"[^"]*"(\s*,\s*(W\/)?"[^"]*")*)$/;

@@ -1,9 +1,9 @@
-import { CLOSE_CODES } from "../../generated/gateway/close-codes.ts";
-import { LIMITS } from "../../generated/gateway/limits.ts";
-import type { JsonObject } from "../trace/format.ts";
-import { isObject } from "../trace/match.ts";
-import type { Mutant } from "./mutant.ts";
-import { changed, confusingIdentities, onClientFrame, onHttp, onServerFrame, onSocket, replacedInBody } from "./tamper.ts";
+import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { JsonObject } from "../../trace/format.ts";
+import { isObject } from "../../trace/match.ts";
+import type { Mutant } from "../mutant.ts";
+import { changed, confusingIdentities, onClientFrame, onHttp, onServerFrame, onSocket, replacedInBody } from "../tamper.ts";
 
 /** Servers that violate the requirements for turns, files and members. */
 export const TURN_MUTANTS: readonly Mutant[] = [

@@ -1,5 +1,5 @@
 import { parseArgs } from "node:util";
-import { IDENTITIES } from "../target/target.ts";
+import { IDENTITIES } from "./target/target.ts";
 
 export const USAGE = `Usage: diminuendo-conformance [options]
        diminuendo-conformance record --help

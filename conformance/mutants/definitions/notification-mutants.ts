@@ -1,7 +1,7 @@
-import type { JsonObject } from "../trace/format.ts";
-import { isObject } from "../trace/match.ts";
-import type { Mutant } from "./mutant.ts";
-import { changed, onHttp, onServerFrame } from "./tamper.ts";
+import type { JsonObject } from "../../trace/format.ts";
+import { isObject } from "../../trace/match.ts";
+import type { Mutant } from "../mutant.ts";
+import { changed, onHttp, onServerFrame } from "../tamper.ts";
 
 /** An item that was read. */
 const ITEM = {

@@ -1,6 +1,6 @@
-import type { JsonObject } from "../trace/format.ts";
-import type { Mutant, PassedAnswer, PassedRequest } from "./mutant.ts";
-import { changed, onHttp } from "./tamper.ts";
+import type { JsonObject } from "../../trace/format.ts";
+import type { Mutant, PassedAnswer, PassedRequest } from "../mutant.ts";
+import { changed, onHttp } from "../tamper.ts";
 
 const AUTOMATION = /^\/api\/v1\/automations\/[^/]+$/;
 

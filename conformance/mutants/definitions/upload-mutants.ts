@@ -1,5 +1,5 @@
-import type { Mutant } from "./mutant.ts";
-import { changed, onHttp, onServerFrame } from "./tamper.ts";
+import type { Mutant } from "../mutant.ts";
+import { changed, onHttp, onServerFrame } from "../tamper.ts";
 
 const CONTENT = /^\/api\/v1\/files\/[^/]+\/content$/;
 const RAW = /\/files\/raw\?/;

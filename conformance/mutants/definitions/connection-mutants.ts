@@ -1,9 +1,9 @@
-import { CLOSE_CODES } from "../../generated/gateway/close-codes.ts";
-import { LIMITS } from "../../generated/gateway/limits.ts";
-import { SCALARS } from "../../generated/gateway/scalars.ts";
-import { isObject } from "../trace/match.ts";
-import type { Mutant } from "./mutant.ts";
-import { changed, confusingIdentities, onClientFrame, onServerFrame, onSocket } from "./tamper.ts";
+import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { SCALARS } from "../../../generated/gateway/scalars.ts";
+import { isObject } from "../../trace/match.ts";
+import type { Mutant } from "../mutant.ts";
+import { changed, confusingIdentities, onClientFrame, onServerFrame, onSocket } from "../tamper.ts";
 
 const NAME_LENGTH = SCALARS.SessionName.maxLength;
 

@@ -1,6 +1,6 @@
-import type { Json, JsonObject } from "../trace/format.ts";
-import type { Mutant, PassedAnswer, PassedRequest } from "./mutant.ts";
-import { changed, onHttp } from "./tamper.ts";
+import type { Json, JsonObject } from "../../trace/format.ts";
+import type { Mutant, PassedAnswer, PassedRequest } from "../mutant.ts";
+import { changed, onHttp } from "../tamper.ts";
 
 const WEBHOOK = /^\/api\/v1\/webhooks\/[^/]+$/;
 

@@ -1,5 +1,5 @@
-import type { Mutant } from "./mutant.ts";
-import { onHttp } from "./tamper.ts";
+import type { Mutant } from "../mutant.ts";
+import { onHttp } from "../tamper.ts";
 
 const CANCEL_JOB = /^\/api\/v1\/jobs\/([^/]+)\/cancel$/;
 const UNKNOWN_JOB = "00000000-0000-4000-8000-000000000001";

@@ -1,7 +1,7 @@
-import type { Json, JsonObject } from "../trace/format.ts";
-import { isObject } from "../trace/match.ts";
-import type { Mutant } from "./mutant.ts";
-import { changed, confusingIdentities, onClientFrame, onHttp, onServerFrame, onSocket } from "./tamper.ts";
+import type { Json, JsonObject } from "../../trace/format.ts";
+import { isObject } from "../../trace/match.ts";
+import type { Mutant } from "../mutant.ts";
+import { changed, confusingIdentities, onClientFrame, onHttp, onServerFrame, onSocket } from "../tamper.ts";
 
 /** Returns a frame with its session changed. */
 function withSession(frame: JsonObject, fields: JsonObject): JsonObject {
