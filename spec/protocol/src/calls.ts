@@ -1,8 +1,8 @@
 import { getDoc, type Model, type Namespace, type Program } from "@typespec/compiler";
 import * as decorated from "./decorators.ts";
-import { nameOf, type SchemaWriter } from "./json-schema.ts";
+import { definitionName, type SchemaWriter } from "./json-schema.ts";
 import type { MethodModel, NotificationModel, ProtocolModel } from "./model.ts";
-import { errorsOf } from "./raised-errors.ts";
+import { raisedErrorCodes } from "./raised-errors.ts";
 
 /** Access level and repetition rule of methods in protocols that do not declare any. */
 const DEFAULTS = { access: "none", repeatable: "blind" };
@@ -36,7 +36,7 @@ function methodModel(program: Program, namespace: Namespace, schemas: SchemaWrit
     chapter: decorated.chapters.get(program, model) ?? "",
     access: decorated.accessLevels.get(program, model) ?? DEFAULTS.access,
     repeatable: decorated.repetitions.get(program, model) ?? DEFAULTS.repeatable,
-    errors: errorsOf(program, namespace, model),
+    errors: raisedErrorCodes(program, namespace, model),
   };
 }
 
@@ -58,7 +58,7 @@ function parameters(program: Program, schemas: SchemaWriter, model: Model): Pick
 function resultName(program: Program, schemas: SchemaWriter, model: Model): string {
   const result = decorated.rpcResults.get(program, model);
   if (result === undefined) return "";
-  const name = nameOf(result);
+  const name = definitionName(result);
   if (name === undefined) return schemas.define(`${model.name}Result`, result);
   schemas.schemaOf(result);
   return name;

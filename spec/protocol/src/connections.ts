@@ -5,11 +5,11 @@ import type { SchemaWriter } from "./json-schema.ts";
 import type { ParameterModel } from "./model.ts";
 
 /** Returns the parameters of connections to a socket; undefined if it has none. */
-export function parametersOf(program: Program, schemas: SchemaWriter, socket: EnumMember): ParameterModel[] | undefined {
+export function socketParameters(program: Program, schemas: SchemaWriter, socket: EnumMember): ParameterModel[] | undefined {
   const model = connectionParameters.get(program, socket);
   if (model === undefined) return undefined;
   return [...walkPropertiesInherited(model)].flatMap((property) => {
-    const place = placeOf(program, property);
+    const place = parameterLocation(program, property);
     if (place === undefined) return [];
     return {
       name: property.name,
@@ -22,7 +22,7 @@ export function parametersOf(program: Program, schemas: SchemaWriter, socket: En
 }
 
 /** Returns the place of a parameter in the request; undefined if it has none. */
-export function placeOf(program: Program, property: ModelProperty): Pick<ParameterModel, "in" | "wireName"> | undefined {
+export function parameterLocation(program: Program, property: ModelProperty): Pick<ParameterModel, "in" | "wireName"> | undefined {
   const path = getPathParamName(program, property);
   if (path !== undefined) return { in: "path", wireName: path };
   const query = getQueryParamName(program, property);

@@ -3,7 +3,7 @@ import { protocols } from "./decorators.ts";
 import type { ProtocolDocument } from "./model.ts";
 import { newestVersion } from "./newest-version.ts";
 import type { EmitterOptions } from "./options.ts";
-import { filesOf, runtimeFiles } from "./outputs.ts";
+import { outputFiles, runtimeFiles } from "./outputs.ts";
 import { protocolModel } from "./protocol-model.ts";
 
 /** Writes the requested outputs for all protocols of the program. By default, writes only `protocol.json`, which contains their models. */
@@ -18,7 +18,7 @@ export async function $onEmit({ program, emitterOutputDir, options: given }: Emi
     if (stated === undefined) continue;
     const protocol = protocolModel(program, namespace, stated, exists);
     document.protocols.push(protocol);
-    for (const [path, content] of filesOf({ program, namespace, protocol, options })) files.set(path, content);
+    for (const [path, content] of outputFiles({ program, namespace, protocol, options })) files.set(path, content);
   }
   document.protocols.sort((left, right) => (left.name < right.name ? -1 : 1));
   if (options.outputs?.includes("protocol")) files.set("protocol.json", `${JSON.stringify(document, null, 2)}\n`);

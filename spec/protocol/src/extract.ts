@@ -10,9 +10,9 @@ import {
   type Type,
 } from "@typespec/compiler";
 import { callsOf } from "./calls.ts";
-import { parametersOf } from "./connections.ts";
+import { socketParameters } from "./connections.ts";
 import * as decorated from "./decorators.ts";
-import { nameOf, type SchemaWriter } from "./json-schema.ts";
+import { definitionName, type SchemaWriter } from "./json-schema.ts";
 import { eventModel, messageModel } from "./messages.ts";
 import type { ProtocolModel, SocketModel, TableEntry } from "./model.ts";
 import { operationsOf } from "./operations.ts";
@@ -38,7 +38,7 @@ export function extractProtocol(
   const membersOf = (marked: { get(program: Program, type: Enum): true | undefined }) =>
     enums.filter((type) => marked.get(program, type)).flatMap((type) => [...type.members.values()].filter(schemas.exists));
   const sockets = membersOf(decorated.socketEnums).map((member): SocketModel => {
-    const parameters = parametersOf(program, schemas, member);
+    const parameters = socketParameters(program, schemas, member);
     return { ...described(member), path: wireName(member), ...(parameters ? { parameters } : {}) };
   });
   const { version = 1 } = options;
@@ -99,7 +99,7 @@ export function extractProtocol(
       })),
     operations,
     requirements: enums.flatMap((type) => requirementsOf(program, type)),
-    published: published.map((type) => nameOf(type) ?? "").sort(),
+    published: published.map((type) => definitionName(type) ?? "").sort(),
     $defs: Object.fromEntries([...schemas.definitions].sort(([left], [right]) => (left < right ? -1 : 1))),
   };
 }

@@ -73,7 +73,7 @@ export class SchemaWriter {
 
   /** Returns the schema of a type: a reference if the type is named, otherwise the schema itself. */
   schemaOf(type: Type): JsonSchema {
-    const plainName = nameOf(type);
+    const plainName = definitionName(type);
     if (plainName === undefined) return this.#inPlace(type);
     const visibility = this.#visibilityOf(type);
     const form = this.#visible.differs(type, visibility) ? visibility : SENT;
@@ -334,7 +334,7 @@ function isSentByClient(program: Program, type: Type): boolean {
 }
 
 /** Returns the name of a type in `$defs`; undefined for types written inline. */
-export function nameOf(type: Type): string | undefined {
+export function definitionName(type: Type): string | undefined {
   switch (type.kind) {
     case "Model":
       if (type.name === "" || isStandard(type)) return undefined;

@@ -16,7 +16,7 @@ export function messageModel(program: Program, schemas: SchemaWriter, model: Mod
   return {
     ...named(program, schemas, model),
     service: decorated.handlers.get(program, model) ?? DEFAULT_SERVICE,
-    ...repliesOf(program, model),
+    ...replyNames(program, model),
     announces: (decorated.announcements.get(program, model) ?? []).map(({ event, topic }) => ({
       event: tagOf(program, event)?.value ?? "",
       topic,
@@ -54,7 +54,7 @@ function named(program: Program, schemas: SchemaWriter, model: Model): Named {
 }
 
 /** Returns the `type` of the reply, and the names of all replies if it does not identify exactly one. */
-function repliesOf(program: Program, message: Model): Pick<MessageModel, "reply" | "replies"> {
+function replyNames(program: Program, message: Model): Pick<MessageModel, "reply" | "replies"> {
   const replies = decorated.replies.get(program, message) ?? [];
   const [first] = replies;
   const type = first && tagOf(program, first)?.value;

@@ -11,7 +11,7 @@ import {
 import * as decorated from "./decorators.ts";
 import type { SchemaWriter } from "./json-schema.ts";
 import type { JsonSchema, OperationModel, ParameterModel, ResponseModel } from "./model.ts";
-import { errorsOf } from "./raised-errors.ts";
+import { raisedErrorCodes } from "./raised-errors.ts";
 import { wireName } from "./wire-name.ts";
 
 /** Returns the HTTP operations of a service namespace. */
@@ -48,7 +48,7 @@ function operationModel(program: Program, namespace: Namespace, schemas: SchemaW
       .filter(({ statusCodes }) => typeof statusCodes === "number")
       .map((response) => responseModel(program, schemas, response)),
     // An operation without error responses cannot fail with an error code.
-    errors: error === null ? [] : errorsOf(program, namespace, operation),
+    errors: error === null ? [] : raisedErrorCodes(program, namespace, operation),
     error,
   };
 }

@@ -12,7 +12,7 @@ export function protocolOf(program: Program, type: Model | Union | Enum | Operat
 }
 
 /** Reserves a name for a model. Returns the model of the same protocol that already has the name, if any. */
-export function claim(program: Program, names: NamesByProtocol, name: string, model: Model): string | undefined {
+export function claimName(program: Program, names: NamesByProtocol, name: string, model: Model): string | undefined {
   const protocol = protocolOf(program, model);
   const taken = names.get(protocol) ?? new Map<string, string>();
   names.set(protocol, taken);

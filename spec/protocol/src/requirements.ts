@@ -13,7 +13,7 @@ export function requirementsOf(program: Program, type: Enum): RequirementModel[]
     group: type.name,
     level: decorated.requirementLevels.get(program, member) ?? "MUST",
     sentence: sentenceOf(program, member),
-    source: placeOf(program, member),
+    source: sourcePosition(program, member),
   }));
 }
 
@@ -35,7 +35,7 @@ function sentenceOf(program: Program, member: EnumMember): string {
 }
 
 /** Returns `path:line`, relative to the program's folder. */
-function placeOf(program: Program, member: EnumMember): string {
+function sourcePosition(program: Program, member: EnumMember): string {
   const { file, pos } = getSourceLocation(member);
   // The compiler counts lines from 0. The position of a member is that of its doc comment.
   const line = file.getLineAndCharacterOfPosition(pos).line + 1;

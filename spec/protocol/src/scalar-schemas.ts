@@ -2,7 +2,7 @@ import { type EncodeData, getEncode, type ModelProperty, type Program, type Scal
 import type { JsonSchema } from "./model.ts";
 
 /** Schemas of TypeSpec's standard scalars. Unlisted ones are strings. */
-const STANDARD: Readonly<Record<string, JsonSchema>> = {
+const STANDARD_SCALARS: Readonly<Record<string, JsonSchema>> = {
   boolean: { type: "boolean" },
   integer: { type: "integer" },
   safeint: { type: "integer" },
@@ -30,7 +30,7 @@ const STANDARD: Readonly<Record<string, JsonSchema>> = {
 };
 
 /** Formats of dates and durations by encoding. For any other encoding, the format has its name. */
-const FORMATS: Readonly<Record<string, string>> = {
+const ENCODING_FORMATS: Readonly<Record<string, string>> = {
   rfc3339: "date-time",
   rfc7231: "http-date",
   unixTimestamp: "unixtime",
@@ -39,7 +39,7 @@ const FORMATS: Readonly<Record<string, string>> = {
 
 /** Returns the schema of a standard scalar. */
 export function standardScalarSchema({ name }: Scalar): JsonSchema {
-  return STANDARD[name] ?? { type: "string" };
+  return STANDARD_SCALARS[name] ?? { type: "string" };
 }
 
 /**
@@ -58,7 +58,7 @@ function withEncoding(encode: EncodeData, type: Type, plain: JsonSchema): JsonSc
     const members = [...type.variants.values()].map((variant) => variant.type);
     return { ...plain, anyOf: plain.anyOf.map((schema, index) => withEncoding(encode, members[index] ?? type, schema)) };
   }
-  const standard = standardOf(type);
+  const standard = standardScalarName(type);
   if (standard === undefined && plain.type !== "array") return plain;
   return schemaOfEncoding(encode, standard, plain);
 }
@@ -68,12 +68,12 @@ function schemaOfEncoding({ encoding, type }: EncodeData, encoded: string | unde
     const { contentEncoding: _, ...text } = plain;
     return encoding === undefined ? text : { ...text, type: "string", contentEncoding: encoding };
   }
-  const wire = STANDARD[standardOf(type) ?? "string"] ?? { type: "string" };
-  return encoding === undefined || encoding === "string" ? wire : { ...wire, format: FORMATS[encoding] ?? encoding };
+  const wire = STANDARD_SCALARS[standardScalarName(type) ?? "string"] ?? { type: "string" };
+  return encoding === undefined || encoding === "string" ? wire : { ...wire, format: ENCODING_FORMATS[encoding] ?? encoding };
 }
 
 /** Returns the name of the standard scalar that a type is or extends. */
-function standardOf(type: Type): string | undefined {
+function standardScalarName(type: Type): string | undefined {
   if (type.kind !== "Scalar") return undefined;
-  return type.namespace?.name === "TypeSpec" || type.baseScalar === undefined ? type.name : standardOf(type.baseScalar);
+  return type.namespace?.name === "TypeSpec" || type.baseScalar === undefined ? type.name : standardScalarName(type.baseScalar);
 }

@@ -13,7 +13,7 @@ import {
 import { getAuthentication, getServers, type HttpAuth, type OAuth2Flow } from "@typespec/http";
 import type { SecurityScheme } from "./emit/asyncapi.ts";
 import type { DocumentHead, Examples, ServerVariable } from "./emit/document.ts";
-import { nameOf } from "./json-schema.ts";
+import { definitionName } from "./json-schema.ts";
 import { jsonValue } from "./json-value.ts";
 import { reportDiagnostic } from "./lib.ts";
 import type { ProtocolModel } from "./model.ts";
@@ -22,7 +22,7 @@ import type { ProtocolModel } from "./model.ts";
 const LOCAL = { url: "http://localhost" };
 
 /** Returns the metadata of a service: its title from `@service`, and its addresses from `@server`. */
-export function headOf(program: Program, namespace: Namespace, protocol: ProtocolModel): DocumentHead {
+export function documentHead(program: Program, namespace: Namespace, protocol: ProtocolModel): DocumentHead {
   const servers = (getServers(program, namespace) ?? []).map(({ url, description, parameters }) => ({
     url,
     ...(description === undefined ? {} : { description }),
@@ -38,7 +38,7 @@ function variablesOf(program: Program, parameters: ReadonlyMap<string, ModelProp
   return Object.fromEntries(
     [...parameters].map(([name, property]) => {
       const description = getDoc(program, property);
-      const values = textsOf(property.type);
+      const values = literalValues(property.type);
       const given = property.defaultValue === undefined ? values[0] : serializeValueAsJson(program, property.defaultValue, property);
       return [
         name,
@@ -53,12 +53,12 @@ function variablesOf(program: Program, parameters: ReadonlyMap<string, ModelProp
 }
 
 /** Returns the values of a type that consists of literals; none if it has others. */
-function textsOf(type: Type): string[] {
+function literalValues(type: Type): string[] {
   if (type.kind === "String") return [type.value];
   if (type.kind === "EnumMember") return [String(type.value ?? type.name)];
   const parts =
     type.kind === "Union" ? [...type.variants.values()].map((variant) => variant.type) : type.kind === "Enum" ? type.members.values() : [];
-  const values = [...parts].map(textsOf);
+  const values = [...parts].map(literalValues);
   return values.every(({ length }) => length > 0) ? values.flat() : [];
 }
 
@@ -89,7 +89,7 @@ export function examplesOf(program: Program, namespace: Namespace): Examples {
   const found = new Map<string, unknown>();
   navigateTypesInNamespace(namespace, {
     model: (model: Model) => {
-      const name = nameOf(model);
+      const name = definitionName(model);
       const [example] = getExamples(program, model);
       if (name === undefined || example === undefined) return;
       try {

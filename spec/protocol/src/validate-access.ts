@@ -65,13 +65,13 @@ function publicMarkerOf(program: Program, target: Model | Operation): string | n
 }
 
 function reportUndeclared(program: Program, target: Model | Operation, messageId: "default" | "condition" | "level"): void {
-  reportDiagnostic(program, { code: "undeclared-access", messageId, format: { name: nameOf(target) }, target });
+  reportDiagnostic(program, { code: "undeclared-access", messageId, format: { name: qualifiedName(target) }, target });
 }
 
 function reportConflict(program: Program, target: Model | Operation, marker: string): void {
-  reportDiagnostic(program, { code: "conflicting-access", format: { name: nameOf(target), marker }, target });
+  reportDiagnostic(program, { code: "conflicting-access", format: { name: qualifiedName(target), marker }, target });
 }
 
-function nameOf(target: Model | Operation): string {
+function qualifiedName(target: Model | Operation): string {
   return target.kind === "Operation" && target.interface !== undefined ? `${target.interface.name}.${target.name}` : target.name;
 }

@@ -1,5 +1,5 @@
 import { type EnumMember, type Program, walkPropertiesInherited } from "@typespec/compiler";
-import { placeOf } from "./connections.ts";
+import { parameterLocation } from "./connections.ts";
 import { connectionParameters } from "./decorators.ts";
 import { reportDiagnostic } from "./lib.ts";
 
@@ -9,7 +9,7 @@ export function checkConnection(program: Program, socket: EnumMember): void {
   if (model === undefined) return;
   const inPath = new Set([...String(socket.value).matchAll(/\{([^}]+)\}/g)].map(([, name]) => name));
   for (const property of walkPropertiesInherited(model)) {
-    const place = placeOf(program, property);
+    const place = parameterLocation(program, property);
     if (place !== undefined && (place.in !== "path" || inPath.delete(place.wireName))) continue;
     reportDiagnostic(program, { code: "no-place", format: { socket: socket.name, parameter: property.name }, target: property });
   }

@@ -7,7 +7,7 @@ import { reportDiagnostic } from "./lib.ts";
 import type { ProtocolModel } from "./model.ts";
 
 /** Names reserved by TypeScript, or for generated code. */
-const TAKEN = new Set([
+const RESERVED_NAMES = new Set([
   ...["await", "break", "case", "catch", "class", "const", "continue", "debugger", "default", "delete", "do", "else", "enum", "export"],
   ...["extends", "false", "finally", "for", "function", "if", "implements", "import", "in", "instanceof", "interface", "let", "new"],
   ...["package", "private", "protected", "public", "return", "static", "super", "switch", "this", "throw", "true", "try", "typeof"],
@@ -39,10 +39,10 @@ const CALL_NAMES = new Set([
 
 /** Checks requirements specific to TypeScript: valid type names, and a separate handler for each message and method. */
 export function checkNames(program: Program, target: Namespace, protocol: ProtocolModel): boolean {
-  const taken = new Set([...TAKEN, ...declaredNames(protocol)]);
+  const taken = new Set([...RESERVED_NAMES, ...declaredNames(protocol)]);
   const wrong = Object.keys(protocol.$defs).filter((name) => !/^[A-Za-z_$][\w$]*$/.test(name) || taken.has(name));
   for (const name of wrong) reportDiagnostic(program, { code: "no-identifier", format: { name }, target });
-  return clashes(program, target, protocol) === 0 && wrong.length === 0;
+  return reportNameClashes(program, target, protocol) === 0 && wrong.length === 0;
 }
 
 /** Returns the names that generated modules declare beside the types that they import. */
@@ -66,7 +66,7 @@ function declaredNames(protocol: ProtocolModel): string[] {
 }
 
 /** Reports messages, methods and handler interfaces with the same name in the generated code. Returns their number. */
-function clashes(program: Program, target: Namespace, { messages, methods, clientMethods = [] }: ProtocolModel): number {
+function reportNameClashes(program: Program, target: Namespace, { messages, methods, clientMethods = [] }: ProtocolModel): number {
   const callable = [
     ...methods.map((method) => ({ method, kind: "method" })),
     ...clientMethods.map((method) => ({ method, kind: "client" })),

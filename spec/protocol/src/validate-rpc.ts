@@ -1,7 +1,7 @@
 import type { Enum, Model, Namespace, Operation, Program } from "@typespec/compiler";
 import * as decorated from "./decorators.ts";
 import { reportDiagnostic } from "./lib.ts";
-import { claim, type NamesByProtocol, protocolOf } from "./protocol-of.ts";
+import { claimName, type NamesByProtocol, protocolOf } from "./protocol-of.ts";
 import { propertyOf } from "./tags.ts";
 import { checkMethod } from "./validate-completeness.ts";
 
@@ -11,7 +11,7 @@ export function checkRpc(program: Program, model: Model, names: NamesByProtocol)
   const name = method ?? decorated.rpcNotifications.get(program, model);
   if (name === undefined) return;
   for (const claimed of claimedNames(program, model, name, method === undefined ? "server" : "client")) {
-    const other = claim(program, names, claimed, model);
+    const other = claimName(program, names, claimed, model);
     if (other !== undefined) reportDiagnostic(program, { code: "duplicate-method", format: { method: name, other }, target: model });
   }
   if (method === undefined) return;

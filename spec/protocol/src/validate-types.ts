@@ -3,14 +3,14 @@ import { walkPropertiesInherited } from "@typespec/compiler";
 import { messages } from "./decorators.ts";
 import { reportDiagnostic } from "./lib.ts";
 import type { Existence } from "./newest-version.ts";
-import { claim, type NamesByProtocol, protocolOf } from "./protocol-of.ts";
+import { claimName, type NamesByProtocol, protocolOf } from "./protocol-of.ts";
 import { propertyOf, type Tag, tagOf, tagProperty } from "./tags.ts";
 import { RECEIVED, SENT, VisibleProperties } from "./visibility.ts";
 
 /** Checks that a message has its own name. */
 export function checkMessageType(program: Program, message: Model, types: NamesByProtocol, exists: Existence): void {
   const tag = checkTag(program, message, exists);
-  const other = tag && claim(program, types, tag.value, message);
+  const other = tag && claimName(program, types, tag.value, message);
   if (tag === undefined || other === undefined) return;
   reportDiagnostic(program, { code: "duplicate-type", format: { type: tag.value, other }, target: message });
 }
