@@ -1,8 +1,8 @@
 import { getDoc, type Model, type Namespace, type Program } from "@typespec/compiler";
 import * as decorated from "./decorators.ts";
+import { raisedErrorCodes } from "./decorators.ts";
 import { definitionName, type SchemaWriter } from "./json-schema.ts";
 import type { MethodModel, NotificationModel, ProtocolModel } from "./model.ts";
-import { raisedErrorCodes } from "./raised-errors.ts";
 
 /** Access level and repetition rule of methods in protocols that do not declare any. */
 const DEFAULTS = { access: "none", repeatable: "blind" };

@@ -12,7 +12,6 @@ import type {
   Union,
 } from "@typespec/compiler";
 import { stateKeys } from "./lib.ts";
-import { wireName } from "./wire-name.ts";
 
 /** Arguments of `@protocol`. */
 export interface ProtocolOptions {
@@ -179,3 +178,19 @@ export const $decorators = {
     level: (context: Context, target: EnumMember, level: EnumMember) => requirementLevels.set(context.program, target, wireName(level)),
   },
 };
+
+/** Returns the name of an enum member on the wire. */
+export function wireName(member: EnumMember): string {
+  return String(member.value ?? member.name);
+}
+
+/** Returns the codes that a method or operation can fail with, including those of the whole protocol, in the order of their table. */
+export function raisedErrorCodes(program: Program, protocol: Namespace, target: Model | Operation): string[] {
+  const raised = new Set([...(raisedErrors.get(program, protocol) ?? []), ...(raisedErrors.get(program, target) ?? [])]);
+  return errorCodeTables(raised).flatMap((members) => members.filter((member) => raised.has(member)).map(({ name }) => name));
+}
+
+function errorCodeTables(members: Set<EnumMember>): EnumMember[][] {
+  const tables = new Set([...members].map((member) => member.enum));
+  return [...tables].map((table) => [...table.members.values()]);
+}

@@ -1,10 +1,10 @@
 import { type EmitContext, emitFile, type Namespace, resolvePath } from "@typespec/compiler";
 import { protocols } from "./decorators.ts";
+import { protocolModel } from "./extract.ts";
 import type { ProtocolDocument } from "./model.ts";
 import { newestVersion } from "./newest-version.ts";
 import type { EmitterOptions } from "./options.ts";
 import { outputFiles, runtimeFiles } from "./outputs.ts";
-import { protocolModel } from "./protocol-model.ts";
 
 /** Writes the requested outputs for all protocols of the program. By default, writes only `protocol.json`, which contains their models. */
 export async function $onEmit({ program, emitterOutputDir, options: given }: EmitContext<EmitterOptions>): Promise<void> {

@@ -11,13 +11,15 @@ import {
 } from "@typespec/compiler";
 import { callsOf } from "./calls.ts";
 import { socketParameters } from "./connections.ts";
+import type { ProtocolOptions } from "./decorators.ts";
 import * as decorated from "./decorators.ts";
-import { definitionName, type SchemaWriter } from "./json-schema.ts";
+import { wireName } from "./decorators.ts";
+import { definitionName, SchemaWriter } from "./json-schema.ts";
 import { eventModel, messageModel } from "./messages.ts";
 import type { ProtocolModel, SocketModel, TableEntry } from "./model.ts";
+import type { Existence } from "./newest-version.ts";
 import { operationsOf } from "./operations.ts";
 import { requirementsOf } from "./requirements.ts";
-import { wireName } from "./wire-name.ts";
 
 /** Extracts the model of a protocol from a compiled program, in source order. */
 export function extractProtocol(
@@ -128,4 +130,21 @@ function isWithin(type: Type, namespace: Namespace): boolean {
   let container = "namespace" in type ? type.namespace : undefined;
   while (container !== undefined && container !== namespace) container = container.namespace;
   return container === namespace;
+}
+
+/**
+ * Returns the model of a protocol. Types that clients send with other properties than the server get two definitions; which ones is
+ * known only after the types have been converted.
+ */
+export function protocolModel(program: Program, namespace: Namespace, options: ProtocolOptions, exists: Existence): ProtocolModel {
+  const twofold = new Set<Type>();
+  for (;;) {
+    const schemas = new SchemaWriter(program, { exists, twofold });
+    const protocol = extractProtocol(program, namespace, options, schemas);
+    if (schemas.missing.size === 0) {
+      schemas.report();
+      return protocol;
+    }
+    for (const type of schemas.missing) twofold.add(type);
+  }
 }

@@ -1,10 +1,10 @@
 import { type EnumMember, getDoc, type Model, type Program } from "@typespec/compiler";
 import * as decorated from "./decorators.ts";
+import { wireName } from "./decorators.ts";
 import type { SchemaWriter } from "./json-schema.ts";
 import type { EventModel, MessageModel, Named } from "./model.ts";
 import { protocolOf } from "./protocol-of.ts";
 import { propertyOnWire, tagOf } from "./tags.ts";
-import { wireName } from "./wire-name.ts";
 
 /** Handler interface of messages without `@handledBy`. */
 const DEFAULT_SERVICE = "messages";

@@ -9,10 +9,9 @@ import {
   type Visibility,
 } from "@typespec/http";
 import * as decorated from "./decorators.ts";
+import { raisedErrorCodes, wireName } from "./decorators.ts";
 import type { SchemaWriter } from "./json-schema.ts";
 import type { JsonSchema, OperationModel, ParameterModel, ResponseModel } from "./model.ts";
-import { raisedErrorCodes } from "./raised-errors.ts";
-import { wireName } from "./wire-name.ts";
 
 /** Returns the HTTP operations of a service namespace. */
 export function operationsOf(program: Program, namespace: Namespace, schemas: SchemaWriter): OperationModel[] {

@@ -1,5 +1,15 @@
-import { getTypeName, type Model, navigateProgram, type Program, type Type } from "@typespec/compiler";
+import {
+  type EnumMember,
+  getTypeName,
+  type Model,
+  navigateProgram,
+  type Program,
+  type Type,
+  walkPropertiesInherited,
+} from "@typespec/compiler";
+import { parameterLocation } from "./connections.ts";
 import * as decorated from "./decorators.ts";
+import { connectionParameters } from "./decorators.ts";
 import { reportDiagnostic } from "./lib.ts";
 import { newestVersion } from "./newest-version.ts";
 import { type NamesByProtocol, protocolOf } from "./protocol-of.ts";
@@ -7,7 +17,6 @@ import { checkRequirements } from "./requirements.ts";
 import { propertyOf } from "./tags.ts";
 import { checkAccess } from "./validate-access.ts";
 import { checkHandler, checkStatus } from "./validate-completeness.ts";
-import { checkConnection } from "./validate-connection.ts";
 import { checkExclusion, checkRaised, checkRpc, checkRpcCodes } from "./validate-rpc.ts";
 import { checkEventType, checkMessageType } from "./validate-types.ts";
 
@@ -142,5 +151,20 @@ function checkEvent(program: Program, model: Model): void {
     if (propertyOf(model, field) === undefined) {
       reportDiagnostic(program, { code: "durable-fields", format: { name: model.name, field }, target: model });
     }
+  }
+}
+
+/** Checks that the parameters of a connection have a place, and that those in the path are the ones of the socket's path. */
+function checkConnection(program: Program, socket: EnumMember): void {
+  const model = connectionParameters.get(program, socket);
+  if (model === undefined) return;
+  const inPath = new Set([...String(socket.value).matchAll(/\{([^}]+)\}/g)].map(([, name]) => name));
+  for (const property of walkPropertiesInherited(model)) {
+    const place = parameterLocation(program, property);
+    if (place !== undefined && (place.in !== "path" || inPath.delete(place.wireName))) continue;
+    reportDiagnostic(program, { code: "no-place", format: { socket: socket.name, parameter: property.name }, target: property });
+  }
+  for (const parameter of inPath) {
+    reportDiagnostic(program, { code: "no-parameter", format: { socket: socket.name, parameter: parameter ?? "" }, target: socket });
   }
 }

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { $lib } from "../src/lib.ts";
-import { OUTPUT_DIAGNOSTICS } from "../src/output-diagnostics.ts";
+import { $lib, OUTPUT_DIAGNOSTICS } from "../src/lib.ts";
 import { chat, complaints, diagnosed } from "./compile.ts";
 
 const REPLY = '@event model Done { type: "done" }';

@@ -1,9 +1,8 @@
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { expect, test } from "vitest";
-import { $lib } from "../src/lib.ts";
+import { $lib, OUTPUT_DIAGNOSTICS } from "../src/lib.ts";
 import type { EmitterOptions, Output } from "../src/options.ts";
 import { OUTPUTS } from "../src/options.ts";
-import { OUTPUT_DIAGNOSTICS } from "../src/output-diagnostics.ts";
 import { chat, diagnosed, diagnosticsOf, outputsOf } from "./compile.ts";
 
 const SOCKET = '@sockets enum Door { front: "/chat" }';
