@@ -7,7 +7,7 @@ import { reportDiagnostic } from "./lib.ts";
 import type { ProtocolModel, SocketModel } from "./model.ts";
 import type { EmitterOptions, Output } from "./options.ts";
 import { documentHead, examplesOf, securityOf } from "./service.ts";
-import { checkNames } from "./validate-output.ts";
+import { checkNames } from "./validation/generated-names.ts";
 
 /** Folder of the runtime. The relative path is the same from the sources and the compiled files. */
 const RUNTIME = new URL("../runtime/", import.meta.url);

@@ -1,4 +1,4 @@
 export { $decorators } from "./decorators.ts";
 export { $onEmit } from "./emitter.ts";
 export { $lib } from "./lib.ts";
-export { $onValidate } from "./validate.ts";
+export { $onValidate } from "./validation/validate.ts";

@@ -1,11 +1,11 @@
 import type { Model, ModelProperty, Program, Type } from "@typespec/compiler";
 import { walkPropertiesInherited } from "@typespec/compiler";
-import { messages } from "./decorators.ts";
-import { reportDiagnostic } from "./lib.ts";
-import type { Existence } from "./newest-version.ts";
-import { claimName, type NamesByProtocol, protocolOf } from "./protocol-of.ts";
-import { propertyOf, type Tag, tagOf, tagProperty } from "./tags.ts";
-import { RECEIVED, SENT, VisibleProperties } from "./visibility.ts";
+import { messages } from "../decorators.ts";
+import { reportDiagnostic } from "../lib.ts";
+import type { Existence } from "../newest-version.ts";
+import { claimName, type NamesByProtocol, protocolOf } from "../protocol-of.ts";
+import { propertyOf, type Tag, tagOf, tagProperty } from "../tags.ts";
+import { RECEIVED, SENT, VisibleProperties } from "../visibility.ts";
 
 /** Checks that a message has its own name. */
 export function checkMessageType(program: Program, message: Model, types: NamesByProtocol, exists: Existence): void {

@@ -1,10 +1,10 @@
 import type { Namespace, Program } from "@typespec/compiler";
-import { partsOf } from "./emit/methods.ts";
-import { RUNTIME } from "./emit/serializers.ts";
-import { camelCase, lowerFirst, pascalCase } from "./emit/source-code.ts";
-import { storedName, storedTypes } from "./emit/stored.ts";
-import { reportDiagnostic } from "./lib.ts";
-import type { ProtocolModel } from "./model.ts";
+import { partsOf } from "../emit/methods.ts";
+import { RUNTIME } from "../emit/serializers.ts";
+import { camelCase, lowerFirst, pascalCase } from "../emit/source-code.ts";
+import { storedName, storedTypes } from "../emit/stored.ts";
+import { reportDiagnostic } from "../lib.ts";
+import type { ProtocolModel } from "../model.ts";
 
 /** Names reserved by TypeScript, or for generated code. */
 const RESERVED_NAMES = new Set([

@@ -1,7 +1,7 @@
 import type { Enum, EnumMember, Model, Namespace, Program } from "@typespec/compiler";
-import * as decorated from "./decorators.ts";
-import { reportDiagnostic } from "./lib.ts";
-import { protocolOf } from "./protocol-of.ts";
+import * as decorated from "../decorators.ts";
+import { reportDiagnostic } from "../lib.ts";
+import { protocolOf } from "../protocol-of.ts";
 
 /*
  * A protocol can do without handler groups, access levels, repetition rules and HTTP statuses. Where it declares one, all have to,

@@ -1,9 +1,9 @@
 import { listOperationsIn, type Model, type Namespace, type Operation, type Program, type Type } from "@typespec/compiler";
 import { getAuthenticationForOperation } from "@typespec/http";
-import * as decorated from "./decorators.ts";
-import { reportDiagnostic } from "./lib.ts";
-import { protocolOf } from "./protocol-of.ts";
-import { propertyOf } from "./tags.ts";
+import * as decorated from "../decorators.ts";
+import { reportDiagnostic } from "../lib.ts";
+import { protocolOf } from "../protocol-of.ts";
+import { propertyOf } from "../tags.ts";
 
 /*
  * A protocol can do without access rules. If it has any, each message, operation and method states who may call it, so that a forgotten

@@ -7,18 +7,18 @@ import {
   type Type,
   walkPropertiesInherited,
 } from "@typespec/compiler";
-import { parameterLocation } from "./connections.ts";
-import * as decorated from "./decorators.ts";
-import { connectionParameters } from "./decorators.ts";
-import { reportDiagnostic } from "./lib.ts";
-import { newestVersion } from "./newest-version.ts";
-import { type NamesByProtocol, protocolOf } from "./protocol-of.ts";
-import { checkRequirements } from "./requirements.ts";
-import { propertyOf } from "./tags.ts";
-import { checkAccess } from "./validate-access.ts";
-import { checkHandler, checkStatus } from "./validate-completeness.ts";
-import { checkExclusion, checkRaised, checkRpc, checkRpcCodes } from "./validate-rpc.ts";
-import { checkEventType, checkMessageType } from "./validate-types.ts";
+import { parameterLocation } from "../connections.ts";
+import * as decorated from "../decorators.ts";
+import { connectionParameters } from "../decorators.ts";
+import { reportDiagnostic } from "../lib.ts";
+import { newestVersion } from "../newest-version.ts";
+import { type NamesByProtocol, protocolOf } from "../protocol-of.ts";
+import { checkRequirements } from "../requirements.ts";
+import { propertyOf } from "../tags.ts";
+import { checkAccess } from "./access.ts";
+import { checkHandler, checkStatus } from "./completeness.ts";
+import { checkEventType, checkMessageType } from "./message-types.ts";
+import { checkExclusion, checkRaised, checkRpc, checkRpcCodes } from "./rpc.ts";
 
 const DURABLE_FIELDS = ["sessionId", "seq", "ts"];
 

@@ -1,9 +1,9 @@
 import type { Enum, Model, Namespace, Operation, Program } from "@typespec/compiler";
-import * as decorated from "./decorators.ts";
-import { reportDiagnostic } from "./lib.ts";
-import { claimName, type NamesByProtocol, protocolOf } from "./protocol-of.ts";
-import { propertyOf } from "./tags.ts";
-import { checkMethod } from "./validate-completeness.ts";
+import * as decorated from "../decorators.ts";
+import { reportDiagnostic } from "../lib.ts";
+import { claimName, type NamesByProtocol, protocolOf } from "../protocol-of.ts";
+import { propertyOf } from "../tags.ts";
+import { checkMethod } from "./completeness.ts";
 
 /** Checks that a method has all required decorators, and that no other method or notification has its name. */
 export function checkRpc(program: Program, model: Model, names: NamesByProtocol): void {
