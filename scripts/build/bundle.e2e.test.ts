@@ -7,7 +7,7 @@ import { text } from "node:stream/consumers";
 import { pathToFileURL } from "node:url";
 import { afterAll, expect, test } from "vitest";
 import { digestOf, isCurrent, timesOf } from "../../packages/bundle/bundle.js";
-import { filesOf, updateBundle } from "./bundle.ts";
+import { bundleFiles, updateBundle } from "./bundle.ts";
 import { CONCORDANCE, GATEWAY, ROOT } from "./bundles.ts";
 
 const folder = await mkdtemp(join(tmpdir(), "bundle-"));
@@ -45,7 +45,7 @@ test("a copy of a bundled node serves calls and documents, and its stack traces 
 
 test("the gateway starts from files of one byte per character, which import no package and name no folder of the checkout", async () => {
   await updateBundle(GATEWAY);
-  const stages = (await filesOf(GATEWAY)).filter((file) => /^script-.*\.js$/.test(file));
+  const stages = (await bundleFiles(GATEWAY)).filter((file) => /^script-.*\.js$/.test(file));
   expect(stages).toHaveLength(GATEWAY.stages.length);
   for (const file of stages) {
     const code = await readFile(new URL(file, GATEWAY.folder), "utf8");

@@ -19,7 +19,7 @@ const HASHED = "[name]-[hash].js";
 export async function updateBundle(bundle: Bundle): Promise<void> {
   if (isCurrent(bundle.folder)) return updateTimes(bundle.folder);
   const folder = fileURLToPath(bundle.folder);
-  const previous = await filesOf(bundle);
+  const previous = await bundleFiles(bundle);
   await rm(join(folder, "sources.json"), { force: true });
   const read = new Set(BUILDERS);
   const files = [...(await writeModules(bundle, read)), ...(await writePrograms(bundle, read))];
@@ -49,7 +49,7 @@ export async function updateTimes(folder: URL): Promise<void> {
 }
 
 /** Returns the files of a bundle, relative to its folder; none if it is not built. */
-export async function filesOf({ folder }: Pick<Bundle, "folder">): Promise<string[]> {
+export async function bundleFiles({ folder }: Pick<Bundle, "folder">): Promise<string[]> {
   try {
     return JSON.parse(await readFile(new URL("sources.json", folder), "utf8")).files ?? [];
   } catch {

@@ -2,7 +2,7 @@ import { cp, readFile, rm, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { PACKAGE_PAGES } from "../../packages/docs-page/manual-files.ts";
-import { filesOf, updateBundle } from "./bundle.ts";
+import { bundleFiles, updateBundle } from "./bundle.ts";
 import { PRODUCTS, ROOT } from "./bundles.ts";
 import { compile, copyInto, nameCompiledFiles } from "./compile.ts";
 import { updateWebFolder, WEB_FOLDERS } from "./web/update.ts";
@@ -31,7 +31,7 @@ for (const path of ["docs", "generated/reference", ...Object.values(PACKAGE_PAGE
 }
 for (const bundle of [...PRODUCTS, ...WEB_FOLDERS]) {
   const folder = relative(ROOT, fileURLToPath(bundle.folder));
-  for (const file of await filesOf(bundle)) await cp(join(ROOT, folder, file), join(DIST, folder, file));
+  for (const file of await bundleFiles(bundle)) await cp(join(ROOT, folder, file), join(DIST, folder, file));
   // A package has no sources that could change.
   await writeFile(join(DIST, folder, "sources.json"), '{"sources":[],"times":""}\n');
 }

@@ -3,7 +3,7 @@ import { installPrograms } from "./programs.ts";
 import { runStep, type Step } from "./steps.ts";
 
 /** Arguments of `npm run`, by the name of the check. */
-const OF_SOURCES = {
+const SOURCE_CHECKS = {
   "the generated files match the spec": "generate -- --check",
   "clients of the last release still work, or the protocol's version was raised": "spec:diff -- --last-release",
   "the traces cover the whole spec": "conformance:coverage -- --check",
@@ -12,7 +12,7 @@ const OF_SOURCES = {
   lint: "lint",
 };
 
-const OF_PYTHON = {
+const PYTHON_CHECKS = {
   "types of the Python SDK":
     "mypy --config-file clients/python/pyproject.toml clients/python/src clients/python/tests clients/python/conformance",
   "lint of the Python SDK": "ruff check clients/python",
@@ -27,12 +27,13 @@ const OF_PYTHON = {
 export async function installAndCheck(files: readonly string[], folder: string): Promise<Step[]> {
   const checkSources = async () => {
     const steps: Step[] = [];
-    for (const [name, args] of Object.entries(OF_SOURCES)) steps.push(await runStep(name, ["npm", "run", "--silent", ...args.split(" ")]));
+    for (const [name, args] of Object.entries(SOURCE_CHECKS))
+      steps.push(await runStep(name, ["npm", "run", "--silent", ...args.split(" ")]));
     return steps;
   };
   const installAndCheckPython = async () => {
     const steps = await installPrograms(files, folder);
-    for (const [name, line] of Object.entries(OF_PYTHON)) {
+    for (const [name, line] of Object.entries(PYTHON_CHECKS)) {
       const [program = "", ...args] = line.split(" ");
       steps.push(await runStep(name, [join(process.env["PYTHON_ENVIRONMENT"] ?? "", "bin", program), ...args]));
     }

@@ -2,7 +2,7 @@ import { constants } from "node:os";
 import { countSlices, readCosts, referenceFiles, scaleOf, withMeasured, writeCosts } from "../test/costs.ts";
 import { suiteOf, testFiles } from "../test/suites.ts";
 import { advanceTurn, changesOf, readTurn } from "../test/turn.ts";
-import { overrunsOf, problemsOf, sliceOf, testsOfChanges, withinLimits } from "./plan.ts";
+import { overrunsOf, scheduleProblems, sliceOf, testsOfChanges, withinLimits } from "./plan.ts";
 import { installPrograms } from "./programs.ts";
 import { verifyRelease } from "./release.ts";
 import { printSection } from "./steps.ts";
@@ -52,7 +52,7 @@ async function record(paths: readonly string[]): Promise<void> {
   const next = withMeasured(costs, files, accepted);
   writeCosts(next);
   console.log(`Files recorded in .ci/costs.tsv: ${accepted.size}.`);
-  finish(run.passed, [...run.failures, ...overruns.values(), ...problemsOf(next, files)]);
+  finish(run.passed, [...run.failures, ...overruns.values(), ...scheduleProblems(next, files)]);
 }
 
 async function main(command: string | undefined, args: readonly string[]): Promise<void> {

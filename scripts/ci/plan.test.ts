@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { type Costs, formatCosts, parseCosts, type Schedule, scaleOf, withMeasured } from "../test/costs.ts";
 import { describeBudgets, excessStarts, slowerFiles } from "./budgets.ts";
-import { describeDeferred, overrunsOf, planTurn, problemsOf, testsOfChanges, withinLimits } from "./plan.ts";
+import { describeDeferred, overrunsOf, planTurn, scheduleProblems, testsOfChanges, withinLimits } from "./plan.ts";
 import { batchesOf, resume } from "./release.ts";
 
 const usage = (cpu: number, gateways = 0) => ({ cpu, gateways, hosts: 0, processes: 0 });
@@ -79,7 +79,7 @@ test.each<[string, Costs, string[]?]>([
   ['"1" take 540 CPU-seconds, and the budget is 520', many(35, (index) => [1 + (index % 2), 30])],
   ['"journey" take 270 CPU-seconds, and the budget is 260', many(9, () => ["journey", 30])],
 ])("a table is rejected: %s", (message, costs, files = [...costs.keys()]) => {
-  expect(problemsOf(costs, files)).toEqual([expect.stringContaining(message)]);
+  expect(scheduleProblems(costs, files)).toEqual([expect.stringContaining(message)]);
 });
 
 test.each([

@@ -46,7 +46,7 @@ export function withinLimits(costs: Costs, measured: ReadonlyMap<string, Usage>)
 }
 
 /** Returns the reasons why the table does not schedule every file within the budgets. @param files all test files */
-export function problemsOf(costs: Costs, files: readonly string[]): string[] {
+export function scheduleProblems(costs: Costs, files: readonly string[]): string[] {
   const problems: string[] = [];
   for (const path of new Set([...files, ...costs.keys()])) {
     const schedule = costs.get(path)?.schedule ?? "unit";

@@ -5,7 +5,7 @@ import { changesOf, readTurn } from "../test/turn.ts";
 import { cpuSeconds } from "../test/usage.ts";
 import { describeBudgets, excessStarts, slowerFiles } from "./budgets.ts";
 import { installAndCheck } from "./checks.ts";
-import { describeDeferred, planTurn, problemsOf } from "./plan.ts";
+import { describeDeferred, planTurn, scheduleProblems } from "./plan.ts";
 import { printSection } from "./steps.ts";
 import { failuresOf, finish, TestRun } from "./test-run.ts";
 
@@ -16,7 +16,7 @@ const FILES_SHOWN = 20;
 /** Runs everything that a submission has to pass in its turn. */
 export async function checkSubmission(): Promise<void> {
   const [turn, costs, files] = [readTurn(), readCosts(), testFiles()];
-  const problems = problemsOf(costs, files);
+  const problems = scheduleProblems(costs, files);
   if (problems.length > 0) return finish(0, problems);
   const plan = planTurn(turn.number, costs, files, changesOf(turn));
   const { unit, sweep, journey, changed, slice } = plan.parts;

@@ -19,10 +19,10 @@ export interface StartedGateway {
 export async function startGateway(checkout: string, dataDir: string, variables: Record<string, string> = {}): Promise<StartedGateway> {
   const env = { PATH: process.env["PATH"], HOME: process.env["HOME"], PORT: "0", DATA_DIR: dataDir, LOG_LEVEL: "info", ...variables };
   const child = spawn(process.execPath, ["server/main.ts"], { cwd: checkout, env, stdio: ["ignore", "pipe", "inherit"] });
-  return { url: await addressOf(child), end: (signal) => ended(child, signal) };
+  return { url: await waitForAddress(child), end: (signal) => ended(child, signal) };
 }
 
-async function addressOf(child: ChildProcess): Promise<string> {
+async function waitForAddress(child: ChildProcess): Promise<string> {
   const address = Promise.withResolvers<string>();
   createInterface({ input: child.stdout as NonNullable<typeof child.stdout> }).on("line", (line) => {
     const found = LISTENS.exec(line)?.[1];

@@ -1,4 +1,4 @@
-import { ask } from "./user.ts";
+import { restRequest } from "./user.ts";
 
 type Item = Record<string, unknown> & { id: string; path: string; type: string; lastSeq: number; modifiedAt: string };
 
@@ -20,13 +20,13 @@ export interface SessionData {
 export async function readData(url: string): Promise<TenantData> {
   const sessions = await items(url, "/sessions?limit=100&includeArchived=true");
   return {
-    me: await ask(url, "/me"),
-    preferences: await ask(url, "/me/preferences"),
-    devices: await ask(url, "/me/devices"),
-    settings: await ask(url, "/settings"),
-    projects: await ask(url, "/projects"),
+    me: await restRequest(url, "/me"),
+    preferences: await restRequest(url, "/me/preferences"),
+    devices: await restRequest(url, "/me/devices"),
+    settings: await restRequest(url, "/settings"),
+    projects: await restRequest(url, "/projects"),
     uploads: await Promise.all((await items(url, "/files")).map(async (file) => ({ ...file, content: await download(url, file.id) }))),
-    skills: await Promise.all((await items(url, "/skills")).map(({ id }) => ask(url, `/skills/${id}`))),
+    skills: await Promise.all((await items(url, "/skills")).map(({ id }) => restRequest(url, `/skills/${id}`))),
     sessions: Object.fromEntries(await Promise.all(sessions.map(async ({ id }) => [id, await readSession(url, id)]))),
   };
 }
@@ -34,7 +34,7 @@ export async function readData(url: string): Promise<TenantData> {
 async function readSession(url: string, id: string): Promise<SessionData> {
   const path = `/sessions/${id}`;
   const files = (await items(url, `${path}/files?depth=5`)).filter(({ type }) => type === "file");
-  const { status: _status, updatedAt: _updatedAt, lastSeq: _lastSeq, ...session } = await ask(url, path);
+  const { status: _status, updatedAt: _updatedAt, lastSeq: _lastSeq, ...session } = await restRequest(url, path);
   return {
     session,
     events: await items(url, `${path}/events?limit=200`),
@@ -44,8 +44,8 @@ async function readSession(url: string, id: string): Promise<SessionData> {
         const query = `path=${encodeURIComponent(file.path)}`;
         return {
           ...file,
-          content: await ask(url, `${path}/files/content?${query}`),
-          versions: await ask(url, `${path}/files/history?${query}`),
+          content: await restRequest(url, `${path}/files/content?${query}`),
+          versions: await restRequest(url, `${path}/files/history?${query}`),
         };
       }),
     ),
@@ -57,5 +57,5 @@ async function download(url: string, fileId: string): Promise<string> {
 }
 
 async function items(url: string, path: string): Promise<Item[]> {
-  return (await ask(url, path))["items"] as Item[];
+  return (await restRequest(url, path))["items"] as Item[];
 }

@@ -9,7 +9,7 @@ import { Postgres, postgresPrograms } from "../cluster/postgres.ts";
 import { CHECKOUT, startGateway } from "./gateway.ts";
 import { readData } from "./read-data.ts";
 import { packFolder, RELEASED, unpackFolder } from "./releases.ts";
-import { ask, User } from "./user.ts";
+import { restRequest, User } from "./user.ts";
 
 /*
  * Records the database and the shared folder of a cluster, which later versions must open. Run it for each new format:
@@ -34,7 +34,7 @@ user.close();
 // The upload of the imported folder expires.
 const form = new FormData();
 form.append("file", new Blob(["In the cluster"]), "cluster.txt");
-await ask(gateway.url, "/files", form);
+await restRequest(gateway.url, "/files", form);
 const values = await readData(gateway.url);
 await gateway.end("SIGTERM");
 const dump = execFileSync(join(postgresPrograms(), "pg_dump"), ["--no-owner", postgres.url()], { maxBuffer: 2 ** 28 });

@@ -10,7 +10,7 @@ import { startGateway } from "./gateway.ts";
 import { readData } from "./read-data.ts";
 import { packFolder } from "./releases.ts";
 import { readSurface } from "./surface.ts";
-import { ask, User } from "./user.ts";
+import { restRequest, User } from "./user.ts";
 
 /*
  * Records the data and names that later versions must support. Run it for each release, and with `--data` for each new format of
@@ -37,9 +37,9 @@ const user = new User(gateway.url);
 await configure(gateway.url);
 await talk("echo", TEXT, "again");
 await talk("coding-agent", "Write something", "And once more");
-await ask(gateway.url, `/sessions/${await talk("echo", "archived")}/archive`, {});
+await restRequest(gateway.url, `/sessions/${await talk("echo", "archived")}/archive`, {});
 await sendUploads();
-const id = String((await ask(gateway.url, "/sessions", { agentType: "coding-agent", name: "Killed" }))["id"]);
+const id = String((await restRequest(gateway.url, "/sessions", { agentType: "coding-agent", name: "Killed" }))["id"]);
 await user.join(id);
 await user.run(id, "Begin", /^permission_requested$/);
 const expected = await readData(gateway.url);
@@ -76,19 +76,23 @@ async function removeReserves(folder: string): Promise<void> {
 
 /** Stores data of every kind in Concordance. */
 async function configure(url: string): Promise<void> {
-  await ask(url, "/me/preferences", { preferences: { theme: "dark", text: TEXT } }, "PATCH");
-  await ask(url, "/settings", { settings: { limit: 5 } }, "PATCH");
-  await ask(url, "/projects", { name: "Project", description: TEXT });
+  await restRequest(url, "/me/preferences", { preferences: { theme: "dark", text: TEXT } }, "PATCH");
+  await restRequest(url, "/settings", { settings: { limit: 5 } }, "PATCH");
+  await restRequest(url, "/projects", { name: "Project", description: TEXT });
   const skill = new FormData();
   skill.append("file", new Blob([`---\nname: notes\ndescription: Takes notes.\n---\n${TEXT}\n`]), "SKILL.md");
-  const { id: skillId } = await ask(url, "/skills", skill);
-  await ask(url, `/skills/${skillId}/enable`, {});
-  await ask(url, "/me/devices/phone", { name: "Phone", platform: "web", capabilities: {} }, "PUT");
+  const { id: skillId } = await restRequest(url, "/skills", skill);
+  await restRequest(url, `/skills/${skillId}/enable`, {});
+  await restRequest(url, "/me/devices/phone", { name: "Phone", platform: "web", capabilities: {} }, "PUT");
 }
 
 /** Creates a session and runs some turns. */
 async function talk(agentType: string, ...texts: string[]): Promise<string> {
-  const session = await ask(gateway.url, "/sessions", { agentType, name: `${agentType}: ${texts[0]?.slice(0, 20)}`, metadata: { TEXT } });
+  const session = await restRequest(gateway.url, "/sessions", {
+    agentType,
+    name: `${agentType}: ${texts[0]?.slice(0, 20)}`,
+    metadata: { TEXT },
+  });
   await user.join(session["id"]);
   for (const text of texts) await user.run(session["id"], text);
   return String(session["id"]);
@@ -98,9 +102,9 @@ async function talk(agentType: string, ...texts: string[]): Promise<string> {
 async function sendUploads(): Promise<void> {
   const form = new FormData();
   for (const name of ["kept.txt", "deleted.txt"]) form.append("file", new Blob([TEXT, name]), name);
-  const [, file] = (await ask(gateway.url, "/files", form))["items"] as { id: string }[];
-  const session = await ask(gateway.url, "/sessions", { agentType: "echo", name: "uploads" });
+  const [, file] = (await restRequest(gateway.url, "/files", form))["items"] as { id: string }[];
+  const session = await restRequest(gateway.url, "/sessions", { agentType: "echo", name: "uploads" });
   await user.join(session["id"]);
   await user.run(session["id"], "See the file", undefined, [{ fileId: file?.id }]);
-  await ask(gateway.url, `/files/${file?.id}`, undefined, "DELETE");
+  await restRequest(gateway.url, `/files/${file?.id}`, undefined, "DELETE");
 }

@@ -17,15 +17,15 @@ type RecordedFolder = "folder" | "files";
 /** Records a folder of a version as an archive. */
 export function packFolder(version: string, name: RecordedFolder, folder: string): void {
   mkdirSync(new URL(version, RELEASED), { recursive: true });
-  execFileSync("tar", ["-czf", archiveOf(version, name), "--numeric-owner", "-C", folder, "."]);
+  execFileSync("tar", ["-czf", archivePath(version, name), "--numeric-owner", "-C", folder, "."]);
 }
 
 /** Writes the files of a recorded folder into a folder. They belong to the current user, and have the current time. */
 export function unpackFolder(version: string, name: RecordedFolder, folder: string): void {
   mkdirSync(folder, { recursive: true });
-  execFileSync("tar", ["-xzmf", archiveOf(version, name), "--no-same-owner", "-C", folder]);
+  execFileSync("tar", ["-xzmf", archivePath(version, name), "--no-same-owner", "-C", folder]);
 }
 
-function archiveOf(version: string, name: RecordedFolder): string {
+function archivePath(version: string, name: RecordedFolder): string {
   return fileURLToPath(new URL(`${version}/${name}.tar.gz`, RELEASED));
 }

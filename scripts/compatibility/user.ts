@@ -1,7 +1,7 @@
 type Event = Record<string, unknown> & { type: string };
 
 /** Sends a request to the REST API of a gateway in development mode. */
-export async function ask(url: string, path: string, body?: unknown, method = body === undefined ? "GET" : "POST"): Promise<Event> {
+export async function restRequest(url: string, path: string, body?: unknown, method = body === undefined ? "GET" : "POST"): Promise<Event> {
   const response = await fetch(`${url}/api/v1${path}`, { method, ...encoded(body) });
   const text = await response.text();
   if (!response.ok) throw new Error(`${method} ${path}: ${response.status} ${text}`);

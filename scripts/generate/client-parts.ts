@@ -6,7 +6,7 @@ import { schemaReferences } from "../../spec/protocol/src/emit/schema-references
  */
 
 /** Returns the given types and all types that they reference. */
-export function definitionsOf(protocol: ProtocolModel, roots: string[]): ProtocolModel["$defs"] {
+export function reachableDefinitions(protocol: ProtocolModel, roots: string[]): ProtocolModel["$defs"] {
   const reached = new Set(schemaReferences(protocol, roots));
   return Object.fromEntries(Object.entries(protocol.$defs).filter(([name]) => reached.has(name)));
 }
@@ -16,7 +16,7 @@ export function definitionsOf(protocol: ProtocolModel, roots: string[]): Protoco
  *
  * @throws Error if the spec lacks one of them
  */
-export function limitsOf({ limits }: ProtocolModel, names: readonly string[]): ProtocolModel["limits"] {
+export function selectLimits({ limits }: ProtocolModel, names: readonly string[]): ProtocolModel["limits"] {
   return names.map((name) => {
     const limit = limits.find((candidate) => candidate.name === name);
     if (limit === undefined) throw new Error(`The spec lacks the limit "${name}", which a client requires.`);

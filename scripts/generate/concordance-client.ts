@@ -2,7 +2,7 @@ import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
 import { emitMethodCalls } from "../../spec/protocol/src/emit/methods.ts";
 import { emitCloseCodes, emitLimits, emitVersions } from "../../spec/protocol/src/emit/tables.ts";
 import { emitTypes } from "../../spec/protocol/src/emit/types.ts";
-import { definitionsOf, limitsOf } from "./client-parts.ts";
+import { reachableDefinitions, selectLimits } from "./client-parts.ts";
 import { emitRpcErrorCodes } from "./emit/rpc-error-codes.ts";
 import { copiedFile, underBanner } from "./emit/source-file.ts";
 
@@ -41,11 +41,11 @@ export function emitConcordanceClient(document: ProtocolDocument): Map<string, s
   return new Map(
     Object.entries({
       // `Change` is the parameter type of a notification without the name of the subscription, in the form that watchers receive.
-      "types.ts": under(emitTypes({ ...protocol, $defs: definitionsOf(protocol, [...spoken, "Change"]) }, "readonly ")),
+      "types.ts": under(emitTypes({ ...protocol, $defs: reachableDefinitions(protocol, [...spoken, "Change"]) }, "readonly ")),
       "calls.ts": under(emitMethodCalls(protocol)),
       "close-codes.ts": under(emitCloseCodes(protocol)),
       "error-codes.ts": emitRpcErrorCodes(protocol),
-      "limits.ts": under(emitLimits({ ...protocol, limits: limitsOf(protocol, CLIENT_LIMITS) })),
+      "limits.ts": under(emitLimits({ ...protocol, limits: selectLimits(protocol, CLIENT_LIMITS) })),
       "resume-cursor.ts": copiedFile("scripts/generate/client-runtime/resume-cursor.ts"),
       "versions.ts": under(emitVersions(protocol)),
     }).map(([name, content]) => [`${FOLDER}/${name}`, content]),

@@ -11,14 +11,14 @@ import { SpecError } from "./spec-error.ts";
 export async function describeFailure(root: string, error: unknown): Promise<string> {
   if (!(error instanceof Error)) return String(error);
   if (error instanceof SpecError) {
-    const places = await placesOf(root, error.declaration);
+    const places = await declarationPositions(root, error.declaration);
     return places.length === 0 ? error.message : `${places.join(" or ")} - error: ${error.message}`;
   }
   return error.name === "Error" ? error.message : (error.stack ?? error.message);
 }
 
 /** Returns where a name is declared, in the form of the compiler's messages. Both programs of the spec may have it. */
-async function placesOf(root: string, declaration: string): Promise<string[]> {
+async function declarationPositions(root: string, declaration: string): Promise<string[]> {
   const { createSourceFile } = await import("@typespec/compiler");
   const { parse, visitChildren, SyntaxKind } = await import("@typespec/compiler/ast");
   const paths = filesBelow(root, "spec").filter((path) => path.endsWith(".tsp") && !path.startsWith("spec/protocol/"));

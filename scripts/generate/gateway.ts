@@ -90,7 +90,7 @@ export async function emitGateway(
   await addValidators("parameter-validators", parameterSchemas(protocol), true);
   const configuration = protocol.published.filter((name) => name !== ARCHIVE);
   await addValidators("config-validators", schemasOf(protocol, configuration), false, true);
-  await addValidators("archive-validators", schemasOf(protocol, [ARCHIVE, ...partsOf(protocol.$defs[ARCHIVE])]), false, true);
+  await addValidators("archive-validators", schemasOf(protocol, [ARCHIVE, ...fieldTypeNames(protocol.$defs[ARCHIVE])]), false, true);
   await addValidators(
     "method-validators",
     schemasOf(
@@ -105,7 +105,7 @@ export async function emitGateway(
 }
 
 /** Returns the names of the types of a model's fields, and of the items of its lists. */
-function partsOf(model: JsonSchema | undefined): string[] {
+function fieldTypeNames(model: JsonSchema | undefined): string[] {
   return Object.values(model?.properties ?? {}).map((field) => referencedName((field.items ?? field).$ref ?? ""));
 }
 

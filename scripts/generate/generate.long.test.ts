@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { manifestOf } from "./manifest.ts";
+import { buildManifest } from "./manifest.ts";
 import { ENDPOINT_FILE, newEndpoint } from "./test/new-endpoint.ts";
 import { generatedFiles, RepositoryCopy } from "./test/repository-copy.ts";
 
@@ -68,7 +68,7 @@ test.each([
   ["spec", "spec/concordance/kv.tsp"],
   ["generator", "scripts/generate/emit/routes.ts"],
 ] as const)("the manifest says when only the %s has changed", async (part, path) => {
-  const manifest = () => manifestOf(copy.root, new Map());
+  const manifest = () => buildManifest(copy.root, new Map());
   const { [part]: hashBefore, ...othersBefore } = manifest();
   await change(path, (text) => `${text}\n// A remark.\n`);
   const { [part]: hash, ...others } = manifest();

@@ -12,7 +12,7 @@ import { consolePaths } from "./console-paths.ts";
 import { readExamples } from "./examples.ts";
 import { ROOT } from "./files.ts";
 import { emitGateway } from "./gateway.ts";
-import { manifestOf } from "./manifest.ts";
+import { buildManifest } from "./manifest.ts";
 import { withErrorResponses, withIntroduction, withSharedErrors } from "./openapi.ts";
 import { type ExampleSource, withDetails } from "./openapi-details.ts";
 import { withDiscriminators } from "./openapi-unions.ts";
@@ -91,7 +91,7 @@ export async function generate(runStep: StepRunner): Promise<Map<string, string>
   for (const [path, content] of emitConcordanceClient(document)) generated.set(path, content);
   for (const [path, content] of emitPython(document)) generated.set(path, content);
   generated.set("generated/gateway/console-paths.ts", consolePaths());
-  return generated.set("generated/manifest.json", json(manifestOf(ROOT, generated)));
+  return generated.set("generated/manifest.json", json(buildManifest(ROOT, generated)));
 }
 
 function socketOf(protocol: ProtocolModel, name: string): SocketModel {

@@ -5,7 +5,7 @@ import { filesBelow, hashOfSources } from "./files.ts";
 export const SHOWN_EXAMPLES = /^spec\/examples\/(concordance\/|JournalData\/)?\w+\/valid-(full|minimal)\.json$/;
 
 /** Returns the hashes of the generator's inputs and of its output, which show the cause of a difference. */
-export function manifestOf(root: string, generated: ReadonlyMap<string, string>): Record<string, unknown> {
+export function buildManifest(root: string, generated: ReadonlyMap<string, string>): Record<string, unknown> {
   const paths = ["spec", "scripts/generate", "packages/docs-page"].flatMap((folder) => filesBelow(root, folder));
   const hashOf = (...patterns: RegExp[]) =>
     hashOfSources(

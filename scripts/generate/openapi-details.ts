@@ -3,7 +3,7 @@ import type { ErrorCodeModel, JsonSchema, OperationModel, ProtocolModel } from "
 import { permissionsSentence } from "./emit/needed-permissions.ts";
 import type { Examples } from "./examples.ts";
 import type { OpenApi, OpenApiOperation, OpenApiResponse } from "./openapi.ts";
-import { sampleOf } from "./samples.ts";
+import { sampleParameter } from "./samples.ts";
 import { firstSentence } from "./sentences.ts";
 import { operationError } from "./spec-error.ts";
 
@@ -24,7 +24,7 @@ export function withDetails(openapi: OpenApi, protocol: ProtocolModel, examples:
     const found = openapi.paths[operation.path]?.[operation.method.toLowerCase()];
     if (found === undefined)
       throw operationError(operation, `is missing in the OpenAPI document, as ${operation.method} ${operation.path}.`);
-    found.summary ??= summaryOf(operation);
+    found.summary ??= operationSummary(operation);
     if (operation.permission !== null) found.description = `${operation.doc}\n\n${permissionsSentence(operation)}`;
     if (operation.forOperators) found.description = `${operation.doc}\n\nOnly for operators.`;
     // Without authentication, the official emitter writes a list with one empty option. Tools handle an empty list better.
@@ -44,14 +44,14 @@ export function withDetails(openapi: OpenApi, protocol: ProtocolModel, examples:
 /** Returns an example of each error that operations can fail with, by code. */
 function errorExamples({ operations, errorCodes }: ProtocolModel, minimal: Examples): Record<string, { value: object }> {
   const codes = new Set(operations.flatMap(({ errors }) => errors));
-  const example = operations.map(({ error }) => minimal.get(typeOf(error))).find((found) => found !== undefined) as object;
+  const example = operations.map(({ error }) => minimal.get(referencedTypeName(error))).find((found) => found !== undefined) as object;
   return Object.fromEntries(
     errorCodes.filter(({ name }) => codes.has(name)).map((code) => [code.name, { value: errorExample(example, code) }]),
   );
 }
 
 /** Returns the first sentence of an operation's description, which is its title unless it has `@summary`. */
-function summaryOf({ doc }: OperationModel): string {
+function operationSummary({ doc }: OperationModel): string {
   return firstSentence(doc).replaceAll("`", "").replace(/\.$/, "");
 }
 
@@ -74,12 +74,12 @@ function exemplifyParameters(
 ): void {
   for (const parameter of parameters) {
     const model = operation.parameters.find(({ wireName }) => wireName.toLowerCase() === parameter.name?.toLowerCase());
-    if (model?.required) parameter.example = sampleOf(model, protocol, full);
+    if (model?.required) parameter.example = sampleParameter(model, protocol, full);
   }
 }
 
 function exemplifyBody({ requestBody }: OpenApiOperation, { body }: OperationModel, full: Examples): void {
-  const value = full.get(typeOf(body));
+  const value = full.get(referencedTypeName(body));
   for (const content of Object.values(requestBody?.content ?? {})) if (value !== undefined) content.example = value;
 }
 
@@ -94,7 +94,7 @@ function describe(status: string, response: OpenApiResponse, operation: Operatio
     }
     const schema = answer.content[mediaType] ?? null;
     if (schema === null) describeBytes(mediaType, content);
-    else if (full.has(typeOf(schema))) content.example = full.get(typeOf(schema));
+    else if (full.has(referencedTypeName(schema))) content.example = full.get(referencedTypeName(schema));
   }
 }
 
@@ -105,6 +105,6 @@ function describeBytes(mediaType: string, content: { schema?: unknown }): void {
 }
 
 /** Returns the name of the type that a schema references; empty if there is none. */
-function typeOf(schema: JsonSchema | null): string {
+function referencedTypeName(schema: JsonSchema | null): string {
   return schema?.$ref?.slice("#/$defs/".length) ?? "";
 }

@@ -4,7 +4,7 @@ import { discriminated } from "../../spec/protocol/src/emit/discriminator.ts";
 const COMPONENTS = "#/components/schemas/";
 
 /** A schema of an OpenAPI document. */
-interface Schema {
+interface UnionSchema {
   anyOf?: { $ref?: string }[];
   oneOf?: { $ref?: string }[];
   discriminator?: { propertyName: string; mapping: Record<string, string> };
@@ -15,7 +15,7 @@ interface Schema {
  * after another. Only one member can match, so `anyOf` becomes `oneOf`, which more generators support.
  */
 export function withDiscriminators<T>(openapi: T, protocol: ProtocolModel): T {
-  visit(openapi, (schema: Schema) => {
+  visitObjects(openapi, (schema: UnionSchema) => {
     const names = (schema.anyOf ?? []).flatMap(({ $ref }) => ($ref?.startsWith(COMPONENTS) ? [$ref.slice(COMPONENTS.length)] : []));
     // A mapping can only name types.
     if (names.length === 0 || names.length !== schema.anyOf?.length) return;
@@ -30,8 +30,8 @@ export function withDiscriminators<T>(openapi: T, protocol: ProtocolModel): T {
 }
 
 /** Calls a function for each object of a document. It may change the object. */
-export function visit(value: unknown, look: (object: object) => void): void {
+export function visitObjects(value: unknown, look: (object: object) => void): void {
   if (typeof value !== "object" || value === null) return;
   if (!Array.isArray(value)) look(value);
-  for (const part of Object.values(value)) visit(part, look);
+  for (const part of Object.values(value)) visitObjects(part, look);
 }

@@ -1,5 +1,5 @@
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
-import { definitionsOf } from "./client-parts.ts";
+import { reachableDefinitions } from "./client-parts.ts";
 import type { Examples } from "./examples.ts";
 import type { OpenApi } from "./openapi.ts";
 import { SpecError } from "./spec-error.ts";
@@ -17,7 +17,7 @@ export function withWebhooks({ "x-webhooks": webhooks, ...openapi }: OpenApi, pr
       const type = (content.schema as { $ref: string }).$ref.slice(COMPONENTS.length);
       if (!(type in protocol.$defs)) throw new SpecError(type, `A webhook has the body ${type}, but the spec publishes no such type.`);
       content.example = full.get(type);
-      for (const [name, schema] of Object.entries(definitionsOf(protocol, [type]))) {
+      for (const [name, schema] of Object.entries(reachableDefinitions(protocol, [type]))) {
         if (schemas !== undefined) schemas[name] ??= JSON.parse(JSON.stringify(schema).replaceAll("#/$defs/", COMPONENTS));
       }
     }

@@ -2,15 +2,15 @@ import type { JsonSchema, ParameterModel, ProtocolModel } from "@diminuendo/type
 import type { Examples } from "./examples.ts";
 
 /** Fields of examples, as name and value, by the reference to their type. */
-type Fields = ReadonlyMap<string | undefined, (readonly [name: string, value: unknown, $ref: string | undefined])[]>;
+type ExampleFields = ReadonlyMap<string | undefined, (readonly [name: string, value: unknown, $ref: string | undefined])[]>;
 
-const indexes = new WeakMap<Examples, Fields>();
+const exampleFieldIndexes = new WeakMap<Examples, ExampleFields>();
 
 /**
  * Returns a value for a parameter: from an example that has a property of its type with its name, or else with the name `id` or any other,
  * otherwise the smallest valid value.
  */
-export function sampleOf({ name, schema }: ParameterModel, { $defs }: ProtocolModel, full: Examples): unknown {
+export function sampleParameter({ name, schema }: ParameterModel, { $defs }: ProtocolModel, full: Examples): unknown {
   const found = fieldsByType($defs, full).get(schema.$ref) ?? [];
   const named = (wanted: string) => found.find(([key]) => key === wanted);
   const best = named(name) ?? (schema.$ref === undefined ? undefined : (named("id") ?? found[0]));
@@ -20,8 +20,8 @@ export function sampleOf({ name, schema }: ParameterModel, { $defs }: ProtocolMo
   return inner || (schema.default ?? schema.minimum ?? 1);
 }
 
-function fieldsByType($defs: ProtocolModel["$defs"], full: Examples): Fields {
-  const known = indexes.get(full);
+function fieldsByType($defs: ProtocolModel["$defs"], full: Examples): ExampleFields {
+  const known = exampleFieldIndexes.get(full);
   if (known !== undefined) return known;
   const fields = Object.entries($defs).flatMap(([type, { properties = {} }]) => {
     const example = full.get(type);
@@ -31,7 +31,7 @@ function fieldsByType($defs: ProtocolModel["$defs"], full: Examples): Fields {
     fields.filter(([, value]) => value !== undefined),
     ([, , $ref]) => $ref,
   );
-  indexes.set(full, index);
+  exampleFieldIndexes.set(full, index);
   return index;
 }
 

@@ -4,7 +4,7 @@ import { pythonLiteral, snakeCase } from "./emit/python/source.ts";
 import { isPage, responseBodyOf } from "./emit/rest-client.ts";
 import type { OpenApi } from "./openapi.ts";
 import type { ExampleSource } from "./openapi-details.ts";
-import { sampleOf } from "./samples.ts";
+import { sampleParameter } from "./samples.ts";
 
 /** Syntax of values in a language. */
 interface Notation {
@@ -33,8 +33,8 @@ export function withSdkSamples(openapi: OpenApi, protocol: ProtocolModel, exampl
   for (const operation of protocol.operations) {
     const found = openapi.paths[operation.path]?.[operation.method.toLowerCase()];
     const required = operation.parameters.filter(({ required }) => required);
-    const values = required.map((parameter) => [parameter, sampleOf(parameter, protocol, examples.full)] as const);
-    const body = bodyOf(operation, examples);
+    const values = required.map((parameter) => [parameter, sampleParameter(parameter, protocol, examples.full)] as const);
+    const body = sampleBody(operation, examples);
     const byName = Object.fromEntries(values.map(([{ name }, value]) => [name, value]));
     const byWireName = Object.fromEntries(values.map(([{ wireName }, value]) => [wireName, value]));
     if (found === undefined) continue;
@@ -47,7 +47,7 @@ export function withSdkSamples(openapi: OpenApi, protocol: ProtocolModel, exampl
 }
 
 /** Returns the required fields of a body, or its first field if it requires none. */
-function bodyOf({ body }: OperationModel, { full, minimal }: ExampleSource): Fields | null {
+function sampleBody({ body }: OperationModel, { full, minimal }: ExampleSource): Fields | null {
   if (body === null) return null;
   const type = body.$ref?.slice("#/$defs/".length) ?? "";
   const required = Object.entries(minimal.get(type) ?? {});
@@ -66,14 +66,14 @@ function inTypeScript(operation: OperationModel, input: Fields): string {
     bytes: `const { body } = await ${call};\nconsole.log(await body.bytes());`,
     none: `await ${call};`,
   };
-  return `import { RestClient } from "@diminuendo/sdk";\n\nconst rest = new RestClient({ url: "${URL}", token: "API_KEY" });\n${uses[resultOf(operation)]}\n`;
+  return `import { RestClient } from "@diminuendo/sdk";\n\nconst rest = new RestClient({ url: "${URL}", token: "API_KEY" });\n${uses[resultKind(operation)]}\n`;
 }
 
 function inPython(operation: OperationModel, input: Fields): string {
   const members = Object.entries(input).map(([name, value]) => `${snakeCase(name)}=${literal(value, PYTHON)}`);
   if (operation.takesFiles) members.push('files=[FileUpload("notes.txt", b"Hello")]');
   if (operation.takesBytes) members.push('data=b"Hello"');
-  const result = resultOf(operation);
+  const result = resultKind(operation);
   const method = `${snakeCase(operation.name)}${result === "page" ? "_all" : ""}`;
   const call = `rest.${snakeCase(operation.resource)}.${method}${enclosed("(", members, ")", PYTHON)}`;
   const uses = {
@@ -86,7 +86,7 @@ function inPython(operation: OperationModel, input: Fields): string {
   return `from diminuendo import ${imported}\n\nrest = SyncRestClient("${URL}", token="API_KEY")\n${uses[result]}\n`;
 }
 
-function resultOf(operation: OperationModel): "page" | "json" | "bytes" | "none" {
+function resultKind(operation: OperationModel): "page" | "json" | "bytes" | "none" {
   return isPage(operation) ? "page" : responseBodyOf(operation).kind;
 }
 

@@ -2,7 +2,7 @@ import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
 import { emitMethodCalls } from "../../spec/protocol/src/emit/methods.ts";
 import { emitCloseCodes, emitErrorCodes, emitLimits, emitSockets, emitVersions } from "../../spec/protocol/src/emit/tables.ts";
 import { emitTypes } from "../../spec/protocol/src/emit/types.ts";
-import { definitionsOf, limitsOf } from "./client-parts.ts";
+import { reachableDefinitions, selectLimits } from "./client-parts.ts";
 import { emitRestClient, restTypes } from "./emit/rest-client.ts";
 import { emitCalls, emitClientMethods, emitEventMap } from "./emit/sdk.ts";
 import { copiedFile, underBanner } from "./emit/source-file.ts";
@@ -38,7 +38,7 @@ export function emitSdk(document: ProtocolDocument): Map<string, string> {
   ];
   return new Map(
     Object.entries({
-      "types.ts": underBanner("spec/main.tsp", emitTypes({ ...protocol, $defs: definitionsOf(protocol, spoken) })),
+      "types.ts": underBanner("spec/main.tsp", emitTypes({ ...protocol, $defs: reachableDefinitions(protocol, spoken) })),
       "events.ts": emitEventMap(protocol),
       "calls.ts": emitCalls(protocol),
       "gateway-methods.ts": emitClientMethods(protocol),
@@ -46,7 +46,7 @@ export function emitSdk(document: ProtocolDocument): Map<string, string> {
       "method-calls.ts": underBanner("spec/acp/*.tsp", emitMethodCalls(protocol)),
       "close-codes.ts": underBanner("spec/common/errors.tsp", emitCloseCodes(protocol)),
       "error-codes.ts": underBanner("spec/common/errors.tsp", emitErrorCodes(protocol)),
-      "limits.ts": underBanner("spec/common/limits.tsp", emitLimits({ ...protocol, limits: limitsOf(protocol, CLIENT_LIMITS) })),
+      "limits.ts": underBanner("spec/common/limits.tsp", emitLimits({ ...protocol, limits: selectLimits(protocol, CLIENT_LIMITS) })),
       "paragraph-break.ts": copiedFile(PARAGRAPH_BREAK),
       "resume-cursor.ts": copiedFile("scripts/generate/client-runtime/resume-cursor.ts"),
       "sockets.ts": underBanner("spec/acp/acp.tsp", emitSockets(protocol)),

@@ -1,12 +1,12 @@
 import { basename } from "node:path/posix";
-import { type Node, nameOf, type SourceFile, type Sources } from "./source-file.ts";
+import { identifierName, type Node, type SourceFile, type Sources } from "./source-file.ts";
 import type { FunctionNode } from "./values.ts";
 
 export type Call = Extract<Node, { type: "CallExpression" }>;
 
 /** Returns the calls of functions or methods with a name. */
-export function callsOf(name: string, nodes: readonly Node[]): Call[] {
-  return nodes.filter((node): node is Call => node.type === "CallExpression" && nameOf(node.callee) === name);
+export function callsByName(name: string, nodes: readonly Node[]): Call[] {
+  return nodes.filter((node): node is Call => node.type === "CallExpression" && identifierName(node.callee) === name);
 }
 
 /**
@@ -15,7 +15,9 @@ export function callsOf(name: string, nodes: readonly Node[]): Call[] {
  */
 export function callersOf(node: FunctionNode, home: SourceFile, sources: Sources): { file: SourceFile; call: Call }[] {
   const [parent, , owner] = home.ancestors(node);
-  const name = nameOf(parent?.type === "MethodDefinition" ? parent.key : parent?.type === "VariableDeclarator" ? parent.id : node.id);
+  const name = identifierName(
+    parent?.type === "MethodDefinition" ? parent.key : parent?.type === "VariableDeclarator" ? parent.id : node.id,
+  );
   if (name === undefined) return [];
   const isExported = parent?.type === "ExportNamedDeclaration" || owner?.type === "ExportNamedDeclaration";
   const className = owner?.type === "ClassDeclaration" && !name.startsWith("#") ? owner.id?.name.toLowerCase() : undefined;
@@ -26,6 +28,6 @@ export function callersOf(node: FunctionNode, home: SourceFile, sources: Sources
   return [...sources.texts].flatMap(([path, text]) => {
     if (!isCaller(path, text)) return [];
     const file = sources.file(path);
-    return callsOf(name, file.nodes).map((call) => ({ file, call }));
+    return callsByName(name, file.nodes).map((call) => ({ file, call }));
   });
 }

@@ -1,6 +1,6 @@
 import { dirname, join } from "node:path/posix";
-import { type Call, callersOf, callsOf } from "./callers.ts";
-import { type Node, nameOf, type SourceFile, type Sources } from "./source-file.ts";
+import { type Call, callersOf, callsByName } from "./callers.ts";
+import { identifierName, type Node, type SourceFile, type Sources } from "./source-file.ts";
 import {
   Closure,
   combinations,
@@ -79,11 +79,11 @@ export class Evaluator {
         return this.#lists(node.elements, scope);
       case "ObjectExpression": {
         const properties = node.properties.filter((property) => property.type === "Property");
-        return [new Map(properties.map(({ key, value }) => [nameOf(key) ?? "", () => of(value)]))];
+        return [new Map(properties.map(({ key, value }) => [identifierName(key) ?? "", () => of(value)]))];
       }
       case "MemberExpression": {
-        const imported = node.object.type === "Identifier" ? this.#imported(node.object.name, scope.file, nameOf(node)) : undefined;
-        const keys = node.computed ? of(node.property) : [nameOf(node)];
+        const imported = node.object.type === "Identifier" ? this.#imported(node.object.name, scope.file, identifierName(node)) : undefined;
+        const keys = node.computed ? of(node.property) : [identifierName(node)];
         return imported ?? combinations([of(node.object), keys]).flatMap(([object, key]) => membersOf(object, key).flatMap(force));
       }
       case "CallExpression":
@@ -102,7 +102,7 @@ export class Evaluator {
   }
 
   #call({ callee, arguments: args }: Call, scope: Scope): Value[] {
-    const method = nameOf(callee) ?? "";
+    const method = identifierName(callee) ?? "";
     if (scope.file.textOf(callee) === "Object.entries")
       return this.values(args[0], scope).map((map) => (map instanceof Map ? [...map] : undefined));
     if (callee.type !== "MemberExpression" || !["join", "map", "flatMap", "filter", "repeat"].includes(method)) {
@@ -163,7 +163,7 @@ export class Evaluator {
   /** Returns an array as it is, and after each single `push`. Further conditions would only give the planner more choice. */
   #withPushed(value: Value, name: string, block: Node, scope: Scope): Value[] {
     if (!Array.isArray(value)) return [value];
-    const pushes = callsOf("push", scope.file.within(block)).filter(({ callee }) => scope.file.textOf(callee) === `${name}.push`);
+    const pushes = callsByName("push", scope.file.within(block)).filter(({ callee }) => scope.file.textOf(callee) === `${name}.push`);
     return [value, ...pushes.flatMap((push) => this.#lists(push.arguments, scope)).map((pushed) => [...value, ...pushed])];
   }
 
@@ -186,7 +186,7 @@ export class Evaluator {
     if (
       parent?.type === "CallExpression" &&
       parent.callee.type === "MemberExpression" &&
-      /^(map|flatMap)$/.test(nameOf(parent.callee) ?? "")
+      /^(map|flatMap)$/.test(identifierName(parent.callee) ?? "")
     ) {
       return this.values(parent.callee.object, scope).flatMap((list) => elementsOf(list).map((element) => [element]));
     }
@@ -203,7 +203,7 @@ export class Evaluator {
       const found = node.specifiers.find(({ local }) => local.name === name);
       if (found === undefined || (found.type === "ImportNamespaceSpecifier") !== (member !== undefined)) continue;
       const source = this.#sources.file(join(dirname(file.path), node.source.value));
-      const exported = member ?? (found.type === "ImportSpecifier" ? nameOf(found.imported) : undefined);
+      const exported = member ?? (found.type === "ImportSpecifier" ? identifierName(found.imported) : undefined);
       return this.#variable(exported ?? "", source.nodes.slice(0, 1), { file: source, args: new Map() });
     }
     return undefined;

@@ -69,8 +69,8 @@ export class SourceFile {
 }
 
 /** Returns the name of an identifier, or of the member that an expression accesses; undefined for other nodes. */
-export function nameOf(node: Node | null | undefined): string | undefined {
+export function identifierName(node: Node | null | undefined): string | undefined {
   if (node?.type === "Identifier") return node.name;
   if (node?.type === "PrivateIdentifier") return `#${node.name}`;
-  return node?.type === "MemberExpression" && !node.computed ? nameOf(node.property) : undefined;
+  return node?.type === "MemberExpression" && !node.computed ? identifierName(node.property) : undefined;
 }

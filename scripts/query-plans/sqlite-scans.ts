@@ -20,7 +20,7 @@ interface Instruction {
   readonly p5: number;
 }
 
-const TREE = 'SELECT tbl_name AS "table", name AS "index" FROM sqlite_schema WHERE rootpage = ?';
+const TREE_BY_ROOT_PAGE = 'SELECT tbl_name AS "table", name AS "index" FROM sqlite_schema WHERE rootpage = ?';
 /** Flag of a cursor that is used only to look for equal keys. */
 const SEEKS_EQUAL = 0x02;
 const CONDITIONS =
@@ -49,7 +49,7 @@ export function scansOf(database: Database.Database, sql: string): Scan[] {
 /** @param end the instruction that moves to the next row, and jumps to the start of the loop; or one that counts all rows */
 function scanOf(database: Database.Database, program: readonly Instruction[], end: Instruction, isDeletion: boolean): Scan[] {
   const open = lastOnCursor(program, end, /^(OpenRead|OpenWrite|ReopenIdx)$/);
-  const tree = database.prepare<[number], Pick<Scan, "table" | "index">>(TREE).get(open?.p2 ?? -1);
+  const tree = database.prepare<[number], Pick<Scan, "table" | "index">>(TREE_BY_ROOT_PAGE).get(open?.p2 ?? -1);
   // Temporary tables are filled by other loops.
   if (open === undefined || tree === undefined) return [];
   if (end.opcode === "Count") return [{ ...tree, keys: [] }];

@@ -2,7 +2,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { Evaluator } from "./evaluator.ts";
-import { type Node, nameOf, type SourceFile, Sources } from "./source-file.ts";
+import { identifierName, type Node, type SourceFile, Sources } from "./source-file.ts";
 
 /** A statement of the source. */
 export interface SourceStatement {
@@ -58,7 +58,7 @@ export function findStatements(code: ReadonlyMap<string, string>): SourceStateme
 function isUsedAlone(file: SourceFile, node: Node): boolean {
   const [parent, , holder] = file.ancestors(node);
   if (parent?.type !== "VariableDeclarator" || holder?.type === "ExportNamedDeclaration") return true;
-  const uses = file.nodes.filter((use) => use.type === "Identifier" && use !== parent.id && use.name === nameOf(parent.id));
+  const uses = file.nodes.filter((use) => use.type === "Identifier" && use !== parent.id && use.name === identifierName(parent.id));
   return uses.some((use) => !file.ancestors(use).some(({ type }) => type === "TemplateLiteral"));
 }
 

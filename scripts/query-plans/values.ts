@@ -1,4 +1,4 @@
-import { type Node, nameOf, type SourceFile } from "./source-file.ts";
+import { identifierName, type Node, type SourceFile } from "./source-file.ts";
 
 /** A function of the source, with the arguments of the calls that enclose it. */
 export class Closure {
@@ -80,7 +80,7 @@ export function extractorOf(pattern: Node | null, name: string): Extractor | und
       )[0];
     case "ObjectPattern":
       return pattern.properties.flatMap((property) =>
-        property.type === "Property" ? through(property.value, (value) => membersOf(value, nameOf(property.key))) : [],
+        property.type === "Property" ? through(property.value, (value) => membersOf(value, identifierName(property.key))) : [],
       )[0];
     default:
       return undefined;

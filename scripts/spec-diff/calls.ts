@@ -5,17 +5,17 @@ import { compareAccess, compareRaised } from "./demands.ts";
 import { paired } from "./pairs.ts";
 import { reference, type SchemaComparison, type Writer } from "./schemas.ts";
 
-const nameOf = ({ name }: { name: string }) => name;
+const callName = ({ name }: { name: string }) => name;
 
 /** Compares JSON-RPC methods and notifications, in both directions. */
 export function compareCalls(changes: Changes, schemas: SchemaComparison, before: ProtocolModel, after: ProtocolModel): void {
   compareMethods(changes, schemas, before, after);
   compareClientMethods(changes, schemas, before.clientMethods ?? [], after.clientMethods ?? []);
-  const notified = paired(before.notifications, after.notifications, nameOf);
+  const notified = paired(before.notifications, after.notifications, callName);
   for (const { name } of notified.removed) changes.breaks("notification-removed", name, name, undefined, "clients rely on it");
   for (const { name } of notified.added) changes.keeps("notification-added", name, undefined, name, "clients ignore unknown notifications");
   for (const [old, now] of notified.both) compareParameters(changes, schemas, now.name, [before, old], [after, now], "server");
-  const sent = paired(before.clientNotifications ?? [], after.clientNotifications ?? [], nameOf);
+  const sent = paired(before.clientNotifications ?? [], after.clientNotifications ?? [], callName);
   for (const { name } of sent.removed) {
     changes.breaks("client-notification-removed", name, name, undefined, "clients still send it, and it is ignored");
   }
@@ -24,7 +24,7 @@ export function compareCalls(changes: Changes, schemas: SchemaComparison, before
 }
 
 function compareMethods(changes: Changes, schemas: SchemaComparison, before: ProtocolModel, after: ProtocolModel): void {
-  const { removed, added, both } = paired(before.methods, after.methods, nameOf);
+  const { removed, added, both } = paired(before.methods, after.methods, callName);
   for (const { name } of removed) changes.breaks("method-removed", name, name, undefined, "clients call it");
   for (const { name } of added) changes.keeps("method-added", name, undefined, name, "no client calls it yet");
   for (const [old, now] of both) {
@@ -48,7 +48,7 @@ function compareClientMethods(
   before: readonly MethodModel[],
   after: readonly MethodModel[],
 ): void {
-  const { removed, added, both } = paired(before, after, nameOf);
+  const { removed, added, both } = paired(before, after, callName);
   for (const { name } of removed) changes.keeps("client-method-removed", name, name, undefined, "clients need not answer it");
   for (const { name } of added) changes.breaks("client-method-added", name, undefined, name, "clients cannot answer it");
   for (const [old, now] of both) {

@@ -57,7 +57,12 @@ export function compareOpenApi(changes: Changes, before: OpenApi, after: OpenApi
   for (const [[path, old], [, now]] of paired(operationsOf(before), operationsOf(after), ([, , key]) => key).both) {
     compareBodies(changes, path, old, now);
     compareHeaders(changes, headersOf(before, path, old), headersOf(after, path, now), compareHeader);
-    compareSecurity(changes, path, waysOf(old.security ?? before.security), waysOf(now.security ?? after.security));
+    compareSecurity(
+      changes,
+      path,
+      securityAlternatives(old.security ?? before.security),
+      securityAlternatives(now.security ?? after.security),
+    );
   }
 }
 
@@ -68,7 +73,7 @@ function credentialOf(scheme: unknown): object {
 }
 
 /** Returns the alternative authentication schemes. No scheme is equivalent to an empty one. */
-function waysOf(security: unknown[] | undefined): unknown[] {
+function securityAlternatives(security: unknown[] | undefined): unknown[] {
   return security === undefined || security.length === 0 ? [{}] : security;
 }
 

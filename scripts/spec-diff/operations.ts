@@ -6,9 +6,9 @@ import type { SchemaComparison } from "./schemas.ts";
 
 /** Compares the HTTP endpoints. They are matched by method and path, ignoring the names of path parameters. */
 export function compareOperations(changes: Changes, schemas: SchemaComparison, before: ProtocolModel, after: ProtocolModel): void {
-  const { removed, added, both } = paired(before.operations, after.operations, addressOf);
-  for (const one of removed) changes.breaks("endpoint-removed", nameOf(one), nameOf(one), undefined, "clients still call it");
-  for (const one of added) changes.keeps("endpoint-added", nameOf(one), undefined, nameOf(one), "no client calls it yet");
+  const { removed, added, both } = paired(before.operations, after.operations, endpointKey);
+  for (const one of removed) changes.breaks("endpoint-removed", endpointName(one), endpointName(one), undefined, "clients still call it");
+  for (const one of added) changes.keeps("endpoint-added", endpointName(one), undefined, endpointName(one), "no client calls it yet");
   for (const [old, now] of both) new OperationComparison(changes, schemas, old, now).compare();
 }
 
@@ -24,7 +24,7 @@ class OperationComparison {
     this.#schemas = schemas;
     this.#before = before;
     this.#after = after;
-    this.#path = nameOf(after);
+    this.#path = endpointName(after);
   }
 
   compare(): void {
@@ -115,18 +115,18 @@ export function compareAuthentication(changes: Changes, path: string, wasFree: b
 /** Returns parameters with a key that identifies them across versions. Path parameters are identified by position. */
 function placed({ path, parameters }: OperationModel): { place: string; parameter: ParameterModel }[] {
   const positions = [...path.matchAll(/\{([^}]+)\}/g)].map(([, name]) => name);
-  return parameters.map((parameter) => ({ place: placeOf(parameter, positions), parameter }));
+  return parameters.map((parameter) => ({ place: parameterKey(parameter, positions), parameter }));
 }
 
-function placeOf({ in: where, wireName }: ParameterModel, positions: (string | undefined)[]): string {
+function parameterKey({ in: where, wireName }: ParameterModel, positions: (string | undefined)[]): string {
   if (where === "path") return `path segment ${positions.indexOf(wireName) + 1}`;
   return where === "query" ? `?${wireName}` : `header ${wireName}`;
 }
 
-function addressOf({ method, path }: OperationModel): string {
+function endpointKey({ method, path }: OperationModel): string {
   return `${method} ${path.replaceAll(/\{[^}]+\}/g, "{}")}`;
 }
 
-function nameOf({ method, path }: OperationModel): string {
+function endpointName({ method, path }: OperationModel): string {
   return `${method} ${path}`;
 }

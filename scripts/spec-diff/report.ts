@@ -28,7 +28,7 @@ function sectionOf(protocol: ProtocolChanges): string {
   const breaking = protocol.changes.filter((change) => change.breaking);
   const additive = protocol.changes.filter((change) => !change.breaking);
   const title = `${protocol.protocol} (version ${versions(protocol)}): ${breaking.length} breaking, ${additive.length} additive`;
-  return [title, ...breaking.map(lineOf), ...additive.map(lineOf)].join("\n");
+  return [title, ...breaking.map(changeLine), ...additive.map(changeLine)].join("\n");
 }
 
 function versions({ versionBefore, versionAfter }: ProtocolChanges): string {
@@ -36,7 +36,7 @@ function versions({ versionBefore, versionAfter }: ProtocolChanges): string {
   return `${versionBefore ?? "none"} → ${versionAfter ?? "none"}`;
 }
 
-function lineOf({ kind, path, before, after, breaking, reason }: Change): string {
+function changeLine({ kind, path, before, after, breaking, reason }: Change): string {
   return `  ${breaking ? "BREAKING" : "additive"}  ${kind}  ${path}: ${difference(before, after)}\n            ${reason}`;
 }
 

@@ -3,7 +3,7 @@ import type { Changes } from "./change.ts";
 import { paired } from "./pairs.ts";
 
 /** Levels in ascending order. */
-const LEVELS = ["MAY", "SHOULD", "MUST"];
+const REQUIREMENT_LEVELS = ["MAY", "SHOULD", "MUST"];
 
 /** Compares the requirements for servers. */
 export function compareRequirements(changes: Changes, before: ProtocolModel, after: ProtocolModel): void {
@@ -11,7 +11,7 @@ export function compareRequirements(changes: Changes, before: ProtocolModel, aft
   for (const { id, sentence } of removed) changes.breaks("requirement-removed", id, sentence, undefined, "clients rely on it");
   for (const { id, sentence } of added) changes.keeps("requirement-added", id, undefined, sentence, "servers guarantee more");
   for (const [old, now] of both) {
-    const stronger = LEVELS.indexOf(now.level) > LEVELS.indexOf(old.level);
+    const stronger = REQUIREMENT_LEVELS.indexOf(now.level) > REQUIREMENT_LEVELS.indexOf(old.level);
     if (old.level !== now.level && stronger) {
       changes.keeps("requirement-strengthened", now.id, old.level, now.level, "servers guarantee more");
     } else if (old.level !== now.level) {

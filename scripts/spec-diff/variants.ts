@@ -11,7 +11,7 @@ export interface Variant {
  * Criteria to match a variant with the other version of its union, the most reliable first: an identical schema, the same name,
  * the same literals, the same type.
  */
-const IDENTITIES: readonly ((variant: Variant) => string | undefined)[] = [
+const VARIANT_IDENTITIES: readonly ((variant: Variant) => string | undefined)[] = [
   ({ schema }) => JSON.stringify(schema),
   ({ schema }) => schema.$ref,
   ({ resolved }) => literalsOf(resolved),
@@ -21,7 +21,7 @@ const IDENTITIES: readonly ((variant: Variant) => string | undefined)[] = [
 /** Pairs the variants of two versions of a union. Variants with the same identity are paired in order. */
 export function pairedVariants(before: readonly Variant[], after: readonly Variant[]): Pairs<Variant> {
   const pairs: Pairs<Variant> = { removed: [...before], added: [...after], both: [] };
-  for (const identity of IDENTITIES) {
+  for (const identity of VARIANT_IDENTITIES) {
     const { both } = paired(identified(pairs.removed, identity), identified(pairs.added, identity), ([key]) => key);
     for (const [[, old], [, now]] of both) {
       pairs.both.push([old, now]);

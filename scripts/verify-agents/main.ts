@@ -7,7 +7,7 @@ import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { type CheckResult, expectedFailures, type Outcome, outcomeOf } from "./expected-failures.ts";
 import { installLlama } from "./llama/install.ts";
-import { type Options, parseOptions, USAGE } from "./options.ts";
+import { parseOptions, USAGE, type VerifyOptions } from "./options.ts";
 import { isolationProblem, spawnIsolated } from "./rig/isolation.ts";
 import { installPrograms } from "./rig/programs.ts";
 import type { CheckPlan } from "./run-checks.ts";
@@ -31,7 +31,7 @@ function cannotRun(message: string): never {
   process.exit(2);
 }
 
-function readOptions(): Options {
+function readOptions(): VerifyOptions {
   try {
     return parseOptions(process.argv.slice(2));
   } catch (error) {
@@ -63,7 +63,7 @@ async function runIsolated(plan: CheckPlan): Promise<void> {
   for (const check of remaining) report(plan.target, { check, failure: "The run ended before this check.", seconds: 0 });
 }
 
-async function verify(target: Target, checks: readonly string[], { isSandboxed, keepsFolders }: Options): Promise<void> {
+async function verify(target: Target, checks: readonly string[], { isSandboxed, keepsFolders }: VerifyOptions): Promise<void> {
   const folder = await realpath(await mkdtemp(join(tmpdir(), "verify-agents-")));
   try {
     if (!interruption.signal.aborted) await runIsolated({ target, folder, checks, isSandboxed, recordsMessages: keepsFolders });
@@ -73,7 +73,7 @@ async function verify(target: Target, checks: readonly string[], { isSandboxed, 
   }
 }
 
-async function install({ checks }: Options): Promise<void> {
+async function install({ checks }: VerifyOptions): Promise<void> {
   if (checks.keys().some((target) => target !== "llama.cpp") && !installPrograms()) cannotRun("Cannot install the agents.");
   if (!checks.has("llama.cpp")) return;
   await installLlama().catch((error: Error) => cannotRun(`Cannot install llama.cpp: ${error.message}\nName agents to run without it.`));

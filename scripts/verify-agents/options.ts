@@ -11,7 +11,7 @@ export const USAGE = `Usage: npm run verify:agents -- [--short] [--only TEXT] [-
 
 A complete run without unexpected results rewrites the table in docs/guides/agents.md.`;
 
-export interface Options {
+export interface VerifyOptions {
   /** Names of the checks by target. */
   readonly checks: ReadonlyMap<Target, readonly string[]>;
   /** Whether all checks of all targets are selected, in a sandbox. */
@@ -22,7 +22,7 @@ export interface Options {
 }
 
 /** @throws Error if the arguments are invalid, or select no check */
-export function parseOptions(args: readonly string[]): Options {
+export function parseOptions(args: readonly string[]): VerifyOptions {
   const { values, positionals } = parseArgs({
     args: [...args],
     allowPositionals: true,

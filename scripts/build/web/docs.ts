@@ -74,11 +74,11 @@ function toHtml(page: Page, chapters: readonly Chapter[]): string {
   const chapter = chapters.find(({ pages }) => pages.includes(page));
   return pageHtml({
     title: [page.title, chapter?.title, "Diminuendo"].filter((part) => part !== undefined).join(" · "),
-    address: addressOf(page.path),
+    address: docsAddress(page.path),
     main: page.path === "index" ? startPage(content) : contentsHtml(page.markdown) + content,
     navigation: chapters.map(({ title, pages }) => ({
       title,
-      links: pages.map(({ title, path }) => ({ title, address: addressOf(path) })),
+      links: pages.map(({ title, path }) => ({ title, address: docsAddress(path) })),
     })),
   });
 }
@@ -96,9 +96,9 @@ function resolved(href: string, page: Page): string {
   const [target = "", fragment] = href.split("#");
   const suffix = fragment === undefined ? "" : `#${fragment}`;
   const path = join(dirname(page.path), target);
-  return (path.startsWith("../") ? join(DOCS, "reference", path) : addressOf(path.replace(/\.md$/, ""))) + suffix;
+  return (path.startsWith("../") ? join(DOCS, "reference", path) : docsAddress(path.replace(/\.md$/, ""))) + suffix;
 }
 
-function addressOf(path: string): string {
+function docsAddress(path: string): string {
   return path === "index" ? DOCS : `${DOCS}/reference/${path}`;
 }

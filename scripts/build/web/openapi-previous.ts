@@ -1,5 +1,5 @@
 import type { OpenApi } from "../../generate/openapi.ts";
-import { visit } from "../../generate/openapi-unions.ts";
+import { visitObjects } from "../../generate/openapi-unions.ts";
 
 const COMPONENTS = "#/components/schemas/";
 const SPDX_LICENSES = "https://spdx.org/licenses/";
@@ -30,12 +30,12 @@ export function previousOpenApi(current: OpenApi): OpenApi {
     markFiles(operation.requestBody?.content["multipart/form-data"]?.schema ?? {});
   }
   // A separate pass, because the next one copies referenced schemas.
-  visit(openapi, (schema: Schema) => {
+  visitObjects(openapi, (schema: Schema) => {
     replaceKeywords(schema);
     replaceNullOption(schema);
   });
   const { schemas = {} } = openapi.components as { schemas?: Record<string, Schema> };
-  visit(openapi, (schema: Schema) => {
+  visitObjects(openapi, (schema: Schema) => {
     besideReference(schema);
     withNullOrDefault(schema, schemas);
     withNullInOption(schema);

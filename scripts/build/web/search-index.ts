@@ -27,20 +27,20 @@ export function searchIndex(chapters: readonly Chapter[]): string {
     chapter.pages.flatMap(({ title, path, markdown }) => {
       const page = `${title} · ${chapter.title}`;
       const [intro = "", ...sections] = markdown.replaceAll(/^```[\s\S]*?^```$/gm, "").split(/^(?=##{1,2} )/m);
-      return [entryOf(intro, page, path, false), ...sections.map((section) => entryOf(section, page, path, true))];
+      return [searchEntry(intro, page, path, false), ...sections.map((section) => searchEntry(section, page, path, true))];
     }),
   );
   return `[\n${entries.map((entry) => JSON.stringify(entry)).join(",\n")}\n]\n`;
 }
 
-function entryOf(section: string, page: string, path: string, hasAnchor: boolean): SearchEntry {
+function searchEntry(section: string, page: string, path: string, hasAnchor: boolean): SearchEntry {
   const [heading = "", ...lines] = section.split("\n");
-  const title = plain(heading.replace(/^#+ /, ""));
+  const title = plainText(heading.replace(/^#+ /, ""));
   const paragraph = lines
     .join("\n")
     .split(/\n{2,}/)
     .find((text) => /^\n?[^\s|#-]/.test(text));
-  const summary = plain(paragraph ?? "")
+  const summary = plainText(paragraph ?? "")
     .replaceAll(/\s+/g, " ")
     .trim();
   const names = lines.flatMap((line) => /^\| `([^`]+)`/.exec(line)?.[1] ?? []);
@@ -54,6 +54,6 @@ function entryOf(section: string, page: string, path: string, hasAnchor: boolean
 }
 
 /** Removes links and code marks from Markdown. */
-function plain(markdown: string): string {
+function plainText(markdown: string): string {
   return markdown.replaceAll(/\[([^\]]*)\]\([^)]*\)/g, "$1").replaceAll("`", "");
 }

@@ -4,7 +4,7 @@ import { storedName, storedTypes } from "../../../spec/protocol/src/emit/stored.
 import { asStored } from "../../../spec/protocol/src/emit/stored-types.ts";
 import { receivedType, typeOf } from "../../../spec/protocol/src/emit/types.ts";
 import type { NamedSchemas } from "../../../spec/protocol/src/emit/validators.ts";
-import { sourceFile, sourceOf } from "./source-file.ts";
+import { sourceFile, specFiles } from "./source-file.ts";
 
 export const PLACES = ["path", "query", "header"] as const;
 type ParameterLocation = (typeof PLACES)[number];
@@ -62,7 +62,7 @@ ${operationsOf(protocol, resource)
   const server = protocol.name === "gateway" ? "gateway" : "server";
   const used = referencedTypes(protocol.operations).sort();
   return sourceFile(
-    sourceOf(protocol, "spec/rest/*.tsp"),
+    specFiles(protocol, "spec/rest/*.tsp"),
     `import type { ${runtimeTypes(protocol).join(", ")} } from "../runtime/operation-types.ts";\nimport type { WithDefaults } from "../runtime/handler-types.ts";`,
     importedTypes(used.filter((name) => stored.has(name)).map(storedName), "./stored-types.ts"),
     importedTypes(
@@ -84,7 +84,7 @@ ${resourcesOf(protocol)
 export function emitPaths(protocol: ProtocolModel): string {
   const rows = protocol.operations.map(({ resource, name, path }) => `  ${literal(`${resource}.${name}`)}: ${literal(path)},`);
   return sourceFile(
-    sourceOf(protocol, "spec/rest/*.tsp"),
+    specFiles(protocol, "spec/rest/*.tsp"),
     `/** Path of each endpoint. */\nexport const PATHS = {\n${rows.join("\n")}\n} as const;`,
   );
 }

@@ -2,7 +2,7 @@ import type { OperationModel, ProtocolModel } from "@diminuendo/typespec-protoco
 import { docComment, literal, lowerFirst } from "../../../spec/protocol/src/emit/source-code.ts";
 import { operationError } from "../spec-error.ts";
 import { operationName, PLACES, parameterSchema } from "./operations.ts";
-import { sourceFile, sourceOf } from "./source-file.ts";
+import { sourceFile, specFiles } from "./source-file.ts";
 
 /** A column of the route table that describes access. */
 interface RouteFact {
@@ -130,7 +130,7 @@ ${facts.map(({ name, of }) => `    ${name}: ${of(operation)},\n`).join("")}    p
   },`;
   });
   return sourceFile(
-    sourceOf(protocol, "spec/rest/*.tsp"),
+    specFiles(protocol, "spec/rest/*.tsp"),
     `import type { OperationResult, Parameter } from "../runtime/operation-types.ts";
 import type { Validator } from "../runtime/validation.ts";
 import * as bodies from "./body-validators.js";

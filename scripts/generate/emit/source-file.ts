@@ -7,7 +7,7 @@ export function banner(source: string): string {
 }
 
 /** Returns the source files of a part of a protocol. The gateway has several folders, other protocols have one each. */
-export function sourceOf({ name }: { name: string }, ofGateway: string): string {
+export function specFiles({ name }: { name: string }, ofGateway: string): string {
   return name === "gateway" ? ofGateway : `spec/${name}/*.tsp`;
 }
 

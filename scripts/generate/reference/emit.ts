@@ -1,7 +1,7 @@
 import type { ProtocolDocument, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { ExampleSource } from "../openapi-details.ts";
 import { indexPage, type PageGroup } from "./index-page.ts";
-import { pagesOf, type Surfaces } from "./surfaces.ts";
+import { protocolPages, type Surfaces } from "./surfaces.ts";
 
 const FOLDER = "generated/reference";
 const BANNER = "<!-- Generated from spec/ by `npm run generate`. Do not edit. -->";
@@ -46,5 +46,5 @@ function groupOf(protocol: ProtocolModel, examples: ReadonlyMap<string, ExampleS
   const surfaces = SURFACES[protocol.name];
   const source = examples.get(protocol.name);
   if (surfaces === undefined || source === undefined) throw new Error(`The protocol "${protocol.name}" has no entry in SURFACES.`);
-  return { protocol, pages: pagesOf(protocol, surfaces, source, introduction) };
+  return { protocol, pages: protocolPages(protocol, surfaces, source, introduction) };
 }

@@ -34,7 +34,7 @@ export function indexPage(groups: readonly PageGroup[], documents: readonly stri
       ...waysIn(),
       ...groups.map(({ protocol, pages }) =>
         page(
-          heading(2, titleOf(protocol)),
+          heading(2, protocolTitle(protocol)),
           protocol.doc,
           table(
             ["path", "protocol"],
@@ -46,14 +46,14 @@ export function indexPage(groups: readonly PageGroup[], documents: readonly stri
       heading(2, "Machine-readable documents"),
       list(documents.flatMap((path) => documentLines(path, folder))),
       `${link("The complete spec as one JSON document", relative(folder, "generated/protocol.json"))}. The types link to their JSON Schemas (2020-12): ${groups
-        .map(({ protocol }) => link(titleOf(protocol), `${protocol.name}/types.md`))
+        .map(({ protocol }) => link(protocolTitle(protocol), `${protocol.name}/types.md`))
         .join(", ")}.`,
     ),
   };
 }
 
 /** Returns the display name of a protocol. */
-function titleOf({ name }: ProtocolModel): string {
+function protocolTitle({ name }: ProtocolModel): string {
   return `${name.charAt(0).toUpperCase()}${name.slice(1)}`;
 }
 

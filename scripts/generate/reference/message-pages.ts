@@ -3,14 +3,14 @@ import { permissionsSentence } from "../emit/needed-permissions.ts";
 import type { Examples } from "../examples.ts";
 import { fieldTable } from "./fields.ts";
 import { code, heading, jsonBlock, list, page } from "./markdown.ts";
-import { PAGES, type Page, pathOf, toEvent, toPermission } from "./places.ts";
+import { PAGES, type Page, pagePath, toEvent, toPermission } from "./places.ts";
 
 /** Page with all messages that clients can send over a socket. */
 export function messagesPage(protocol: ProtocolModel, { path, doc }: SocketModel, full: Examples): Page {
   const title = "WebSocket messages";
   const head = page(heading(1, title), `Messages that clients send to ${code(path)}. ${doc}`);
   return {
-    path: pathOf(protocol, PAGES.messages),
+    path: pagePath(protocol, PAGES.messages),
     title,
     markdown: page(head, ...byChapter(protocol.messages, (message) => messageSection(protocol, message, full))),
   };
@@ -24,7 +24,7 @@ export function eventsPage(protocol: ProtocolModel, { path }: SocketModel, full:
     `Events that the server sends on ${code(path)}. Durable events are part of a session's log: they have a ${code("seq")} and can be replayed. Other events are sent once.`,
   );
   return {
-    path: pathOf(protocol, PAGES.events),
+    path: pagePath(protocol, PAGES.events),
     title,
     markdown: page(head, ...byChapter(protocol.events, (event) => eventSection(protocol, event, full))),
   };

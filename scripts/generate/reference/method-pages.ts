@@ -3,7 +3,7 @@ import type { Examples } from "../examples.ts";
 import { fieldTable } from "./fields.ts";
 import { code, heading, jsonBlock, list, page, table } from "./markdown.ts";
 import { byChapter } from "./message-pages.ts";
-import { type Page, pathOf, toError, toPermission, toType } from "./places.ts";
+import { type Page, pagePath, toError, toPermission, toType } from "./places.ts";
 
 /** Page with the methods and notifications of a JSON-RPC socket. @param access permissions for methods that are described elsewhere */
 export function methodsPage(
@@ -15,7 +15,7 @@ export function methodsPage(
 ): Page {
   const title = `Methods of ${path}`;
   return {
-    path: pathOf(protocol, name),
+    path: pagePath(protocol, name),
     title,
     markdown: page(
       heading(1, title),
@@ -32,7 +32,7 @@ export function methodsPage(
 /** Page for a socket that is described only by the types of its frames. */
 export function framesPage(protocol: ProtocolModel, { name, path, doc }: SocketModel, types: readonly string[], full: Examples): Page {
   const title = `Frames of ${path}`;
-  return { path: pathOf(protocol, name), title, markdown: page(heading(1, title), doc, ...typeSections(protocol, types, full)) };
+  return { path: pagePath(protocol, name), title, markdown: page(heading(1, title), doc, ...typeSections(protocol, types, full)) };
 }
 
 function accessSection({ name, doc, rows }: AccessTableModel): string {

@@ -2,10 +2,10 @@ import { STATUS_CODES } from "node:http";
 import type { OperationModel, ParameterModel, ProtocolModel, ResponseModel } from "@diminuendo/typespec-protocol/model";
 import { permissionsSentence } from "../emit/needed-permissions.ts";
 import type { Examples } from "../examples.ts";
-import { sampleOf } from "../samples.ts";
+import { sampleParameter } from "../samples.ts";
 import { meaning, typeText } from "./fields.ts";
 import { block, code, heading, list, page, table } from "./markdown.ts";
-import { type Page, pathOf, toError, toPermission } from "./places.ts";
+import { type Page, pagePath, toError, toPermission } from "./places.ts";
 import { streamSample } from "./stream-samples.ts";
 
 /** Page with the endpoints of a resource. @param name file name of the page */
@@ -17,7 +17,7 @@ export function operationsPage(
   full: Examples,
 ): Page {
   const sections = operations.map((operation) => operationSection(protocol, operation, full));
-  return { path: pathOf(protocol, name), title, markdown: page(heading(1, title), ...sections) };
+  return { path: pagePath(protocol, name), title, markdown: page(heading(1, title), ...sections) };
 }
 
 /** Returns the heading of an endpoint's section. */
@@ -69,7 +69,7 @@ function parameterTable(parameters: readonly ParameterModel[], $defs: ProtocolMo
 
 /** Returns a sample request with only the required parameters. */
 function requestSample(protocol: ProtocolModel, { method, path, parameters, body, authenticated }: OperationModel, full: Examples): string {
-  const value = (parameter: ParameterModel) => encodeURIComponent(String(sampleOf(parameter, protocol, full)));
+  const value = (parameter: ParameterModel) => encodeURIComponent(String(sampleParameter(parameter, protocol, full)));
   const needed = parameters.filter(({ required }) => required);
   const filled = needed.filter((p) => p.in === "path").reduce((text, p) => text.replace(`{${p.wireName}}`, value(p)), path);
   const query = needed.filter((p) => p.in === "query").map((p) => `${p.wireName}=${value(p)}`);

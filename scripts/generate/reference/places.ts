@@ -19,7 +19,7 @@ export const PAGES = {
 } as const;
 
 /** Returns the path of a page of a protocol. */
-export function pathOf(protocol: ProtocolModel, name: string): string {
+export function pagePath(protocol: ProtocolModel, name: string): string {
   return `${protocol.name}/${name}`;
 }
 

@@ -2,14 +2,14 @@ import type { OperationModel, ProtocolModel } from "@diminuendo/typespec-protoco
 import type { Examples } from "../examples.ts";
 
 /** Endpoints that stream the events of a session. */
-const OF_SESSION = /\/sessions\/\{sessionId\}\/(events|export)$/;
+const SESSION_STREAM_PATH = /\/sessions\/\{sessionId\}\/(events|export)$/;
 /** Event types shown in the sample of a session's event stream, in order. */
-const STREAMED = ["state_snapshot", "turn_started", "turn_complete", "session_synced"];
+const SAMPLE_EVENT_TYPES = ["state_snapshot", "turn_started", "turn_complete", "session_synced"];
 
 /** Returns a sample of a session's event stream, built from the examples of its events. Empty for other streams. */
 export function streamSample({ events }: ProtocolModel, { path }: OperationModel, mediaType: string, full: Examples): string {
-  if (!OF_SESSION.test(path)) return "";
-  const shown = STREAMED.map((type) => {
+  if (!SESSION_STREAM_PATH.test(path)) return "";
+  const shown = SAMPLE_EVENT_TYPES.map((type) => {
     const found = events.find((event) => event.type === type);
     if (found === undefined) throw new Error(`The protocol has no event "${type}" to show in a stream.`);
     return { ...found, example: full.get(found.model) as { seq?: number } };

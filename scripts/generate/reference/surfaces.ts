@@ -4,7 +4,7 @@ import { heading, page } from "./markdown.ts";
 import { eventsPage, messagesPage } from "./message-pages.ts";
 import { framesPage, methodsPage } from "./method-pages.ts";
 import { operationsPage } from "./operation-pages.ts";
-import { type Page, pathOf } from "./places.ts";
+import { type Page, pagePath } from "./places.ts";
 import { tablePages } from "./table-pages.ts";
 import { typesPage } from "./types-page.ts";
 
@@ -25,7 +25,7 @@ export interface Surfaces {
 }
 
 /** Returns the pages of a protocol in display order. */
-export function pagesOf(
+export function protocolPages(
   protocol: ProtocolModel,
   surfaces: Surfaces,
   { full, minimal }: ExampleSource,
@@ -52,7 +52,7 @@ export function pagesOf(
 
 function introductionPage(protocol: ProtocolModel, introduction: string): Page {
   const title = "REST: introduction";
-  return { path: pathOf(protocol, "rest"), title, markdown: page(heading(1, title), introduction.trim()) };
+  return { path: pagePath(protocol, "rest"), title, markdown: page(heading(1, title), introduction.trim()) };
 }
 
 function operationPages(protocol: ProtocolModel, { pagePerResource }: Surfaces, full: ExampleSource["full"]): Page[] {

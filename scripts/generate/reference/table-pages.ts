@@ -3,7 +3,7 @@ import type { Examples } from "../examples.ts";
 import { errorExample } from "../openapi-details.ts";
 import { firstSentence } from "../sentences.ts";
 import { code, heading, jsonBlock, list, page, table } from "./markdown.ts";
-import { PAGES, type Page, pathOf } from "./places.ts";
+import { PAGES, type Page, pagePath } from "./places.ts";
 
 /** Pages for the protocol's tables, one for each table that has rows. */
 export function tablePages(protocol: ProtocolModel, minimal: Examples): Page[] {
@@ -16,7 +16,7 @@ export function tablePages(protocol: ProtocolModel, minimal: Examples): Page[] {
   ];
   return pages
     .filter(({ parts }) => parts.length > 0)
-    .map(({ name, title, parts }) => ({ path: pathOf(protocol, name), title, markdown: page(heading(1, title), ...parts) }));
+    .map(({ name, title, parts }) => ({ path: pagePath(protocol, name), title, markdown: page(heading(1, title), ...parts) }));
 }
 
 function errorSection(protocol: ProtocolModel, entry: ErrorCodeModel, minimal: Examples): string {

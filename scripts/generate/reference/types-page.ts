@@ -2,7 +2,7 @@ import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { Examples } from "../examples.ts";
 import { fieldTable, ruleTexts, typeText } from "./fields.ts";
 import { heading, jsonBlock, link, list, page } from "./markdown.ts";
-import { PAGES, type Page, pathOf, toEvent, toMessage } from "./places.ts";
+import { PAGES, type Page, pagePath, toEvent, toMessage } from "./places.ts";
 
 /** Page with all named types. @param schemas path of the folder with the JSON Schemas, relative to this page */
 export function typesPage(protocol: ProtocolModel, schemas: string, full: Examples): Page {
@@ -19,7 +19,7 @@ export function typesPage(protocol: ProtocolModel, schemas: string, full: Exampl
       : page(heading(2, name), list([`See ${place}.`, schemaLink]));
   });
   return {
-    path: pathOf(protocol, PAGES.types),
+    path: pagePath(protocol, PAGES.types),
     title,
     markdown: page(heading(1, title), "All named types, with their JSON Schemas.", ...sections),
   };

@@ -3,7 +3,7 @@ import { readdir, readFile, readlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { setTimeout as sleep } from "node:timers/promises";
-import { IDLE_MS, IMPATIENT, type Rig } from "../rig/rig.ts";
+import { IDLE_MS, type Rig, SHORT_IDLE_AGENT } from "../rig/rig.ts";
 import { type CompletedTurn, type ScriptedSession, wasSent } from "../rig/scripted-session.ts";
 import type { Checks } from "./check.ts";
 
@@ -57,7 +57,7 @@ export const ABILITY_CHECKS: Checks = {
   },
 
   async "an idle agent stays while its background command runs"(_, rig) {
-    const session = await rig.createSession(IMPATIENT);
+    const session = await rig.createSession(SHORT_IDLE_AGENT);
     let isInactive = false;
     await writeFile(session.path("held.sh"), "until [ -e released ]; do sleep 0.1; done; touch finished\n");
     const { events } = await session.run([{ run: "sh held.sh", inBackground: true }]);

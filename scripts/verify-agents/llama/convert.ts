@@ -1,4 +1,4 @@
-import { encodeGguf, type Tensor, type Value } from "./gguf.ts";
+import { encodeGguf, type GgufValue, type Tensor } from "./gguf.ts";
 
 /* Converts SmolLM2 from the files that its authors publish to GGUF. The converter of llama.cpp would need Python and PyTorch. */
 
@@ -25,7 +25,7 @@ export interface Tokenizer {
 type SafetensorsHeader = Record<string, { readonly shape: number[]; readonly data_offsets: [number, number] }>;
 
 /** Parts of the names of tensors, and what llama.cpp calls them. */
-const NAMES = {
+const TENSOR_NAMES = {
   "model.embed_tokens": "token_embd",
   "model.norm": "output_norm",
   "model.layers": "blk",
@@ -53,7 +53,7 @@ export function convertToGguf(config: ModelConfig, tokenizer: Tokenizer, weights
         data_offsets: [from, to],
       },
     ]): Tensor => {
-      const name = Object.entries(NAMES).reduce((result, [part, replacement]) => result.replace(part, replacement), source);
+      const name = Object.entries(TENSOR_NAMES).reduce((result, [part, replacement]) => result.replace(part, replacement), source);
       const data = weights.subarray(dataStart + from, dataStart + to);
       if (shape.length === 1) return { name, shape, type: "F32", data: toFloat32(data) };
       const isRotated = /attn_[qk]\./.test(name);
@@ -63,7 +63,7 @@ export function convertToGguf(config: ModelConfig, tokenizer: Tokenizer, weights
   return encodeGguf(metadataOf(config, tokenizer), tensors);
 }
 
-function metadataOf(config: ModelConfig, { added_tokens, model }: Tokenizer): Record<string, Value> {
+function metadataOf(config: ModelConfig, { added_tokens, model }: Tokenizer): Record<string, GgufValue> {
   const tokens = Object.entries(model.vocab).toSorted(([, a], [, b]) => a - b);
   const controls = new Set(added_tokens.map(({ id }) => id));
   return {

@@ -1,6 +1,6 @@
 /* Writes GGUF, the file format of llama.cpp's models: https://github.com/ggml-org/ggml/blob/master/docs/gguf.md */
 
-export type Value =
+export type GgufValue =
   | { readonly uint32: number }
   | { readonly float32: number }
   | { readonly string: string }
@@ -15,15 +15,15 @@ export interface Tensor {
   readonly data: Buffer;
 }
 
-const VERSION = 3;
+const GGUF_VERSION = 3;
 const ALIGNMENT = 32;
 const VALUE_TYPES = { uint32: 4, int32: 5, float32: 6, string: 8, array: 9 } as const;
 const TENSOR_TYPES = { F32: 0, BF16: 30 } as const;
 
 /** Returns the file in parts. */
-export function encodeGguf(metadata: Readonly<Record<string, Value>>, tensors: readonly Tensor[]): Buffer[] {
+export function encodeGguf(metadata: Readonly<Record<string, GgufValue>>, tensors: readonly Tensor[]): Buffer[] {
   const entries = Object.entries(metadata);
-  const header = [Buffer.from("GGUF"), uint32(VERSION), uint64(tensors.length), uint64(entries.length)];
+  const header = [Buffer.from("GGUF"), uint32(GGUF_VERSION), uint64(tensors.length), uint64(entries.length)];
   for (const [key, value] of entries) header.push(text(key), Buffer.concat(encodeValue(value)));
   let offset = 0;
   for (const { name, type, shape, data } of tensors) {
@@ -33,7 +33,7 @@ export function encodeGguf(metadata: Readonly<Record<string, Value>>, tensors: r
   return [Buffer.concat(header), ...tensors.map(({ data }) => data)].flatMap((part) => [part, paddingOf(part)]);
 }
 
-function encodeValue(value: Value): Buffer[] {
+function encodeValue(value: GgufValue): Buffer[] {
   if ("uint32" in value) return [uint32(VALUE_TYPES.uint32), uint32(value.uint32)];
   if ("float32" in value) return [uint32(VALUE_TYPES.float32), Buffer.from(Float32Array.of(value.float32).buffer)];
   if ("string" in value) return [uint32(VALUE_TYPES.string), text(value.string)];

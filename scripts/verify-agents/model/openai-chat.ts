@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { type ModelApi, requireResults, type Usage } from "./model-api.ts";
-import { bearerToken, Texts } from "./openai-content.ts";
+import { bearerToken, OpenAiTexts } from "./openai-content.ts";
 
 const Message = z.object({
   role: z.enum(["system", "developer", "user", "assistant", "tool"]),
-  content: Texts,
+  content: OpenAiTexts,
   tool_calls: z
     .array(z.object({ id: z.string() }))
     .min(1)

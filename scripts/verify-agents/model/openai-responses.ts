@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { type ModelApi, requireResults, SIGNATURE, type StreamEvent, type Tool, type Usage } from "./model-api.ts";
-import { bearerToken, Texts } from "./openai-content.ts";
+import { bearerToken, OpenAiTexts } from "./openai-content.ts";
 
 const SingleTool = z.object({ type: z.string(), name: z.string().optional() });
 const Tools = z.array(SingleTool.extend({ tools: z.array(SingleTool).optional() })).default([]);
@@ -9,7 +9,7 @@ const Item = z
   .object({
     type: z.string().default("message"),
     role: z.string().optional(),
-    content: Texts,
+    content: OpenAiTexts,
     call_id: z.string().optional(),
     encrypted_content: z.string().nullish(),
     tools: Tools,

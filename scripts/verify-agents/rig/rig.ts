@@ -23,7 +23,7 @@ const CALL_LIMIT_MS = 150_000;
 const POLL_MS = 100;
 
 /** Entry of the same agent that is shut down after `IDLE_MS` without a turn. */
-export const IMPATIENT = "impatient";
+export const SHORT_IDLE_AGENT = "impatient";
 export const IDLE_MS = 1000;
 
 /** Entry of Claude Code beside the rig's agent, for comparisons. */
@@ -81,7 +81,10 @@ export class Rig {
     const entry: AcpAgent = { runtime: "acp", ...setup.entry, ...tapped };
     const agentsFile = join(folder, "agents.json");
     const second: AcpAgent = { runtime: "acp", ...AGENTS.claude(model.url).entry };
-    await writeFile(agentsFile, JSON.stringify({ [agent]: entry, [IMPATIENT]: { ...entry, idleMs: IDLE_MS }, [SECOND_AGENT]: second }));
+    await writeFile(
+      agentsFile,
+      JSON.stringify({ [agent]: entry, [SHORT_IDLE_AGENT]: { ...entry, idleMs: IDLE_MS }, [SECOND_AGENT]: second }),
+    );
     const gateway = await GatewayProcess.startWithoutEnd({ dataDir: join(folder, "data"), env: { ...env, AGENTS_FILE: agentsFile } });
     const rig = new Rig(agent, setup, model, gateway);
     await rig.client.connect();

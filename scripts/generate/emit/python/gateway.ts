@@ -13,7 +13,7 @@ export function emitGatewayMethods(protocol: ProtocolModel): string {
   const methods = protocol.messages.map((message) => {
     const args = argumentsOf(protocol, message.model, ENVELOPE);
     const reply = replyOf(protocol, message);
-    return `${methodHead(snakeCase(message.type), args, reply)}${methodDoc(docOf(message), args, `${INDENT}${INDENT}`)}${INDENT}${INDENT}reply: ${reply} = await self.request(${args.length === 0 ? `${pythonLiteral(message.type)}, {})` : `\n${INDENT}${INDENT}${INDENT}${pythonLiteral(message.type)},\n${INDENT}${INDENT}${INDENT}${gathered(args, `${INDENT}${INDENT}${INDENT}`)},\n${INDENT}${INDENT})`}\n${INDENT}${INDENT}return reply\n`;
+    return `${methodHead(snakeCase(message.type), args, reply)}${methodDoc(messageDoc(message), args, `${INDENT}${INDENT}`)}${INDENT}${INDENT}reply: ${reply} = await self.request(${args.length === 0 ? `${pythonLiteral(message.type)}, {})` : `\n${INDENT}${INDENT}${INDENT}${pythonLiteral(message.type)},\n${INDENT}${INDENT}${INDENT}${gathered(args, `${INDENT}${INDENT}${INDENT}`)},\n${INDENT}${INDENT})`}\n${INDENT}${INDENT}return reply\n`;
   });
   const types = protocol.messages.flatMap((message) => [
     ...argumentsOf(protocol, message.model, ENVELOPE).map(declaration),
@@ -75,7 +75,7 @@ ${docString("Messages without side effects, which can be sent again if their rep
   );
 }
 
-function docOf(message: MessageModel): string {
+function messageDoc(message: MessageModel): string {
   const { doc, reply } = message;
   const needed = messagePermissionsText(message);
   return `${doc}\n\n${needed ? `Requires ${needed}. ` : ""}The reply is \`${reply}\`.`;

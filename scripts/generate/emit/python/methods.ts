@@ -1,6 +1,6 @@
 import type { MethodModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { argumentsOf, declaration, gathered, methodDoc, methodHead } from "./parameters.ts";
-import { docString, INDENT, importFrom, listed, pythonLiteral, pythonModule, snakeCase, sourceOf } from "./source.ts";
+import { docString, INDENT, importFrom, listed, pythonLiteral, pythonModule, snakeCase, specFiles } from "./source.ts";
 import { namesIn } from "./types.ts";
 
 /** Name and documentation of the class with the methods. */
@@ -32,7 +32,7 @@ ${indent}return result
     })
     .join("\n");
   return pythonModule(
-    sourceOf(protocol, "spec/acp/*.tsp"),
+    specFiles(protocol, "spec/acp/*.tsp"),
     doc,
     [
       "from abc import ABC, abstractmethod",

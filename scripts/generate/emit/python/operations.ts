@@ -2,7 +2,7 @@ import type { OperationModel, ProtocolModel } from "@diminuendo/typespec-protoco
 import { operationError } from "../../spec-error.ts";
 import { permissionsText } from "../needed-permissions.ts";
 import { type Argument, argumentsOf, declaration, gathered, methodDoc, methodHead } from "./parameters.ts";
-import { docString, INDENT, importFrom, listed, pythonLiteral, pythonModule, snakeCase, sourceOf } from "./source.ts";
+import { docString, INDENT, importFrom, listed, pythonLiteral, pythonModule, snakeCase, specFiles } from "./source.ts";
 import { namesIn, pythonType } from "./types.ts";
 
 const EVENT_STREAM = "text/event-stream";
@@ -80,7 +80,7 @@ ${methods.join("\n")}`;
   const code = classes.join("\n").replace(/""".*?"""/gs, "");
   const used = (words: string[]) => words.filter((word) => new RegExp(`(?<![.\\w])${word}\\b`).test(code));
   return pythonModule(
-    sourceOf(protocol, "spec/rest/*.tsp"),
+    specFiles(protocol, "spec/rest/*.tsp"),
     "Methods for all operations of the REST API.",
     [
       importFrom("collections.abc", [...abc, ...used(["AsyncIterator", "Generator", "Sequence"])]),
@@ -118,7 +118,7 @@ function method(protocol: ProtocolModel, operation: OperationModel, style: Style
   const answer = answerOf(operation);
   const files = operation.takesFiles ? ["files: Sequence[FileUpload]"] : operation.takesBytes ? ["data: bytes"] : [];
   const head = (result: string, prefix = style.def) => methodHead(snakeCase(operation.name), args, result, files, prefix);
-  const doc = methodDoc(docOf(operation), args, INNER);
+  const doc = methodDoc(operationDoc(operation), args, INNER);
   switch (answer.kind) {
     case "nothing":
       return `${head("None")}${doc}${requestOf(protocol, operation, args)}${INNER}${style.wait}self._requester.request(request)\n`;
@@ -248,7 +248,7 @@ function itemTypeOf(protocol: ProtocolModel, operation: OperationModel): string 
   return items === undefined || nextCursor === undefined ? null : pythonType(items.items ?? {});
 }
 
-function docOf(operation: OperationModel): string {
+function operationDoc(operation: OperationModel): string {
   const { doc, permission, method, path } = operation;
   return `${doc}\n\n\`${method} ${path}\`.${permission === null ? "" : ` Requires ${permissionsText(operation)}.`}`;
 }

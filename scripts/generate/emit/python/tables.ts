@@ -1,5 +1,5 @@
 import type { ProtocolModel, TableEntry } from "@diminuendo/typespec-protocol/model";
-import { docString, INDENT, listed, pythonLiteral, pythonModule, sourceOf } from "./source.ts";
+import { docString, INDENT, listed, pythonLiteral, pythonModule, specFiles } from "./source.ts";
 
 /** Emits the error codes with their properties. */
 export function emitPythonErrorCodes(protocol: ProtocolModel): string {
@@ -12,7 +12,7 @@ export function emitPythonErrorCodes(protocol: ProtocolModel): string {
   const byNumber = new Map<number, string>();
   for (const { name, rpcCode } of errorCodes) if (rpcCode !== null && !byNumber.has(rpcCode)) byNumber.set(rpcCode, name);
   return pythonModule(
-    sourceOf(protocol, "spec/common/errors.tsp"),
+    specFiles(protocol, "spec/common/errors.tsp"),
     `Error codes and their properties.\n\n${errorCodes.map(({ name, doc }) => `- \`${name}\`: ${doc.split("\n").join("\n  ")}`).join("\n")}`,
     ["from collections.abc import Mapping", "from dataclasses import dataclass"],
     `@dataclass(frozen=True)
@@ -40,7 +40,7 @@ class ErrorCodeFacts:
 export function emitPythonCloseCodes(protocol: ProtocolModel): string {
   const { closeCodes } = protocol;
   return pythonModule(
-    sourceOf(protocol, "spec/common/errors.tsp"),
+    specFiles(protocol, "spec/common/errors.tsp"),
     "WebSocket close codes.",
     ["from collections.abc import Mapping", "from typing import Final, Literal, TypeAlias"],
     ...constants(closeCodes.map(({ code, ...entry }) => ({ ...entry, value: code }))),
@@ -57,7 +57,7 @@ export function emitPythonCloseCodes(protocol: ProtocolModel): string {
 export function emitPythonLimits(protocol: ProtocolModel): string {
   const entries = protocol.limits.map(({ name, doc, value, unit }) => ({ name: constantCase(name), doc: `${doc} In ${unit}.`, value }));
   return pythonModule(
-    sourceOf(protocol, "spec/common/limits.tsp"),
+    specFiles(protocol, "spec/common/limits.tsp"),
     "Limits of the protocol.",
     ["from typing import Final"],
     ...constants(entries),
@@ -68,7 +68,7 @@ export function emitPythonLimits(protocol: ProtocolModel): string {
 export function emitPythonSockets(protocol: ProtocolModel): string {
   const { version, supportedVersions, subprotocolPrefix } = protocol;
   return pythonModule(
-    sourceOf(protocol, "spec/main.tsp"),
+    specFiles(protocol, "spec/main.tsp"),
     "Paths of the WebSockets, and versions of the protocol.",
     ["from typing import Final"],
     ...constants(protocol.sockets.map(({ name, doc, path }) => ({ name: `${name.toUpperCase()}_PATH`, doc, value: path }))),

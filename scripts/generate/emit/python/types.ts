@@ -1,5 +1,5 @@
 import type { JsonSchema, ProtocolModel } from "@diminuendo/typespec-protocol/model";
-import { docString, INDENT, importFrom, isName, listed, pythonLiteral, pythonModule, sourceOf } from "./source.ts";
+import { docString, INDENT, importFrom, isName, listed, pythonLiteral, pythonModule, specFiles } from "./source.ts";
 
 const REFERENCE = "#/$defs/";
 
@@ -22,7 +22,7 @@ export function emitPythonTypes(protocol: ProtocolModel): string {
     new RegExp(`\\b${word}\\b`).test(text),
   );
   return pythonModule(
-    sourceOf(protocol, "spec/**/*.tsp"),
+    specFiles(protocol, "spec/**/*.tsp"),
     "Types of the protocol. Members have the same names as in JSON. Newer servers may send additional members.",
     [importFrom("typing", typing)],
     ...sections,
