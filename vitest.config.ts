@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from "vitest/config";
 import { CostliestFirst } from "./scripts/test/costliest-first.ts";
 import { recordDenials } from "./scripts/test/denials.ts";
-import { memoryFolder } from "./scripts/test/memory-folder.ts";
+import { memoryFolder } from "./scripts/test/run-folder.ts";
 import { type Suite, suiteOf, testFiles } from "./scripts/test/suites.ts";
 
 /* The name of a test file decides its project; docs/internals/testing.md has the table. */

@@ -8,8 +8,7 @@ import { startTestCluster } from "../../server/cluster/testing/test-cluster.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import { postgresPrograms } from "../cluster/postgres.ts";
 import { expectData } from "./expect-data.ts";
-import { clockOffset, recordedValues } from "./recorded-values.ts";
-import { RELEASED, releasesWith, unpackFolder } from "./releases.ts";
+import { clockOffset, RELEASED, recordedValues, releasesWith, unpackFolder } from "./releases.ts";
 
 test("the data folder of the first release moves into a cluster whole, and its sessions continue", async () => {
   const dataDir = await temporaryFolder();

@@ -4,8 +4,7 @@ import { GatewayProcess } from "../../server/test/fixtures/gateway-process.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import { useSample } from "../test/sample.ts";
 import { expectData } from "./expect-data.ts";
-import { clockOffset, recordedValues } from "./recorded-values.ts";
-import { releasesWith, unpackFolder } from "./releases.ts";
+import { clockOffset, recordedValues, releasesWith, unpackFolder } from "./releases.ts";
 
 /*
  * Opens the data folders of released versions, written by `record-release.ts`, and continues their sessions.

@@ -1,10 +1,14 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync } from "node:fs";
-import { readdir } from "node:fs/promises";
+import { readdir, readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
+import type { TenantData } from "./read-data.ts";
 
 /** Folder with the recorded versions. */
 export const RELEASED = new URL("released/", import.meta.url);
+
+/** Time in ms between the last recorded event and the start of the gateway that opens the data. */
+const DOWNTIME_MS = 3_600_000;
 
 /** Returns the names of the recorded versions that have a file. Those of a data format have no `surface.json` and `sdk.md`. */
 export async function releasesWith(file: "expected.json" | "database.sql.gz" | "surface.json" | "sdk.md"): Promise<string[]> {
@@ -28,4 +32,15 @@ export function unpackFolder(version: string, name: RecordedFolder, folder: stri
 
 function archivePath(version: string, name: RecordedFolder): string {
   return fileURLToPath(new URL(`${version}/${name}.tar.gz`, RELEASED));
+}
+
+/** Returns the values that a version has read from its data. */
+export async function recordedValues(version: string, file = "expected.json"): Promise<TenantData> {
+  return JSON.parse(await readFile(new URL(`${version}/${file}`, RELEASED), "utf8")) as TenantData;
+}
+
+/** Returns the offset in ms that sets a clock to shortly after a recording. A week later, its unused uploads have expired. */
+export function clockOffset({ sessions }: TenantData): number {
+  const times = Object.values(sessions).flatMap(({ events = [] }) => events.map((event) => (event as { ts: number }).ts));
+  return Math.max(...times) + DOWNTIME_MS - Date.now();
 }

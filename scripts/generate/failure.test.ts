@@ -6,8 +6,7 @@ import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts"
 import { schemasOf } from "../../spec/protocol/src/emit/validators.ts";
 import { uncached } from "./cache.ts";
 import { readExamples } from "./examples.ts";
-import { describeFailure } from "./failure.ts";
-import { operationError, SpecError } from "./spec-error.ts";
+import { describeFailure, operationError, SpecError } from "./spec-error.ts";
 import { validatorCode } from "./validators.ts";
 
 const SPEC = `namespace Shop;

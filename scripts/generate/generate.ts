@@ -1,6 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { ProtocolDocument, ProtocolModel, RequirementModel, SocketModel } from "@diminuendo/typespec-protocol/model";
+import * as declaredPages from "../../clients/console/src/pages.ts";
 import { asyncApi } from "../../spec/protocol/src/emit/asyncapi.ts";
 import { openRpc } from "../../spec/protocol/src/emit/openrpc.ts";
 import { emitAcp } from "./acp.ts";
@@ -8,15 +9,12 @@ import type { StepRunner } from "./cache.ts";
 import { compileSpec } from "./compile-spec.ts";
 import { emitConcordance } from "./concordance.ts";
 import { emitConcordanceClient } from "./concordance-client.ts";
-import { consolePaths } from "./console-paths.ts";
 import { readExamples } from "./examples.ts";
 import { ROOT } from "./files.ts";
 import { emitGateway } from "./gateway.ts";
 import { buildManifest } from "./manifest.ts";
-import { withErrorResponses, withIntroduction, withSharedErrors } from "./openapi.ts";
+import { withDiscriminators, withErrorResponses, withIntroduction, withSharedErrors, withWebhooks } from "./openapi.ts";
 import { type ExampleSource, withDetails } from "./openapi-details.ts";
-import { withDiscriminators } from "./openapi-unions.ts";
-import { withWebhooks } from "./openapi-webhooks.ts";
 import { emitPython } from "./python.ts";
 import { emitReference } from "./reference/emit.ts";
 import { emitSdk } from "./sdk.ts";
@@ -107,4 +105,14 @@ function placeBelow(folder: string, requirements: RequirementModel[]): void {
 
 function json(value: unknown): string {
   return `${JSON.stringify(value, null, 2)}\n`;
+}
+
+/** Returns the module with the paths at which the gateway serves the console. */
+function consolePaths(): string {
+  const paths = Object.values(declaredPages).flatMap(({ paths }) => paths.map((path) => `/${path.replace(/\/.*/, "/*")}`));
+  return `// Generated from clients/console/src/pages.ts by \`npm run generate\`. Do not edit.
+
+/** Paths of the console's pages, besides \`/\`. The page itself reads the path. */
+export const CONSOLE_PATHS: readonly string[] = ${JSON.stringify([...new Set(paths)].filter((path) => path !== "/").sort(), null, 2)};
+`;
 }

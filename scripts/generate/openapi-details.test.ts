@@ -7,7 +7,7 @@ import { modelValidator } from "../../spec/test/reference-validators.ts";
 import { testAll } from "../test/test-all.ts";
 import type { OpenApi, OpenApiOperation } from "./openapi.ts";
 import { errorExample } from "./openapi-details.ts";
-import { firstSentence } from "./sentences.ts";
+import { firstSentence } from "./reference/markdown.ts";
 
 const DOCUMENTS = [GATEWAY, CONCORDANCE].map((protocol) => ({
   protocol,

@@ -2,9 +2,9 @@ import { STATUS_CODES } from "node:http";
 import type { ErrorCodeModel, JsonSchema, OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { permissionsSentence } from "./emit/needed-permissions.ts";
 import type { Examples } from "./examples.ts";
+import { sampleParameter } from "./examples.ts";
 import type { OpenApi, OpenApiOperation, OpenApiResponse } from "./openapi.ts";
-import { sampleParameter } from "./samples.ts";
-import { firstSentence } from "./sentences.ts";
+import { firstSentence } from "./reference/markdown.ts";
 import { operationError } from "./spec-error.ts";
 
 /** Examples of types for an OpenAPI document. */

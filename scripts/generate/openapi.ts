@@ -2,8 +2,13 @@ import { STATUS_CODES } from "node:http";
 import { isDeepStrictEqual } from "node:util";
 import type { OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { SecurityScheme } from "../../spec/protocol/src/emit/asyncapi.ts";
+import { discriminated } from "../../spec/protocol/src/emit/discriminator.ts";
 import type { DocumentHead } from "../../spec/protocol/src/emit/document.ts";
-import { operationError } from "./spec-error.ts";
+import { reachableDefinitions } from "./client-parts.ts";
+import type { Examples } from "./examples.ts";
+import { operationError, SpecError } from "./spec-error.ts";
+
+const COMPONENTS = "#/components/schemas/";
 
 /** The parts of an OpenAPI document used here. */
 export interface OpenApi extends DocumentHead {
@@ -127,4 +132,56 @@ function errorName(status: string, { content }: OpenApiResponse): string | null 
 
 function isRedirect(status: number): boolean {
   return status >= 300 && status < 400;
+}
+
+/** A schema of an OpenAPI document. */
+interface UnionSchema {
+  anyOf?: { $ref?: string }[];
+  oneOf?: { $ref?: string }[];
+  discriminator?: { propertyName: string; mapping: Record<string, string> };
+}
+
+/**
+ * Names the property that distinguishes the members of a union, so that generated clients select a member by it instead of trying one
+ * after another. Only one member can match, so `anyOf` becomes `oneOf`, which more generators support.
+ */
+export function withDiscriminators<T>(openapi: T, protocol: ProtocolModel): T {
+  visitObjects(openapi, (schema: UnionSchema) => {
+    const names = (schema.anyOf ?? []).flatMap(({ $ref }) => ($ref?.startsWith(COMPONENTS) ? [$ref.slice(COMPONENTS.length)] : []));
+    // A mapping can only name types.
+    if (names.length === 0 || names.length !== schema.anyOf?.length) return;
+    const found = discriminated(protocol, { anyOf: names.map((name) => ({ $ref: `#/$defs/${name}` })) });
+    if (found === undefined) return;
+    schema.oneOf = schema.anyOf;
+    delete schema.anyOf;
+    const mapping = found.options.flatMap(({ values }, index) => values.map((value) => [value, COMPONENTS + names[index]]));
+    schema.discriminator = { propertyName: found.tag, mapping: Object.fromEntries(mapping) as Record<string, string> };
+  });
+  return openapi;
+}
+
+/** Calls a function for each object of a document. It may change the object. */
+export function visitObjects(value: unknown, look: (object: object) => void): void {
+  if (typeof value !== "object" || value === null) return;
+  if (!Array.isArray(value)) look(value);
+  for (const part of Object.values(value)) visitObjects(part, look);
+}
+
+/** Turns the spec's extension `x-webhooks` into the `webhooks` of OpenAPI 3.1, with the schemas and examples of their bodies. */
+export function withWebhooks({ "x-webhooks": webhooks, ...openapi }: OpenApi, protocol: ProtocolModel, full: Examples): OpenApi {
+  if (webhooks === undefined) return openapi;
+  const { schemas } = openapi.components as { schemas?: Record<string, unknown> };
+  for (const operation of Object.values(webhooks).flatMap((item) => Object.values(item))) {
+    // The receiver has no token of the gateway.
+    operation.security = [];
+    for (const content of Object.values(operation.requestBody?.content ?? {})) {
+      const type = (content.schema as { $ref: string }).$ref.slice(COMPONENTS.length);
+      if (!(type in protocol.$defs)) throw new SpecError(type, `A webhook has the body ${type}, but the spec publishes no such type.`);
+      content.example = full.get(type);
+      for (const [name, schema] of Object.entries(reachableDefinitions(protocol, [type]))) {
+        if (schemas !== undefined) schemas[name] ??= JSON.parse(JSON.stringify(schema).replaceAll("#/$defs/", COMPONENTS));
+      }
+    }
+  }
+  return { ...openapi, webhooks };
 }

@@ -1,9 +1,9 @@
 import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
 import { cached, uncached } from "./cache.ts";
-import { describeFailure } from "./failure.ts";
 import { ROOT } from "./files.ts";
 import { generate } from "./generate.ts";
 import { differences, removeStrays, strayDifferences, writeFiles } from "./output.ts";
+import { describeFailure } from "./spec-error.ts";
 
 type Files = ReadonlyMap<string, string>;
 

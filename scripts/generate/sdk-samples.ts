@@ -2,9 +2,9 @@ import type { OperationModel, ProtocolModel } from "@diminuendo/typespec-protoco
 import { lowerFirst, propertyName } from "../../spec/protocol/src/emit/source-code.ts";
 import { pythonLiteral, snakeCase } from "./emit/python/source.ts";
 import { isPage, responseBodyOf } from "./emit/rest-client.ts";
+import { sampleParameter } from "./examples.ts";
 import type { OpenApi } from "./openapi.ts";
 import type { ExampleSource } from "./openapi-details.ts";
-import { sampleParameter } from "./samples.ts";
 
 /** Syntax of values in a language. */
 interface Notation {

@@ -1,5 +1,4 @@
-import { dirname, join } from "node:path/posix";
-import { type Call, callersOf, callsByName } from "./callers.ts";
+import { basename, dirname, join } from "node:path/posix";
 import { identifierName, type Node, type SourceFile, type Sources } from "./source-file.ts";
 import {
   Closure,
@@ -213,4 +212,34 @@ export class Evaluator {
 function compute(operator: string, [left, right]: readonly Value[]): Value {
   if (typeof left === "number" && typeof right === "number") return { "+": left + right, "-": left - right, "*": left * right }[operator];
   return typeof left === "string" || typeof right === "string" ? sqlOf(left) + sqlOf(right) : undefined;
+}
+
+type Call = Extract<Node, { type: "CallExpression" }>;
+
+/** Returns the calls of functions or methods with a name. */
+function callsByName(name: string, nodes: readonly Node[]): Call[] {
+  return nodes.filter((node): node is Call => node.type === "CallExpression" && identifierName(node.callee) === name);
+}
+
+/**
+ * Returns the calls of a function, without knowing types: those by its name in its own file and in files that import that one, and those on an
+ * object that is named after its class.
+ */
+function callersOf(node: FunctionNode, home: SourceFile, sources: Sources): { file: SourceFile; call: Call }[] {
+  const [parent, , owner] = home.ancestors(node);
+  const name = identifierName(
+    parent?.type === "MethodDefinition" ? parent.key : parent?.type === "VariableDeclarator" ? parent.id : node.id,
+  );
+  if (name === undefined) return [];
+  const isExported = parent?.type === "ExportNamedDeclaration" || owner?.type === "ExportNamedDeclaration";
+  const className = owner?.type === "ClassDeclaration" && !name.startsWith("#") ? owner.id?.name.toLowerCase() : undefined;
+  const isCaller = (path: string, text: string) =>
+    path === home.path ||
+    ((isExported || className !== undefined) && text.includes(`/${basename(home.path)}"`) && text.includes(`${name}(`)) ||
+    (className !== undefined && text.includes(`${className}.${name}(`));
+  return [...sources.texts].flatMap(([path, text]) => {
+    if (!isCaller(path, text)) return [];
+    const file = sources.file(path);
+    return callsByName(name, file.nodes).map((call) => ({ file, call }));
+  });
 }

@@ -3,8 +3,7 @@ import type pg from "pg";
 import { toPostgres } from "../../server/cluster/registries/dialect.ts";
 import { SINGLE_KEYS, SMALL } from "./exceptions.ts";
 import { type Plan, planOf } from "./postgres-problems.ts";
-import { withColumns } from "./sqlite-problems.ts";
-import { scansOf } from "./sqlite-scans.ts";
+import { scansOf, withColumns } from "./sqlite-problems.ts";
 import type { Problem, SourceStatement } from "./statements.ts";
 import { accepts } from "./table-owners.ts";
 

@@ -2,8 +2,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { lastRelease } from "../spec-diff/last-release.ts";
-import { CannotCompare, commitOf } from "../spec-diff/spec-version.ts";
+import { CannotCompare, commitOf, lastRelease } from "../spec-diff/spec-version.ts";
 import { isCounted, sizesOf, sizeTable } from "./sizes.ts";
 
 /* `npm run size [-- GIT-REF]`: prints the size of the hand-written code, and its change since the last release or a commit. */

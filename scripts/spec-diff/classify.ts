@@ -1,14 +1,12 @@
 import { isDeepStrictEqual } from "node:util";
 import type { EventModel, MessageModel, Named, ProtocolDocument, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { compareCalls } from "./calls.ts";
-import { type Change, Changes } from "./change.ts";
+import { type Change, Changes, differences, paired } from "./change.ts";
 import { compareCheck, compareConditional, comparePermission } from "./demands.ts";
 import { compareOpenApi, type OpenApi } from "./openapi.ts";
 import { compareAuthentication, compareOperations } from "./operations.ts";
-import { differences, paired } from "./pairs.ts";
-import { compareRequirements } from "./requirements.ts";
 import { reference, SchemaComparison } from "./schemas.ts";
-import { compareTables } from "./tables.ts";
+import { compareRequirements, compareTables } from "./tables.ts";
 
 /** A version of the spec. */
 export interface SpecVersion {

@@ -1,6 +1,6 @@
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { Changes } from "./change.ts";
-import { paired } from "./pairs.ts";
+import { paired } from "./change.ts";
 
 /**
  * Limits whose increase breaks clients: minimums, sizes and times that bind the server, and windows that limit the rate of clients. For all

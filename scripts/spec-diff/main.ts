@@ -1,8 +1,7 @@
 import { parseArgs } from "node:util";
 import { classify } from "./classify.ts";
-import { lastRelease } from "./last-release.ts";
 import { asJson, asText, offending } from "./report.ts";
-import { CannotCompare, commitOf, committedSpec, git, workingSpec } from "./spec-version.ts";
+import { CannotCompare, commitOf, committedSpec, git, lastRelease, workingSpec } from "./spec-version.ts";
 
 const USAGE = `Usage: npm run spec:diff -- [--json] GIT-REF
        npm run spec:diff -- [--json] --last-release

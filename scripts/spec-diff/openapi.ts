@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { JsonSchema } from "@diminuendo/typespec-protocol/model";
 import { resolveResponse } from "../generate/openapi.ts";
 import type { Changes } from "./change.ts";
-import { differences, paired } from "./pairs.ts";
+import { differences, paired } from "./change.ts";
 
 /** The parts of an OpenAPI document that the protocol model does not contain. */
 export interface OpenApi {

@@ -1,10 +1,19 @@
 import { isDeepStrictEqual } from "node:util";
 import type { JsonSchema, ProtocolModel } from "@diminuendo/typespec-protocol/model";
-import type { ChangeKind, Changes } from "./change.ts";
-import { paired } from "./pairs.ts";
+import { type ChangeKind, type Changes, type Pairs, paired } from "./change.ts";
 import { resolved, typeName } from "./schema-forms.ts";
 import { boundEffects, type Effect, isHeldBy, setEffect, typesOf, valuesOf } from "./schema-sets.ts";
-import { pairedVariants, type Variant } from "./variants.ts";
+
+/**
+ * Criteria to match a variant with the other version of its union, the most reliable first: an identical schema, the same name,
+ * the same literals, the same type.
+ */
+const VARIANT_IDENTITIES: readonly ((variant: Variant) => string | undefined)[] = [
+  ({ schema }) => JSON.stringify(schema),
+  ({ schema }) => schema.$ref,
+  ({ resolved }) => literalsOf(resolved),
+  ({ schema, resolved }) => (schema.$ref === undefined ? JSON.stringify([resolved.type ?? null, resolved.const ?? null]) : undefined),
+];
 
 /** Side that writes the values of a schema. Values written by clients must stay accepted, and those written by servers must stay known. */
 export type Writer = "client" | "server";
@@ -250,4 +259,40 @@ function isHeldByAny(variant: Variant, others: readonly Variant[]): boolean {
 function shown(schema: JsonSchema): unknown {
   if (schema.$ref !== undefined) return typeName(schema.$ref);
   return "const" in schema ? schema.const : (schema.type ?? "any");
+}
+
+/** A variant of a union, with its reference resolved. */
+interface Variant {
+  schema: JsonSchema;
+  resolved: JsonSchema;
+}
+
+/** Pairs the variants of two versions of a union. Variants with the same identity are paired in order. */
+function pairedVariants(before: readonly Variant[], after: readonly Variant[]): Pairs<Variant> {
+  const pairs: Pairs<Variant> = { removed: [...before], added: [...after], both: [] };
+  for (const identity of VARIANT_IDENTITIES) {
+    const { both } = paired(identified(pairs.removed, identity), identified(pairs.added, identity), ([key]) => key);
+    for (const [[, old], [, now]] of both) {
+      pairs.both.push([old, now]);
+      pairs.removed.splice(pairs.removed.indexOf(old), 1);
+      pairs.added.splice(pairs.added.indexOf(now), 1);
+    }
+  }
+  return pairs;
+}
+
+/** Returns the variants that have an identity, each with a unique key. */
+function identified(variants: readonly Variant[], identity: (variant: Variant) => string | undefined): [key: string, Variant][] {
+  const byIdentity = Map.groupBy(variants, identity);
+  byIdentity.delete(undefined);
+  return [...byIdentity].flatMap(([key, alike]) => alike.map((variant, index): [string, Variant] => [`${index} ${key}`, variant]));
+}
+
+/** Returns the required literals of an object, such as its `type`. */
+function literalsOf({ properties = {}, required = [] }: JsonSchema): string | undefined {
+  const literals = required.flatMap((name) => {
+    const property = properties[name];
+    return property !== undefined && "const" in property ? [[name, property.const]] : [];
+  });
+  return literals.length === 0 ? undefined : JSON.stringify(literals);
 }

@@ -1,9 +1,11 @@
 import type { ParameterModel, ProtocolModel, SocketModel } from "@diminuendo/typespec-protocol/model";
-import type { ChangeKind, Changes } from "./change.ts";
+import { type ChangeKind, type Changes, differences, paired } from "./change.ts";
 import { comparePermission } from "./demands.ts";
 import { compareLimits } from "./limits.ts";
-import { differences, paired } from "./pairs.ts";
 import type { SchemaComparison } from "./schemas.ts";
+
+/** Levels in ascending order. */
+const REQUIREMENT_LEVELS = ["MAY", "SHOULD", "MUST"];
 
 const byName = ({ name }: { name: string }) => name;
 
@@ -158,6 +160,24 @@ function compareStateMachines(changes: Changes, before: ProtocolModel, after: Pr
     for (const one of gone) changes.keeps("move-removed", now.name, one, undefined, "clients see only known transitions");
     if (old.live !== now.live) {
       changes.breaks("state-life-changed", now.name, old.live, now.live, "the effect of a restart on this state changed");
+    }
+  }
+}
+
+/** Compares the requirements for servers. */
+export function compareRequirements(changes: Changes, before: ProtocolModel, after: ProtocolModel): void {
+  const { removed, added, both } = paired(before.requirements, after.requirements, ({ id }) => id);
+  for (const { id, sentence } of removed) changes.breaks("requirement-removed", id, sentence, undefined, "clients rely on it");
+  for (const { id, sentence } of added) changes.keeps("requirement-added", id, undefined, sentence, "servers guarantee more");
+  for (const [old, now] of both) {
+    const stronger = REQUIREMENT_LEVELS.indexOf(now.level) > REQUIREMENT_LEVELS.indexOf(old.level);
+    if (old.level !== now.level && stronger) {
+      changes.keeps("requirement-strengthened", now.id, old.level, now.level, "servers guarantee more");
+    } else if (old.level !== now.level) {
+      changes.breaks("requirement-weakened", now.id, old.level, now.level, "clients rely on it");
+    }
+    if (old.sentence !== now.sentence) {
+      changes.keeps("requirement-reworded", now.id, old.sentence, now.sentence, "ids are permanent, so its meaning must be unchanged");
     }
   }
 }

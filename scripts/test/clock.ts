@@ -37,3 +37,11 @@ export function withoutTimeout(ms: number): { NODE_OPTIONS: string } {
   const code = `const real = setTimeout; globalThis.setTimeout = (run, ms, ...rest) => real(run, ms === ${ms} ? 3600000 : ms, ...rest);`;
   return { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(code)}` };
 }
+
+/** Returns the CPU time of a function in ms. Unlike elapsed time, it does not depend on the load of the machine. */
+export function cpuTimeOf(work: () => void): number {
+  const before = process.threadCpuUsage();
+  work();
+  const { user, system } = process.threadCpuUsage(before);
+  return (user + system) / 1000;
+}

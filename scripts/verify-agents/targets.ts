@@ -1,6 +1,5 @@
 import { ALL_CHECKS } from "./checks/all-checks.ts";
-import { COMPARISON_SCENARIO } from "./checks/comparison.ts";
-import { SHORT_SCENARIO } from "./checks/short-scenario.ts";
+import { COMPARISON_SCENARIO, SHORT_SCENARIO } from "./checks/scenarios.ts";
 import { LLAMA_CHECKS } from "./llama/checks.ts";
 import { AGENT_NAMES } from "./rig/agents.ts";
 

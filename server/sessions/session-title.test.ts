@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { cpuTimeOf } from "../../scripts/test/cpu-time.ts";
+import { cpuTimeOf } from "../../scripts/test/clock.ts";
 import { currentSample } from "../../scripts/test/sample.ts";
 import { titleOf } from "./session-title.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { cpuTimeOf } from "../../scripts/test/cpu-time.ts";
+import { cpuTimeOf } from "../../scripts/test/clock.ts";
 import { describeRunning } from "../agents/model/tools/command-output.ts";
 import { csvCell } from "../core/util/csv-cell.ts";
 import { parsedRecord } from "../core/util/parsed-json.ts";

@@ -1,5 +1,6 @@
 import { globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path/posix";
+import { anchor } from "../../../packages/docs-page/anchor.ts";
 import { contentsHtml, DOCS, markdownHtml, pageHtml } from "../../../packages/docs-page/docs-page.ts";
 import type { OpenApi } from "../../generate/openapi.ts";
 import type { Page } from "../../generate/reference/places.ts";
@@ -7,7 +8,6 @@ import { WAY_COUNT } from "../../generate/reference/ways-in.ts";
 import { ROOT } from "../bundles.ts";
 import { basicOpenApi } from "./openapi-basic.ts";
 import { previousOpenApi } from "./openapi-previous.ts";
-import { type Chapter, searchIndex } from "./search-index.ts";
 
 const PROTOCOLS = ["gateway", "concordance"];
 /** The manifest has the hashes of all generated files. */
@@ -28,6 +28,8 @@ const SEARCH = `<search>
 </search>
 <script type="module" src="${DOCS}/reference/search.js"></script>
 `;
+
+const MAX_SUMMARY_LENGTH = 160;
 
 /** Builds the HTML of the reference from its Markdown, and the variants of the OpenAPI documents. Paths are those below `/docs`. */
 export function buildDocs(): { files: Map<string, string>; sources: string[] } {
@@ -101,4 +103,59 @@ function resolved(href: string, page: Page): string {
 
 function docsAddress(path: string): string {
   return path === "index" ? DOCS : `${DOCS}/reference/${path}`;
+}
+
+/** The pages of a protocol. */
+interface Chapter {
+  title: string;
+  pages: readonly Page[];
+}
+
+/** Section of the reference in the search index. */
+interface SearchEntry {
+  title: string;
+  /** Title of the page and name of the protocol. */
+  page: string;
+  /** Relative to `/docs/reference/`. */
+  address: string;
+  summary: string;
+  /** Names of the fields and other table rows. */
+  names: string;
+}
+
+/** Returns the search index of all pages as JSON, one entry per line. */
+function searchIndex(chapters: readonly Chapter[]): string {
+  const entries = chapters.flatMap((chapter) =>
+    chapter.pages.flatMap(({ title, path, markdown }) => {
+      const page = `${title} · ${chapter.title}`;
+      const [intro = "", ...sections] = markdown.replaceAll(/^```[\s\S]*?^```$/gm, "").split(/^(?=##{1,2} )/m);
+      return [searchEntry(intro, page, path, false), ...sections.map((section) => searchEntry(section, page, path, true))];
+    }),
+  );
+  return `[\n${entries.map((entry) => JSON.stringify(entry)).join(",\n")}\n]\n`;
+}
+
+function searchEntry(section: string, page: string, path: string, hasAnchor: boolean): SearchEntry {
+  const [heading = "", ...lines] = section.split("\n");
+  const title = plainText(heading.replace(/^#+ /, ""));
+  const paragraph = lines
+    .join("\n")
+    .split(/\n{2,}/)
+    .find((text) => /^\n?[^\s|#-]/.test(text));
+  const summary = plainText(paragraph ?? "")
+    .replaceAll(/\s+/g, " ")
+    .trim();
+  const names = lines.flatMap((line) => /^\| `([^`]+)`/.exec(line)?.[1] ?? []);
+  return {
+    title,
+    page,
+    address: hasAnchor ? `${path}#${anchor(title)}` : path,
+    summary: summary.length > MAX_SUMMARY_LENGTH ? `${summary.slice(0, MAX_SUMMARY_LENGTH)}…` : summary,
+    names: names.join(" "),
+  };
+}
+
+/** Removes links and code marks from Markdown. */
+function plainText(markdown: string): string {
+  return markdown.replaceAll(/\[([^\]]*)\]\([^)]*\)/g, "$1").replaceAll("`", "");
 }

@@ -1,5 +1,5 @@
 import type { OpenApi } from "../../generate/openapi.ts";
-import { visitObjects } from "../../generate/openapi-unions.ts";
+import { visitObjects } from "../../generate/openapi.ts";
 
 const COMPONENTS = "#/components/schemas/";
 const SPDX_LICENSES = "https://spdx.org/licenses/";

@@ -9,7 +9,7 @@ import type { Spec } from "../../../conformance/spec/spec.ts";
 import { OWN_AGENT, OWN_CONCORDANCE } from "../../../conformance/target/own-servers.ts";
 import { StartedTarget } from "../../../conformance/target/started-target.ts";
 import type { ServerRequirements, Target } from "../../../conformance/target/target.ts";
-import { toLasting } from "./lasting-clients.ts";
+import { toLasting } from "./replacement.ts";
 
 export interface ClusterRun {
   readonly spec: Spec;

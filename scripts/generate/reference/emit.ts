@@ -1,7 +1,13 @@
 import type { ProtocolDocument, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { ExampleSource } from "../openapi-details.ts";
 import { indexPage, type PageGroup } from "./index-page.ts";
-import { protocolPages, type Surfaces } from "./surfaces.ts";
+import { heading, page } from "./markdown.ts";
+import { eventsPage, messagesPage } from "./message-pages.ts";
+import { framesPage, methodsPage } from "./method-pages.ts";
+import { operationsPage } from "./operation-pages.ts";
+import { type Page, pagePath } from "./places.ts";
+import { tablePages } from "./table-pages.ts";
+import { typesPage } from "./types-page.ts";
 
 const FOLDER = "generated/reference";
 const BANNER = "<!-- Generated from spec/ by `npm run generate`. Do not edit. -->";
@@ -47,4 +53,59 @@ function groupOf(protocol: ProtocolModel, examples: ReadonlyMap<string, ExampleS
   const source = examples.get(protocol.name);
   if (surfaces === undefined || source === undefined) throw new Error(`The protocol "${protocol.name}" has no entry in SURFACES.`);
   return { protocol, pages: protocolPages(protocol, surfaces, source, introduction) };
+}
+
+/** Sockets of a protocol by what they carry, and the division of its other pages. */
+interface Surfaces {
+  /** Socket that carries the protocol's messages and events, if it has any. */
+  messageSocket?: string;
+  /** Socket that carries its JSON-RPC methods. */
+  rpcSocket: string;
+  /** Sockets that are described only by the types of their frames. */
+  frames: { socket: string; types: readonly string[] }[];
+  /** Returns true for published types that belong on the page of the methods. */
+  rpcTypes: (name: string) => boolean;
+  /** True if each REST resource has its own page. */
+  pagePerResource: boolean;
+  /** Path of the folder with its JSON Schemas, relative to its pages. */
+  schemas: string;
+}
+
+/** Returns the pages of a protocol in display order. */
+function protocolPages(
+  protocol: ProtocolModel,
+  surfaces: Surfaces,
+  { full, minimal }: ExampleSource,
+  introduction: string | undefined,
+): Page[] {
+  const socket = (name: string) => {
+    const found = protocol.sockets.find((candidate) => candidate.name === name);
+    if (found === undefined) throw new Error(`The protocol "${protocol.name}" has no socket "${name}".`);
+    return found;
+  };
+  const { messageSocket, rpcSocket, frames, rpcTypes, schemas } = surfaces;
+  return [
+    ...(messageSocket === undefined
+      ? []
+      : [messagesPage(protocol, socket(messageSocket), full), eventsPage(protocol, socket(messageSocket), full)]),
+    ...(introduction === undefined ? [] : [introductionPage(protocol, introduction)]),
+    ...operationPages(protocol, surfaces, full),
+    methodsPage(protocol, socket(rpcSocket), protocol.accessTables, protocol.published.filter(rpcTypes), full),
+    ...frames.map(({ socket: name, types }) => framesPage(protocol, socket(name), types, full)),
+    ...tablePages(protocol, minimal),
+    typesPage(protocol, schemas, full),
+  ];
+}
+
+function introductionPage(protocol: ProtocolModel, introduction: string): Page {
+  const title = "REST: introduction";
+  return { path: pagePath(protocol, "rest"), title, markdown: page(heading(1, title), introduction.trim()) };
+}
+
+function operationPages(protocol: ProtocolModel, { pagePerResource }: Surfaces, full: ExampleSource["full"]): Page[] {
+  if (!pagePerResource) return [operationsPage(protocol, protocol.operations, "rest", "REST", full)];
+  return [...Map.groupBy(protocol.operations, ({ resource }) => resource)].map(([resource, operations]) => {
+    const words = resource.replaceAll(/(?<=[a-z])(?=[A-Z])/g, " ").toLowerCase();
+    return operationsPage(protocol, operations, `rest-${words.replaceAll(" ", "-")}`, `REST: ${words}`, full);
+  });
 }

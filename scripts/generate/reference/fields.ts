@@ -1,6 +1,5 @@
 import type { JsonSchema, ProtocolModel } from "@diminuendo/typespec-protocol/model";
-import { firstSentence } from "../sentences.ts";
-import { code, table } from "./markdown.ts";
+import { code, firstSentence, table } from "./markdown.ts";
 import { toType } from "./places.ts";
 
 type Definitions = ProtocolModel["$defs"];

@@ -1,12 +1,15 @@
 import { STATUS_CODES } from "node:http";
 import type { OperationModel, ParameterModel, ProtocolModel, ResponseModel } from "@diminuendo/typespec-protocol/model";
 import { permissionsSentence } from "../emit/needed-permissions.ts";
-import type { Examples } from "../examples.ts";
-import { sampleParameter } from "../samples.ts";
+import { type Examples, sampleParameter } from "../examples.ts";
 import { meaning, typeText } from "./fields.ts";
 import { block, code, heading, list, page, table } from "./markdown.ts";
 import { type Page, pagePath, toError, toPermission } from "./places.ts";
-import { streamSample } from "./stream-samples.ts";
+
+/** Endpoints that stream the events of a session. */
+const SESSION_STREAM_PATH = /\/sessions\/\{sessionId\}\/(events|export)$/;
+/** Event types shown in the sample of a session's event stream, in order. */
+const SAMPLE_EVENT_TYPES = ["state_snapshot", "turn_started", "turn_complete", "session_synced"];
 
 /** Page with the endpoints of a resource. @param name file name of the page */
 export function operationsPage(
@@ -99,4 +102,29 @@ function responseSample(
 
 function exampleOf(schema: { $ref?: string } | null, full: Examples): unknown {
   return schema?.$ref === undefined ? undefined : full.get(schema.$ref.slice("#/$defs/".length));
+}
+
+/** Returns a sample of a session's event stream, built from the examples of its events. Empty for other streams. */
+function streamSample({ events }: ProtocolModel, { path }: OperationModel, mediaType: string, full: Examples): string {
+  if (!SESSION_STREAM_PATH.test(path)) return "";
+  const shown = SAMPLE_EVENT_TYPES.map((type) => {
+    const found = events.find((event) => event.type === type);
+    if (found === undefined) throw new Error(`The protocol has no event "${type}" to show in a stream.`);
+    return { ...found, example: full.get(found.model) as { seq?: number } };
+  });
+  switch (mediaType) {
+    case "text/event-stream":
+      return shown
+        .map(({ type, durable, example }) =>
+          [...(durable ? [`id: ${example.seq}`] : []), `event: ${type}`, `data: ${JSON.stringify(example)}`].join("\n"),
+        )
+        .join("\n\n");
+    case "application/x-ndjson":
+      return shown
+        .filter(({ durable }) => durable)
+        .map(({ example }) => JSON.stringify(example))
+        .join("\n");
+    default:
+      return "";
+  }
 }

@@ -1,8 +1,7 @@
 import type { ErrorCodeModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { Examples } from "../examples.ts";
 import { errorExample } from "../openapi-details.ts";
-import { firstSentence } from "../sentences.ts";
-import { code, heading, jsonBlock, list, page, table } from "./markdown.ts";
+import { code, firstSentence, heading, jsonBlock, list, page, table } from "./markdown.ts";
 import { PAGES, type Page, pagePath } from "./places.ts";
 
 /** Pages for the protocol's tables, one for each table that has rows. */

@@ -2,12 +2,11 @@ import { ABILITY_CHECKS } from "./abilities.ts";
 import type { Checks } from "./check.ts";
 import { HISTORY_CHECKS } from "./history.ts";
 import { INTERRUPTION_CHECKS } from "./interruptions.ts";
-import { JOURNEY_CHECKS } from "./journey.ts";
 import { MCP_CHECKS } from "./mcp.ts";
-import { REPORT_CHECKS } from "./reports.ts";
+import { JOURNEY_CHECKS } from "./scenarios.ts";
 import { SETTINGS_CHECKS } from "./settings.ts";
 import { SIGN_IN_CHECKS } from "./sign-in.ts";
-import { TURN_CHECKS } from "./turns.ts";
+import { REPORT_CHECKS, TURN_CHECKS } from "./turns.ts";
 
 /** The checks of a complete run. */
 export const ALL_CHECKS: Checks = {

@@ -1,4 +1,5 @@
 import type { IncomingHttpHeaders } from "node:http";
+import { z } from "zod";
 
 /** Token counts of an answer. `input` includes `cached` and `written`. */
 export type Usage = Readonly<Record<"input" | "cached" | "written" | "output", number>>;
@@ -66,4 +67,16 @@ export interface ModelApi {
 export function requireResults(callIds: readonly unknown[], resultIds: readonly unknown[]): void {
   const [calls, results] = [callIds, resultIds].map((ids) => ids.toSorted().join(", "));
   if (calls !== results) throw new Error(`Each tool call needs one result. Calls: [${calls}]. Results: [${results}].`);
+}
+
+/** Content of a message in both of OpenAI's APIs, read as the list of its texts. */
+export const OpenAiTexts = z
+  .union([z.string(), z.array(z.object({ text: z.string().optional(), encrypted_content: z.string().optional() }))])
+  .nullish()
+  .transform((content) =>
+    typeof content === "string" ? [content] : (content ?? []).flatMap((part) => part.text ?? part.encrypted_content ?? []),
+  );
+
+export function bearerToken({ authorization }: IncomingHttpHeaders): string | undefined {
+  return /^Bearer (.+)/.exec(authorization ?? "")?.[1];
 }

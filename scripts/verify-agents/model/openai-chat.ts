@@ -1,6 +1,5 @@
 import { z } from "zod";
-import { type ModelApi, requireResults, type Usage } from "./model-api.ts";
-import { bearerToken, OpenAiTexts } from "./openai-content.ts";
+import { bearerToken, type ModelApi, OpenAiTexts, requireResults, type Usage } from "./model-api.ts";
 
 const Message = z.object({
   role: z.enum(["system", "developer", "user", "assistant", "tool"]),

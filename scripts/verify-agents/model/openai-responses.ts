@@ -1,6 +1,14 @@
 import { z } from "zod";
-import { type ModelApi, requireResults, SIGNATURE, type StreamEvent, type Tool, type Usage } from "./model-api.ts";
-import { bearerToken, OpenAiTexts } from "./openai-content.ts";
+import {
+  bearerToken,
+  type ModelApi,
+  OpenAiTexts,
+  requireResults,
+  SIGNATURE,
+  type StreamEvent,
+  type Tool,
+  type Usage,
+} from "./model-api.ts";
 
 const SingleTool = z.object({ type: z.string(), name: z.string().optional() });
 const Tools = z.array(SingleTool.extend({ tools: z.array(SingleTool).optional() })).default([]);

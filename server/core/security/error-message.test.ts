@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { codePoints } from "../../../generated/runtime/validation.ts";
-import { cpuTimeOf } from "../../../scripts/test/cpu-time.ts";
+import { cpuTimeOf } from "../../../scripts/test/clock.ts";
 import { useSample } from "../../../scripts/test/sample.ts";
 import { safeMessage, truncate } from "./error-message.ts";
 
