@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
 import type { JsonSchema, MethodModel, NotificationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { compareAccess, compareRaised } from "./access.ts";
 import type { Changes } from "./change.ts";
 import { paired } from "./change.ts";
-import { compareAccess, compareRaised } from "./demands.ts";
 import { reference, type SchemaComparison, type Writer } from "./schemas.ts";
 
 const callName = ({ name }: { name: string }) => name;

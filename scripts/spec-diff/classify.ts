@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
 import type { EventModel, MessageModel, Named, ProtocolDocument, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { compareCheck, compareConditional, comparePermission } from "./access.ts";
 import { compareCalls } from "./calls.ts";
 import { type Change, Changes, differences, paired } from "./change.ts";
-import { compareCheck, compareConditional, comparePermission } from "./demands.ts";
 import { compareOpenApi, type OpenApi } from "./openapi.ts";
 import { compareAuthentication, compareOperations } from "./operations.ts";
 import { reference, SchemaComparison } from "./schemas.ts";

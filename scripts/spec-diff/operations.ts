@@ -1,7 +1,7 @@
 import type { OperationModel, ParameterModel, ProtocolModel, ResponseModel } from "@diminuendo/typespec-protocol/model";
+import { compareAccess, compareCheck, comparePermission, compareRaised } from "./access.ts";
 import type { Changes } from "./change.ts";
 import { differences, paired } from "./change.ts";
-import { compareAccess, compareCheck, comparePermission, compareRaised } from "./demands.ts";
 import type { SchemaComparison } from "./schemas.ts";
 
 /** Compares the HTTP endpoints. They are matched by method and path, ignoring the names of path parameters. */

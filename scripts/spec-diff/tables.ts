@@ -1,6 +1,6 @@
 import type { ParameterModel, ProtocolModel, SocketModel } from "@diminuendo/typespec-protocol/model";
+import { comparePermission } from "./access.ts";
 import { type ChangeKind, type Changes, differences, paired } from "./change.ts";
-import { comparePermission } from "./demands.ts";
 import { compareLimits } from "./limits.ts";
 import type { SchemaComparison } from "./schemas.ts";
 

@@ -3,7 +3,7 @@ import { dirname, join } from "node:path/posix";
 import { anchor } from "../../../packages/docs-page/anchor.ts";
 import { contentsHtml, DOCS, markdownHtml, pageHtml } from "../../../packages/docs-page/docs-page.ts";
 import type { OpenApi } from "../../generate/openapi.ts";
-import type { Page } from "../../generate/reference/places.ts";
+import type { Page } from "../../generate/reference/page-links.ts";
 import { WAY_COUNT } from "../../generate/reference/ways-in.ts";
 import { ROOT } from "../bundles.ts";
 import { basicOpenApi } from "./openapi-basic.ts";

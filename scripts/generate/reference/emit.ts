@@ -5,7 +5,7 @@ import { heading, page } from "./markdown.ts";
 import { eventsPage, messagesPage } from "./message-pages.ts";
 import { framesPage, methodsPage } from "./method-pages.ts";
 import { operationsPage } from "./operation-pages.ts";
-import { type Page, pagePath } from "./places.ts";
+import { type Page, pagePath } from "./page-links.ts";
 import { tablePages } from "./table-pages.ts";
 import { typesPage } from "./types-page.ts";
 

@@ -1,6 +1,6 @@
 import type { JsonSchema, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { code, firstSentence, table } from "./markdown.ts";
-import { toType } from "./places.ts";
+import { toType } from "./page-links.ts";
 
 type Definitions = ProtocolModel["$defs"];
 

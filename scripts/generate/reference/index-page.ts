@@ -1,7 +1,7 @@
 import { basename, relative } from "node:path/posix";
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { code, heading, link, list, page, table } from "./markdown.ts";
-import type { Page } from "./places.ts";
+import type { Page } from "./page-links.ts";
 import { waysIn } from "./ways-in.ts";
 
 /** A protocol with its pages. */

@@ -3,7 +3,7 @@ import { permissionsSentence } from "../emit/needed-permissions.ts";
 import type { Examples } from "../examples.ts";
 import { fieldTable } from "./fields.ts";
 import { code, heading, jsonBlock, list, page } from "./markdown.ts";
-import { PAGES, type Page, pagePath, toEvent, toPermission } from "./places.ts";
+import { PAGES, type Page, pagePath, toEvent, toPermission } from "./page-links.ts";
 
 /** Page with all messages that clients can send over a socket. */
 export function messagesPage(protocol: ProtocolModel, { path, doc }: SocketModel, full: Examples): Page {

@@ -3,7 +3,7 @@ import type { Examples } from "../examples.ts";
 import { fieldTable } from "./fields.ts";
 import { code, heading, jsonBlock, list, page, table } from "./markdown.ts";
 import { byChapter } from "./message-pages.ts";
-import { type Page, pagePath, toError, toPermission, toType } from "./places.ts";
+import { type Page, pagePath, toError, toPermission, toType } from "./page-links.ts";
 
 /** Page with the methods and notifications of a JSON-RPC socket. @param access permissions for methods that are described elsewhere */
 export function methodsPage(

@@ -4,7 +4,7 @@ import { permissionsSentence } from "../emit/needed-permissions.ts";
 import { type Examples, sampleParameter } from "../examples.ts";
 import { meaning, typeText } from "./fields.ts";
 import { block, code, heading, list, page, table } from "./markdown.ts";
-import { type Page, pagePath, toError, toPermission } from "./places.ts";
+import { type Page, pagePath, toError, toPermission } from "./page-links.ts";
 
 /** Endpoints that stream the events of a session. */
 const SESSION_STREAM_PATH = /\/sessions\/\{sessionId\}\/(events|export)$/;

@@ -2,7 +2,7 @@ import type { ErrorCodeModel, ProtocolModel } from "@diminuendo/typespec-protoco
 import type { Examples } from "../examples.ts";
 import { errorExample } from "../openapi-details.ts";
 import { code, firstSentence, heading, jsonBlock, list, page, table } from "./markdown.ts";
-import { PAGES, type Page, pagePath } from "./places.ts";
+import { PAGES, type Page, pagePath } from "./page-links.ts";
 
 /** Pages for the protocol's tables, one for each table that has rows. */
 export function tablePages(protocol: ProtocolModel, minimal: Examples): Page[] {

@@ -2,7 +2,7 @@ import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import type { Examples } from "../examples.ts";
 import { fieldTable, ruleTexts, typeText } from "./fields.ts";
 import { heading, jsonBlock, link, list, page } from "./markdown.ts";
-import { PAGES, type Page, pagePath, toEvent, toMessage } from "./places.ts";
+import { PAGES, type Page, pagePath, toEvent, toMessage } from "./page-links.ts";
 
 /** Page with all named types. @param schemas path of the folder with the JSON Schemas, relative to this page */
 export function typesPage(protocol: ProtocolModel, schemas: string, full: Examples): Page {
