@@ -12,7 +12,7 @@ const PROBLEM_LENGTH = 500;
 export function agentList(agents: readonly Agent[], width?: number): string {
   const rows = agents.flatMap(({ agentType, runtime, isDefault, model, models = [], pricing, description, title }) => {
     const none = runtime === "demo" ? "free" : "no price";
-    const price = (tokens?: TokenPricing) => (pricing === undefined ? none : priceOf(pricing, tokens));
+    const price = (tokens?: TokenPricing) => (pricing === undefined ? none : formatPrice(pricing, tokens));
     return [
       [
         isDefault ? `${agentType} (default)` : agentType,
@@ -59,7 +59,7 @@ function sandboxLines(agents: readonly Agent[]): string[] {
 }
 
 /** Formats a price in credits. Pure. @param tokens price of one of the agent's models */
-export function priceOf(pricing: AgentPricing, tokens: TokenPricing = pricing): string {
+export function formatPrice(pricing: AgentPricing, tokens: TokenPricing = pricing): string {
   if (isFree(pricing)) return "free";
   const { turn = "0" } = pricing;
   const { inputTokens = "0", outputTokens = "0", cachedInputTokens, cacheWriteTokens } = tokens;

@@ -3,7 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { AgentSignIn, RestClient } from "#sdk";
 import { harmless } from "./style.ts";
 
-const POLL_MS = 500;
+const SIGN_IN_POLL_MS = 500;
 
 /** Formats what a person has to do; empty if there is nothing. Pure. */
 export function signInInstructions({ url, message, methods, methodId }: AgentSignIn): string {
@@ -35,7 +35,7 @@ export async function followSignIn(
       else process.stderr.write(harmless(newLines(shown.message, signIn.message)));
       if (signIn.needsCode && !shown.needsCode) process.stderr.write("Paste the code that the page shows, and press Enter.\n");
       shown = signIn;
-      await delay(POLL_MS);
+      await delay(SIGN_IN_POLL_MS);
       const code = signIn.needsCode ? codes.shift() : undefined;
       if (isInterrupted) signIn = (await agentSignIns.cancel({ signInId })).body;
       else if (code === undefined) signIn = (await agentSignIns.read({ signInId })).body;

@@ -6,11 +6,11 @@ import { Conversation } from "./conversation.ts";
 import { defaultAgent } from "./default-agent.ts";
 import { UsageError } from "./errors.ts";
 import { failureOf } from "./failure.ts";
-import { heading } from "./listings.ts";
+import { formatHeading } from "./listings.ts";
 import { withLocalGateway } from "./local-gateway.ts";
-import { connectionOf } from "./logins.ts";
+import { clientOptions } from "./logins.ts";
 import { readMcpConfig } from "./mcp-config.ts";
-import { type ChatOptions, readOptions } from "./options.ts";
+import { type ChatOptions, readChatOptions } from "./options.ts";
 import { styleOf } from "./output.ts";
 import { obeyProxyVariables } from "./proxy.ts";
 import { findSession, latestSession } from "./session-reference.ts";
@@ -32,7 +32,7 @@ async function main(): Promise<number> {
   try {
     checkUrl(options.url);
     await obeyProxyVariables(options.url);
-    client = new DiminuendoClient(connectionOf(options));
+    client = new DiminuendoClient(clientOptions(options));
     const authenticated = new Promise<Identity>((resolve) => client?.on("authenticated", ({ identity }) => resolve(identity)));
     await connect(client, options.url);
     const identity = await authenticated;
@@ -48,7 +48,7 @@ async function main(): Promise<number> {
 
 async function optionsOrUsage(): Promise<ChatOptions | number> {
   try {
-    const options = readOptions(process.argv.slice(2), withLocalGateway(process.env));
+    const options = readChatOptions(process.argv.slice(2), withLocalGateway(process.env));
     if (options !== null) return options;
     const { helpOf } = await import("./help.ts");
     process.stdout.write(helpOf("chat", process.stdout.columns));
@@ -98,7 +98,7 @@ async function talk(
   const interrupt = () => conversation.interrupt();
   process.on("SIGINT", interrupt);
   process.once("exit", () => terminal.close());
-  terminal.print(`${heading(session.snapshot.session, url, identity, style)}\n`);
+  terminal.print(`${formatHeading(session.snapshot.session, url, identity, style)}\n`);
   conversation.start({ isJoined: sessionId !== null || continues });
   const succeeded = await conversation.over;
   terminal.close();

@@ -1,7 +1,7 @@
 import { ConfigClient, DiminuendoClient, RestClient } from "#sdk";
 import { webSocketUrl } from "#sdk/shared/url";
 import { connect } from "./connection.ts";
-import { connectionOf } from "./logins.ts";
+import { clientOptions } from "./logins.ts";
 
 /** The clients of a gateway. Each is created when it is used. */
 export interface Clients {
@@ -26,9 +26,9 @@ export function clientsOf(gateway: Clients["gateway"]): Clients {
   return {
     gateway,
     get rest() {
-      return new RestClient({ ...connectionOf(gateway), url: webSocketUrl(gateway.url, "").replace(/^ws/, "http"), maxRetries: 1 });
+      return new RestClient({ ...clientOptions(gateway), url: webSocketUrl(gateway.url, "").replace(/^ws/, "http"), maxRetries: 1 });
     },
-    withSocket: (use) => connected(new DiminuendoClient(connectionOf(gateway)), use),
-    withConfig: (use) => connected(new ConfigClient(connectionOf(gateway)), use),
+    withSocket: (use) => connected(new DiminuendoClient(clientOptions(gateway)), use),
+    withConfig: (use) => connected(new ConfigClient(clientOptions(gateway)), use),
   };
 }

@@ -24,7 +24,7 @@ export const REPLACES_OPTION = {
 } as const;
 
 /** Returns a function that reads the changes of a session, at most once. */
-export function changesOf(rest: RestClient, sessionId: string): () => Promise<ChangedFilePage> {
+export function changesReader(rest: RestClient, sessionId: string): () => Promise<ChangedFilePage> {
   let changes: ChangedFilePage | undefined;
   return async () => {
     changes ??= (await rest.sessionChanges.list({ sessionId, limit: 1 })).body;

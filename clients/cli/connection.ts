@@ -1,5 +1,5 @@
 import { GatewayError, type Listener, type StateChange } from "#sdk";
-import { reasonOf, UnreachableError, unreachable } from "./failure.ts";
+import { errorText, UnreachableError, unreachable } from "./failure.ts";
 
 /** A client whose connection is observed. */
 interface Connecting {
@@ -17,7 +17,8 @@ export async function connect(client: Connecting, url: string): Promise<void> {
     const stop = client.on("state", ({ state, error }) => {
       if (state === "open") stop();
       else if (error instanceof GatewayError && error.code === "TENANT_SUSPENDED") reject(error);
-      else if (state === "waiting") reject(error instanceof GatewayError ? new UnreachableError(reasonOf(error)) : unreachable(url, error));
+      else if (state === "waiting")
+        reject(error instanceof GatewayError ? new UnreachableError(errorText(error)) : unreachable(url, error));
     });
   });
   await Promise.race([client.connect(), failed]);

@@ -10,10 +10,10 @@ import {
 } from "#sdk";
 import { advance, EMPTY_VIEW } from "#sdk/view";
 import { isYes } from "./confirmation.ts";
-import { reasonOf } from "./failure.ts";
+import { errorText } from "./failure.ts";
 import { retryLine } from "./format-event.ts";
 import { HELP, type InputLine, readLine } from "./input-line.ts";
-import { file, files, history, sessions } from "./listings.ts";
+import { formatFileContent, formatFiles, formatHistory, formatSessions } from "./listings.ts";
 import { type Question, questionOf } from "./question.ts";
 import { INITIAL_STATE, type RenderState, render, line as wholeLines } from "./render.ts";
 import { lastTurnOf, rewindPreview } from "./rewind-preview.ts";
@@ -133,7 +133,7 @@ export class Conversation {
       for await (const event of this.#session.events()) this.#show(event);
       this.#printLine(this.#style("yellow", "The session was deleted."));
     } catch (error) {
-      this.#printLine(this.#style("red", `Lost the session: ${reasonOf(error)}`));
+      this.#printLine(this.#style("red", `Lost the session: ${errorText(error)}`));
       this.#succeeded = false;
     }
     this.#finish();
@@ -271,7 +271,7 @@ export class Conversation {
         break;
       case "history":
         this.#runTask(async () =>
-          this.#printLine(history((await this.#client.getHistory({ sessionId, limit: HISTORY_LENGTH })).messages, this.#style)),
+          this.#printLine(formatHistory((await this.#client.getHistory({ sessionId, limit: HISTORY_LENGTH })).messages, this.#style)),
         );
         break;
       case "rewind":
@@ -283,14 +283,16 @@ export class Conversation {
         break;
       case "files":
         this.#runTask(async () =>
-          this.#printLine(files((await this.#client.listFiles({ sessionId, path: meaning.path })).entries, this.#style)),
+          this.#printLine(formatFiles((await this.#client.listFiles({ sessionId, path: meaning.path })).entries, this.#style)),
         );
         break;
       case "read":
-        this.#runTask(async () => this.#printLine(file(await this.#client.readFile({ sessionId, path: meaning.path }), this.#style)));
+        this.#runTask(async () =>
+          this.#printLine(formatFileContent(await this.#client.readFile({ sessionId, path: meaning.path }), this.#style)),
+        );
         break;
       case "sessions":
-        this.#runTask(async () => this.#printLine(sessions((await this.#client.listSessions()).sessions, sessionId, this.#style)));
+        this.#runTask(async () => this.#printLine(formatSessions((await this.#client.listSessions()).sessions, sessionId, this.#style)));
         break;
     }
   }
@@ -336,7 +338,7 @@ export class Conversation {
       await work();
     } catch (error) {
       if (!(error instanceof Error)) throw error;
-      this.#printLine(this.#style("red", reasonOf(error)));
+      this.#printLine(this.#style("red", errorText(error)));
       this.#succeeded = false;
     }
   }

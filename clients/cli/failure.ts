@@ -27,7 +27,7 @@ const LISTS: Readonly<Record<string, readonly string[]>> = {
 /** Returns the message and exit code for an error of a command. @param gateway the URL and token that the command has used */
 export function failureOf(error: unknown, gateway: Gateway): { message: string; exitCode: ExitCode } {
   if (error instanceof ClosedError && error.cause instanceof Error) return failureOf(error.cause, gateway);
-  const message = reasonOf(error);
+  const message = errorText(error);
   if (error instanceof GatewayError) {
     if (error.code === "UNAUTHENTICATED") {
       // The gateway closes connections whose token expires.
@@ -69,7 +69,7 @@ export function unreachable(url: string, error: unknown): UnreachableError {
 }
 
 /** Formats an error for the user. */
-export function reasonOf(error: unknown): string {
+export function errorText(error: unknown): string {
   if (!(error instanceof GatewayError)) return error instanceof Error ? harmless(error.message) : String(error);
   const isListed = (path: string) => LISTS[error.code]?.includes(path);
   const details = (error.details ?? []).map(({ path, message }) => `\n  ${harmless(isListed(path) ? message : `${path} ${message}`)}`);

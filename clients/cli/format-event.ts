@@ -25,8 +25,8 @@ const NOTICE_COLORS = { info: "dim", warning: "yellow", error: "red" } as const;
 
 /** Formats an event as complete lines; empty if it is not shown. Pure. @param view the session before the event */
 export function formatEvent(event: SessionItem, view: Pick<SessionView, "activeTurn" | "context">, style: Style): string {
-  const lines = linesOf(event, view, style);
-  const parentId = parentOf(event, view.activeTurn);
+  const lines = eventLines(event, view, style);
+  const parentId = parentToolCallId(event, view.activeTurn);
   return parentId === undefined || lines === "" ? lines : lines.replace(/^/gm, () => subagentMargin(parentId, view.activeTurn, style));
 }
 
@@ -36,7 +36,7 @@ export function subagentMargin(parentId: string, turn: TurnView | null, style: S
 }
 
 /** Returns the tool call that started the sub-agent whose call an event reports. */
-function parentOf(event: SessionItem, turn: TurnView | null): string | undefined {
+function parentToolCallId(event: SessionItem, turn: TurnView | null): string | undefined {
   if (event.type === "tool_call_start") return event.parentToolCallId;
   const isOfCall = ["tool_call", "tool_call_update", "tool_result", "tool_error"].includes(event.type);
   return isOfCall && "toolCallId" in event ? toolIn(turn, event.toolCallId)?.parentId : undefined;
@@ -56,7 +56,7 @@ function progressLines(output: unknown, before: unknown): string[] {
   return lines.slice(-RESULT_LINES).map((line) => `  ${oneLine(line, RESULT_LENGTH)}`);
 }
 
-function linesOf(event: SessionItem, { activeTurn: turn, context }: Pick<SessionView, "activeTurn" | "context">, style: Style): string {
+function eventLines(event: SessionItem, { activeTurn: turn, context }: Pick<SessionView, "activeTurn" | "context">, style: Style): string {
   const called = (id: string) => oneLine(titleIn(turn, id) ?? id, TITLE_LENGTH);
   switch (event.type) {
     case "tool_call_start":

@@ -5,7 +5,7 @@ import { harmless, oneLine, type Style } from "./style.ts";
 const NAME_LENGTH = 200;
 
 /** Formats the heading of a session: its name, agent and gateway, and the user. */
-export function heading(session: Session, url: string, { email, userId, role, tenantId }: Identity, style: Style): string {
+export function formatHeading(session: Session, url: string, { email, userId, role, tenantId }: Identity, style: Style): string {
   const who = harmless(email === "" ? userId : email);
   return [
     `${style("bold", oneLine(session.name, NAME_LENGTH))}  ${style("dim", `session ${session.id}`)}`,
@@ -14,12 +14,12 @@ export function heading(session: Session, url: string, { email, userId, role, te
 }
 
 /** Formats the messages of a session, the oldest first. */
-export function history(messages: readonly HistoryMessage[], style: Style): string {
+export function formatHistory(messages: readonly HistoryMessage[], style: Style): string {
   if (messages.length === 0) return style("dim", "No messages yet.");
-  return messages.map((message) => said(message, style)).join("\n");
+  return messages.map((message) => formatMessage(message, style)).join("\n");
 }
 
-function said({ role, text, separatedText = text, toolCalls = [], stopReason }: HistoryMessage, style: Style): string {
+function formatMessage({ role, text, separatedText = text, toolCalls = [], stopReason }: HistoryMessage, style: Style): string {
   if (role === "user") return style("bold", `> ${harmless(text)}`);
   const tools = toolCalls.map(({ title, toolName, status }) =>
     style("dim", `  ${mark(status)} ${oneLine(title ?? toolName, NAME_LENGTH)}`),
@@ -33,7 +33,7 @@ function mark(status: "pending" | "completed" | "failed"): string {
 }
 
 /** Formats a list of files. */
-export function files(entries: readonly FileEntry[], style: Style): string {
+export function formatFiles(entries: readonly FileEntry[], style: Style): string {
   if (entries.length === 0) return style("dim", "No files.");
   const width = Math.max(...entries.map(({ size }) => String(size).length));
   return entries
@@ -47,13 +47,13 @@ export function files(entries: readonly FileEntry[], style: Style): string {
 }
 
 /** Formats a file's content. */
-export function file({ content, encoding, size }: FileContent, style: Style): string {
+export function formatFileContent({ content, encoding, size }: FileContent, style: Style): string {
   if (encoding === "base64") return style("dim", `Binary file of ${size} bytes.`);
   return content === "" ? style("dim", "The file is empty.") : harmless(content).replace(/\n$/, "");
 }
 
 /** Formats a list of sessions. */
-export function sessions(all: readonly Session[], currentId: string, style: Style): string {
+export function formatSessions(all: readonly Session[], currentId: string, style: Style): string {
   return all
     .map(({ id, name, agentType, status }) => {
       const title = oneLine(name, NAME_LENGTH);

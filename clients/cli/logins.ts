@@ -39,15 +39,15 @@ export class LoginFile {
 
   /** Returns the login at a gateway; undefined if there is none. */
   get(url: string): Login | undefined {
-    return this.#read()[originOf(url)];
+    return this.#read()[gatewayBaseUrl(url)];
   }
 
   /** Stores the login at a gateway; null removes it. */
   set(url: string, login: Login | null): void {
-    const { [originOf(url)]: _previous, ...others } = this.#read();
+    const { [gatewayBaseUrl(url)]: _previous, ...others } = this.#read();
     mkdirSync(dirname(this.#path), { recursive: true, mode: 0o700 });
     const path = `${this.#path}.${process.pid}`;
-    const logins = login === null ? others : { ...others, [originOf(url)]: login };
+    const logins = login === null ? others : { ...others, [gatewayBaseUrl(url)]: login };
     writeFileSync(path, `${JSON.stringify(logins, null, 2)}\n`, { mode: 0o600 });
     renameSync(path, this.#path);
   }
@@ -74,7 +74,7 @@ export class LoginFile {
 }
 
 /** Returns the options of a client: with the given token, else with that of the login at the gateway, if there is one. */
-export function connectionOf({ url, token }: { url: string; token: string | null }): { url: string; token?: TokenSource } {
+export function clientOptions({ url, token }: { url: string; token: string | null }): { url: string; token?: TokenSource } {
   if (token !== null) return { url, token };
   const file = new LoginFile(process.env);
   return file.get(url) === undefined ? { url } : { url, token: () => file.accessToken(url) };
@@ -96,7 +96,7 @@ export async function renew(url: string, { tenantId, refreshToken }: Pick<Login,
 
 /** Sends a request to an endpoint of the gateway's accounts. @throws UnexpectedAnswerError */
 export async function post(url: string, path: string, body: object): Promise<{ status: number; body: Record<string, unknown> }> {
-  const base = originOf(url);
+  const base = gatewayBaseUrl(url);
   const headers = { "content-type": "application/json", "user-agent": `diminuendo (${process.platform})` };
   const init = { method: "POST", headers, body: JSON.stringify(body) };
   const send = () => fetchEndpoint(fetch, { base, url: new URL(`auth/${path}`, base).href, init, hasCredentials: true });
@@ -112,6 +112,6 @@ export async function post(url: string, path: string, body: object): Promise<{ s
 }
 
 /** Returns the address of a gateway with a trailing slash, whatever protocol it was given with. */
-function originOf(url: string): string {
+function gatewayBaseUrl(url: string): string {
   return `${url.replace(/^ws/i, "http").replace(/\/+$/, "")}/`;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { UsageError } from "./errors.ts";
-import { readOptions } from "./options.ts";
+import { readChatOptions } from "./options.ts";
 
 const DEFAULTS = { url: "http://127.0.0.1:8080", token: null, sessionId: null, agentType: null, name: null, repository: null };
 
@@ -23,11 +23,11 @@ test.each([
   ],
   [[], { DIMINUENDO_URL: "", DIMINUENDO_TOKEN: "" }, DEFAULTS],
 ])("%j with %j comes to %j", (args, env, options) => {
-  expect(readOptions(args, env)).toEqual(options);
+  expect(readChatOptions(args, env)).toEqual(options);
 });
 
 test.each([["--help"], ["-h"]])("%s asks for help", (arg) => {
-  expect(readOptions([arg], {})).toBeNull();
+  expect(readChatOptions([arg], {})).toBeNull();
 });
 
 test.each([
@@ -42,6 +42,6 @@ test.each([
   [["-c", "--agent", "echo"], /Omit them with --continue/],
   [["--repository", "website"], /--repository/],
 ])("%j is rejected", (args, message) => {
-  expect(() => readOptions(args, {})).toThrow(UsageError);
-  expect(() => readOptions(args, {})).toThrow(message);
+  expect(() => readChatOptions(args, {})).toThrow(UsageError);
+  expect(() => readChatOptions(args, {})).toThrow(message);
 });

@@ -34,7 +34,7 @@ export interface ChatOptions {
  * @returns null if help was requested
  * @throws UsageError
  */
-export function readOptions(args: readonly string[], env: Readonly<Record<string, string | undefined>>): ChatOptions | null {
+export function readChatOptions(args: readonly string[], env: Readonly<Record<string, string | undefined>>): ChatOptions | null {
   const values = parseArguments(args, CHAT_OPTIONS);
   if (values.help) return null;
   const chosenBy = sessionOptionOf(values);

@@ -1,4 +1,4 @@
-const [START, END] = ["\x1b[200~", "\x1b[201~"];
+const [PASTE_START, PASTE_END] = ["\x1b[200~", "\x1b[201~"];
 const CTRL_C = "\x03";
 /** Several lines without editing keys. If they arrive at once, a terminal that does not mark pasted text has pasted them. */
 const UNMARKED_LINES = /^(?=[\r\n]*[^\r\n]+[\r\n]+[^\r\n])[\P{Cc}\t\r\n]*$/u;
@@ -19,11 +19,11 @@ export class PasteDecoder {
   push(chunk: string): InputPiece[] {
     if (this.#pasted === null && this.#held === "" && UNMARKED_LINES.test(chunk)) return [{ text: chunk, isPasted: true }];
     // Ctrl-C ends a paste whose end marker was lost.
-    if (this.#pasted !== null && chunk === CTRL_C) return this.push(END);
+    if (this.#pasted !== null && chunk === CTRL_C) return this.push(PASTE_END);
     const pieces: InputPiece[] = [];
     let rest = this.#held + chunk;
     for (;;) {
-      const marker = this.#pasted === null ? START : END;
+      const marker = this.#pasted === null ? PASTE_START : PASTE_END;
       const found = rest.indexOf(marker);
       const lastEscape = rest.lastIndexOf("\x1b");
       const end = found >= 0 ? found : lastEscape >= 0 && marker.startsWith(rest.slice(lastEscape)) ? lastEscape : rest.length;

@@ -1,5 +1,5 @@
 /** Longest pasted text that is shown in the line. Readline cannot redraw a line that is higher than the screen. */
-const MAX_SHOWN = 500;
+const MAX_SHOWN_PASTE_LENGTH = 500;
 const PLACEHOLDER = /\[Paste \d+: \d+ [a-z]+\]/g;
 
 /** A line that is being typed. */
@@ -18,7 +18,7 @@ export class Pastes {
     let end = text.length;
     while (text[end - 1] === "\n") end--;
     const content = text.slice(0, end);
-    if (content.length <= MAX_SHOWN && !/[\p{Cc}\u2028\u2029]/u.test(content)) return content;
+    if (content.length <= MAX_SHOWN_PASTE_LENGTH && !/[\p{Cc}\u2028\u2029]/u.test(content)) return content;
     const lines = content.split("\n").length;
     const placeholder = `[Paste ${this.#texts.size + 1}: ${lines > 1 ? `${lines} lines` : `${content.length} characters`}]`;
     this.#texts.set(placeholder, text);

@@ -1,5 +1,5 @@
 import type { Answer, PermissionRequested, QuestionRequested } from "#sdk";
-import { type Choice, choicesOf, objectOf, type Schema } from "../shared/schema-choices.ts";
+import { asSchema, type Choice, type Schema, schemaChoices } from "../shared/schema-choices.ts";
 import { oneLine } from "./style.ts";
 
 /** A question to the user, which may have several steps. */
@@ -23,7 +23,7 @@ const LABEL_LENGTH = 100;
 export function questionOf(request: PermissionRequested | QuestionRequested): Question {
   const { requestId, options } = request;
   if (options !== undefined && options.length > 0) return choice(requestId, options);
-  const fields = request.type === "question_requested" ? fieldsOf(request.fields) : [];
+  const fields = request.type === "question_requested" ? formFields(request.fields) : [];
   if (fields.length > 0) return form(requestId, fields, {});
   return {
     requestId,
@@ -38,10 +38,10 @@ function choice(requestId: string, options: readonly { optionId: string; name: s
   return {
     requestId,
     label: `answer [1-${options.length}]: `,
-    isOption: (line) => indexOf(line, names) in options,
+    isOption: (line) => optionIndex(line, names) in options,
     submit: (line) => {
       if (line.trim() === "") return DISMISSED;
-      const chosen = options[indexOf(line, names)];
+      const chosen = options[optionIndex(line, names)];
       if (chosen === undefined)
         return { kind: "invalid", problem: `Type a number from 1 to ${options.length}, or leave empty to dismiss.` };
       return { kind: "answer", answer: { optionId: chosen.optionId } };
@@ -50,7 +50,7 @@ function choice(requestId: string, options: readonly { optionId: string; name: s
 }
 
 /** Returns the index of an option given by its number or one of its names; -1 if there is none. */
-function indexOf(line: string, names: readonly (readonly string[])[]): number {
+function optionIndex(line: string, names: readonly (readonly string[])[]): number {
   const typed = line.trim().toLowerCase();
   const named = names.findIndex((aliases) => aliases.some((alias) => alias.toLowerCase() === typed));
   return named === -1 && /^\d+$/.test(typed) ? Number(typed) - 1 : named;
@@ -88,19 +88,19 @@ function form(requestId: string, fields: readonly Field[], answers: Readonly<Rec
 }
 
 /** Returns the form fields for a JSON Schema of an object. */
-function fieldsOf(schema: Schema | undefined): Field[] {
+function formFields(schema: Schema | undefined): Field[] {
   const required = Array.isArray(schema?.["required"]) ? schema["required"] : [];
-  return Object.entries(objectOf(schema?.["properties"])).map(([name, property]) =>
-    fieldOf(name, objectOf(property), required.includes(name)),
+  return Object.entries(asSchema(schema?.["properties"])).map(([name, property]) =>
+    formField(name, asSchema(property), required.includes(name)),
   );
 }
 
-function fieldOf(name: string, schema: Schema, required: boolean): Field {
+function formField(name: string, schema: Schema, required: boolean): Field {
   const title = typeof schema["title"] === "string" ? schema["title"] : name;
   const description = typeof schema["description"] === "string" ? ` — ${schema["description"]}` : "";
   const { hint, read } = readerOf(schema);
-  const names = choicesOf(schema).map(aliasesOf);
-  const isOption = (line: string) => indexOf(line, names) in names;
+  const names = schemaChoices(schema).map(aliasesOf);
+  const isOption = (line: string) => optionIndex(line, names) in names;
   const fallback = schema["default"];
   const given = fallback === undefined ? (required ? "" : ", optional") : `, ${JSON.stringify(fallback)} if empty`;
   return {
@@ -114,13 +114,13 @@ function fieldOf(name: string, schema: Schema, required: boolean): Field {
 }
 
 function readerOf(schema: Schema): { hint: string; read: Field["read"] } {
-  const choices = choicesOf(schema);
+  const choices = schemaChoices(schema);
   if (choices.length > 0) {
     const problem = `Type one of: ${listed(choices)}`;
     return {
       hint: listed(choices),
       read: (line) => {
-        const chosen = choices[indexOf(line, choices.map(aliasesOf))];
+        const chosen = choices[optionIndex(line, choices.map(aliasesOf))];
         return chosen === undefined ? { problem } : { value: chosen.value };
       },
     };
@@ -132,7 +132,7 @@ function readerOf(schema: Schema): { hint: string; read: Field["read"] } {
     case "number":
       return { hint: schema["type"], read: (line) => readNumber(line, schema) };
     case "array":
-      return readerOfList(objectOf(schema["items"]));
+      return readerOfList(asSchema(schema["items"]));
     case "string":
     case undefined:
       return { hint: typeof schema["format"] === "string" ? schema["format"] : "text", read: (line) => readText(line, schema) };

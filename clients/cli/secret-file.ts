@@ -3,7 +3,7 @@ import { decodeText, TextFileError } from "../../packages/text-files/decode-text
 import { UsageError } from "./errors.ts";
 
 /** Reads a secret without the byte order mark and the line end that editors add. @param option name of the option with the path @throws UsageError */
-export function secretIn(option: string, path: string): string {
+export function readSecretFile(option: string, path: string): string {
   try {
     return decodeText(readFileSync(path), path).replace(/\r?\n$/, "");
   } catch (error) {

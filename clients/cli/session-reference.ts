@@ -8,7 +8,7 @@ export const FULL_ID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
 /** Completes the prefix of an ID, to check its form. */
 const ZEROS = "00000000-0000-0000-0000-000000000000";
 /** Minimum length of the prefix of an ID. */
-export const MIN_LENGTH = 4;
+export const MIN_ID_PREFIX_LENGTH = 4;
 const SHORT_LENGTH = 8;
 const NAME_LENGTH = 60;
 /** Keys in the metadata of sessions that the gateway has started for a member. */
@@ -25,9 +25,9 @@ export function shortId(sessionId: string): string {
 
 /** Checks that a text is the ID of a session, or a prefix of one. Pure. @throws UsageError */
 export function checkSessionReference(name: string, text: string): void {
-  if (text.length >= MIN_LENGTH && FULL_ID.test(text + ZEROS.slice(text.length))) return;
+  if (text.length >= MIN_ID_PREFIX_LENGTH && FULL_ID.test(text + ZEROS.slice(text.length))) return;
   throw new UsageError(
-    `${name} must be the ID of a session, or at least its first ${MIN_LENGTH} characters. diminuendo sessions list shows them.`,
+    `${name} must be the ID of a session, or at least its first ${MIN_ID_PREFIX_LENGTH} characters. diminuendo sessions list shows them.`,
   );
 }
 

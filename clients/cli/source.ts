@@ -25,7 +25,7 @@ export async function readSource(rest: RestClient, values: SourceValues): Promis
   const all = await collect(rest.repositories.list());
   // Names and branches can both contain an @.
   for (const at of [text.length, ...[...text.matchAll(/@(?=.)/g)].map(({ index }) => index)]) {
-    const [found, other] = await named(all, text.slice(0, at));
+    const [found, other] = await matchingRepositories(all, text.slice(0, at));
     if (found === undefined) continue;
     if (other !== undefined) throw new UsageError(`--source: several repositories are named ${text.slice(0, at)}. Give the ID.`);
     const ref = text.slice(at + 1);
@@ -36,13 +36,13 @@ export async function readSource(rest: RestClient, values: SourceValues): Promis
 
 /** Returns the ID of the repository that an argument names by its ID, name or location. @throws UsageError */
 export async function findRepository(rest: RestClient, text: string): Promise<string> {
-  const [found, other] = await named(await collect(rest.repositories.list()), text);
+  const [found, other] = await matchingRepositories(await collect(rest.repositories.list()), text);
   if (other !== undefined) throw new UsageError(`Several repositories are named ${text}. Give the ID.`);
   if (found === undefined) throw new CommandError(`${text} is not a registered repository. List them with: diminuendo repositories list`);
   return found.id;
 }
 
-async function named(all: readonly Repository[], text: string): Promise<Repository[]> {
+async function matchingRepositories(all: readonly Repository[], text: string): Promise<Repository[]> {
   const found = all.filter(({ id, name, location }) => [name, location].includes(text) || id === text.toLowerCase());
   if (found.length > 0) return found;
   const folder = await realpath(text).catch(() => null);

@@ -24,9 +24,9 @@ export function compareLines(oldText: string | null, newText: string): DiffLine[
   while (start < shortest && before[start] === after[start]) start++;
   while (end < shortest - start && before.at(-1 - end) === after.at(-1 - end)) end++;
   return [
-    ...linesOf("same", before.slice(0, start)),
+    ...linesOfKind("same", before.slice(0, start)),
     ...changes(before.slice(start, before.length - end), after.slice(start, after.length - end)),
-    ...linesOf("same", before.slice(before.length - end)),
+    ...linesOfKind("same", before.slice(before.length - end)),
   ];
 }
 
@@ -37,11 +37,11 @@ function split(text: string): string[] {
 
 function changes(before: string[], after: string[]): DiffLine[] {
   const found = diffArrays(before, after, LIMITS);
-  if (found === undefined) return [...linesOf("removed", before), ...linesOf("added", after)];
-  return found.flatMap(({ added, removed, value }) => linesOf(added ? "added" : removed ? "removed" : "same", value));
+  if (found === undefined) return [...linesOfKind("removed", before), ...linesOfKind("added", after)];
+  return found.flatMap(({ added, removed, value }) => linesOfKind(added ? "added" : removed ? "removed" : "same", value));
 }
 
-function linesOf(kind: DiffLine["kind"], texts: readonly string[]): DiffLine[] {
+function linesOfKind(kind: DiffLine["kind"], texts: readonly string[]): DiffLine[] {
   return texts.map((text) => ({ kind, text }));
 }
 

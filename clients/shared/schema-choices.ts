@@ -8,11 +8,11 @@ export interface Choice {
 }
 
 /** Returns the values that a schema allows, with their titles. */
-export function choicesOf(schema: Schema): Choice[] {
+export function schemaChoices(schema: Schema): Choice[] {
   for (const keyword of ["oneOf", "anyOf"]) {
     const listed = schema[keyword];
     if (!Array.isArray(listed)) continue;
-    const named = listed.map(objectOf).filter((option) => "const" in option);
+    const named = listed.map(asSchema).filter((option) => "const" in option);
     if (named.length > 0) return named.map((option) => ({ value: option["const"], title: String(option["title"] ?? option["const"]) }));
   }
   const values = Array.isArray(schema["enum"]) ? schema["enum"] : [];
@@ -21,6 +21,6 @@ export function choicesOf(schema: Schema): Choice[] {
 }
 
 /** Returns a value if it is an object, else an empty one. */
-export function objectOf(value: unknown): Schema {
+export function asSchema(value: unknown): Schema {
   return typeof value === "object" && value !== null && !Array.isArray(value) ? (value as Schema) : {};
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { afterClose } from "./link-loss.ts";
-import { fieldsOf } from "./rpc-message.ts";
+import { asFields } from "./rpc-message.ts";
 import { FakeWorld, NETWORK_LOSS } from "./testing/fake-world.ts";
 
 const PROMPT = { sessionId: "s", prompt: [{ type: "text", text: "hi" }] };
@@ -200,7 +200,7 @@ test("a load of which nothing was told is loaded again", () => {
 test("the editor is not told its own words when the turn began unheard, but is when it loads them", () => {
   const world = new FakeWorld().begin().open();
   world.call(1, "session/prompt", PROMPT);
-  const name = fieldsOf(world.sent("session/prompt").params?.["_meta"])["clientTurnId"];
+  const name = asFields(world.sent("session/prompt").params?.["_meta"])["clientTurnId"];
   const own = {
     sessionId: "s",
     update: { sessionUpdate: "user_message_chunk", content: {}, _meta: { seq: 3, turnId: "t", clientTurnId: name } },

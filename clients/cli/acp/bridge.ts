@@ -6,8 +6,17 @@ import { EditorRequests } from "./editor-requests.ts";
 import type { LinkLoss } from "./link-loss.ts";
 import { type OpenCall, textOfCall } from "./open-calls.ts";
 import { OpenResources } from "./open-resources.ts";
-import { codeOf, rejection, tooLarge } from "./rejection.ts";
-import { answerText, cancelledId, fieldsOf, notificationText, type Outcome, type RpcMessage, readMessage, textOf } from "./rpc-message.ts";
+import { errorCodeName, rejection, tooLarge } from "./rejection.ts";
+import {
+  answerText,
+  asFields,
+  asString,
+  cancelledId,
+  notificationText,
+  type Outcome,
+  type RpcMessage,
+  readMessage,
+} from "./rpc-message.ts";
 import { sessionIdOf } from "./session-cursors.ts";
 import { Uplink, type UplinkOwner, type UplinkPorts } from "./uplink.ts";
 
@@ -225,7 +234,11 @@ export class Bridge implements UplinkOwner {
   #initialized(first: OpenCall | null, outcome: Outcome): void {
     if (first === null) {
       if ("result" in outcome) this.#open();
-      else this.#uplink.reject(outcome.error.message, codeOf(outcome) === "AUTH_FAILED" || codeOf(outcome) === "UNAUTHENTICATED");
+      else
+        this.#uplink.reject(
+          outcome.error.message,
+          errorCodeName(outcome) === "AUTH_FAILED" || errorCodeName(outcome) === "UNAUTHENTICATED",
+        );
       return;
     }
     this.#initialize = null;
@@ -282,11 +295,11 @@ export class Bridge implements UplinkOwner {
 
 /** Returns the token of an `authenticate` call. */
 function tokenOf({ params }: OpenCall): string | undefined {
-  return textOf(fieldsOf(fieldsOf(params)["_meta"])["token"]);
+  return asString(asFields(asFields(params)["_meta"])["token"]);
 }
 
 /** Returns the turn of a `session/update`. */
 function turnOf(params: unknown): string | undefined {
-  const { update, _meta } = fieldsOf(params);
-  return textOf(fieldsOf(_meta)["turnId"] ?? fieldsOf(fieldsOf(update)["_meta"])["turnId"]);
+  const { update, _meta } = asFields(params);
+  return asString(asFields(_meta)["turnId"] ?? asFields(asFields(update)["_meta"])["turnId"]);
 }

@@ -1,4 +1,4 @@
-import { type Fields, fieldsOf } from "./rpc-message.ts";
+import { asFields, type Fields } from "./rpc-message.ts";
 
 /** Values that the bridge adds to the editor's calls. */
 export interface CallAdditions {
@@ -19,7 +19,7 @@ export interface CallAdditions {
 export function addFields(method: string, params: unknown, { agentType, token, newTurnId, folderIdOf }: CallAdditions): unknown {
   switch (method) {
     case "session/new": {
-      const { cwd } = fieldsOf(params);
+      const { cwd } = asFields(params);
       const folderId = typeof cwd === "string" ? folderIdOf?.(cwd) : null;
       const withAgent = agentType === null ? params : withMeta(params, { agentType });
       return folderId ? withMeta(withAgent, { folderId }) : withAgent;
@@ -28,7 +28,7 @@ export function addFields(method: string, params: unknown, { agentType, token, n
       // The gateway recognizes a repeated prompt by it.
       return withMeta(params, { clientTurnId: newTurnId() });
     case "authenticate": {
-      const own = fieldsOf(params)["methodId"] === TOKEN_METHOD ? token() : null;
+      const own = asFields(params)["methodId"] === TOKEN_METHOD ? token() : null;
       return own === null ? params : withMeta(params, { token: own });
     }
     default:
@@ -42,7 +42,7 @@ const TOKEN_METHOD = "token";
 /** Adds fields to `_meta`. Leaves invalid parameters for the gateway to reject. */
 function withMeta(params: unknown, additions: Fields): unknown {
   if (typeof params !== "object" || params === null || Array.isArray(params)) return params;
-  const meta = { ...fieldsOf((params as Fields)["_meta"]) };
+  const meta = { ...asFields((params as Fields)["_meta"]) };
   for (const [name, value] of Object.entries(additions)) meta[name] ??= value;
   return { ...params, _meta: meta };
 }

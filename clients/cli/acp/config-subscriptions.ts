@@ -1,4 +1,4 @@
-import { countOf, type Fields, fieldsOf } from "./rpc-message.ts";
+import { asFields, asInteger, type Fields } from "./rpc-message.ts";
 
 /** A configuration scope to which the editor has subscribed. */
 interface Subscription {
@@ -20,8 +20,8 @@ export class ConfigSubscriptions {
 
   /** A `config/subscribe` is sent for the first time. */
   began(params: unknown): void {
-    const target = targetOf(params);
-    const since = countOf(fieldsOf(params)["since"]);
+    const target = scopeFields(params);
+    const since = asInteger(asFields(params)["since"]);
     const known = this.#subscriptions.get(scopeKey(target));
     if (known !== undefined && since === undefined) return;
     this.#subscriptions.set(scopeKey(target), { target, isTaken: known?.isTaken ?? false, revision: since, delivered: new Set() });
@@ -32,7 +32,7 @@ export class ConfigSubscriptions {
     const subscription = this.#subscriptions.get(scopeKey(params));
     if (subscription === undefined) return;
     subscription.isTaken = true;
-    subscription.revision ??= countOf(fieldsOf(result)["revision"]);
+    subscription.revision ??= asInteger(asFields(result)["revision"]);
   }
 
   /** A `config/subscribe` was rejected. An earlier subscription to the same scope continues. */
@@ -64,8 +64,8 @@ export class ConfigSubscriptions {
   /** Handles a `config/update`. Returns whether it is new to the editor. */
   take(params: unknown): boolean {
     const subscription = this.#subscriptions.get(scopeKey(params));
-    const { key, version, revision: revisionField } = fieldsOf(params);
-    const revision = countOf(revisionField);
+    const { key, version, revision: revisionField } = asFields(params);
+    const revision = asInteger(revisionField);
     if (subscription === undefined || revision === undefined) return true;
     const change = JSON.stringify([key, version]);
     if (subscription.revision === undefined || revision > subscription.revision) {
@@ -79,13 +79,13 @@ export class ConfigSubscriptions {
   }
 }
 
-function targetOf(params: unknown): Fields {
-  const { scope, sessionId, projectId, deviceId } = fieldsOf(params);
+function scopeFields(params: unknown): Fields {
+  const { scope, sessionId, projectId, deviceId } = asFields(params);
   return { scope, sessionId, projectId, deviceId };
 }
 
 /** Returns a key that identifies the scope in parameters. Pure. */
 export function scopeKey(params: unknown): string {
-  const { scope, sessionId, projectId, deviceId } = fieldsOf(params);
+  const { scope, sessionId, projectId, deviceId } = asFields(params);
   return JSON.stringify([scope, sessionId, projectId, deviceId]);
 }

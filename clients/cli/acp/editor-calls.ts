@@ -1,6 +1,6 @@
 import { cancellationOf, isConditionalWrite, type OpenCall, OpenCalls, outcomeOfLostAnswer, textOfCall } from "./open-calls.ts";
 import { type OpenResources, type RestoringCall, resourceOf } from "./open-resources.ts";
-import { codeOf, outcomeUnknown, rejection, retryDelayOf, withUnknownOutcome } from "./rejection.ts";
+import { errorCodeName, outcomeUnknown, rejection, retryDelayOf, withUnknownOutcome } from "./rejection.ts";
 import { Restoration } from "./restoration.ts";
 import { answerText, type IdText, notificationText, type Outcome } from "./rpc-message.ts";
 import { sessionIdOf } from "./session-cursors.ts";
@@ -182,7 +182,7 @@ export class EditorCalls {
       });
       return true;
     }
-    if (codeOf(outcome) !== "SHUTTING_DOWN" || call.wasRejectedOnShutdown) return false;
+    if (errorCodeName(outcome) !== "SHUTTING_DOWN" || call.wasRejectedOnShutdown) return false;
     // The call had no effect. The response of the next gateway is final.
     call.standing = "postponed";
     call.wasRejectedOnShutdown = true;
@@ -194,7 +194,7 @@ export class EditorCalls {
   #finish(call: OpenCall, outcome: Outcome): void {
     this.#resources.answered(call, outcome);
     this.#ports.answered(call, outcome);
-    const isUncertain = call.isRepeated && isConditionalWrite(call.method, call.params) && codeOf(outcome) === "VERSION_CONFLICT";
+    const isUncertain = call.isRepeated && isConditionalWrite(call.method, call.params) && errorCodeName(outcome) === "VERSION_CONFLICT";
     this.settle(call, isUncertain && "error" in outcome ? withUnknownOutcome(outcome) : outcome);
     if (!this.#restoration.endBy(call, resourceOf(call))) return;
     const again = "error" in outcome ? this.#resources.toRestoreAfter(call) : null;

@@ -1,4 +1,4 @@
-import { answerText, callText, fieldsOf, type IdText, notificationText, type Outcome, textOf } from "./rpc-message.ts";
+import { answerText, asFields, asString, callText, type IdText, notificationText, type Outcome } from "./rpc-message.ts";
 import { sessionIdOf } from "./session-cursors.ts";
 
 /** A request from the gateway to the editor. */
@@ -33,16 +33,16 @@ export class EditorRequests {
 
   /** Handles a request from the gateway. */
   asked(gatewayId: IdText, method: string, params: unknown): void {
-    const { requestId, turnId } = fieldsOf(fieldsOf(params)["_meta"]);
+    const { requestId, turnId } = asFields(asFields(params)["_meta"]);
     const sessionId = sessionIdOf(params);
-    const waiting = this.#orphan(sessionId, textOf(requestId));
+    const waiting = this.#orphan(sessionId, asString(requestId));
     if (waiting !== undefined) {
       waiting.gatewayId = gatewayId;
       if (waiting.answer !== null) this.#ports.toGateway(answerText(gatewayId, waiting.answer));
       return;
     }
     const editorId = ++this.#lastId;
-    const request = { editorId, sessionId, requestId: textOf(requestId), turnId: textOf(turnId), gatewayId, answer: null };
+    const request = { editorId, sessionId, requestId: asString(requestId), turnId: asString(turnId), gatewayId, answer: null };
     this.#requests.set(editorId, request);
     this.#ports.toEditor(callText(String(editorId), method, params));
   }

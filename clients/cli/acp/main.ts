@@ -3,7 +3,7 @@ import { UsageError } from "../errors.ts";
 import { withLocalGateway } from "../local-gateway.ts";
 import { obeyProxyVariables } from "../proxy.ts";
 import { acpAddress } from "./address.ts";
-import { type BridgeSettings, readSettings } from "./options.ts";
+import { type BridgeSettings, readBridgeSettings } from "./options.ts";
 import { StdioBridge } from "./stdio-bridge.ts";
 
 const EXIT_USAGE = 2;
@@ -19,7 +19,7 @@ async function main(): Promise<void> {
 
 async function settingsOrUsage(): Promise<(BridgeSettings & { address: ReturnType<typeof acpAddress> }) | null> {
   try {
-    const settings = readSettings(process.argv.slice(2), withLocalGateway(process.env));
+    const settings = readBridgeSettings(process.argv.slice(2), withLocalGateway(process.env));
     if (settings === null) {
       const { helpOf } = await import("../help.ts");
       process.stdout.write(helpOf("acp", process.stdout.columns));

@@ -1,4 +1,4 @@
-import { callText, fieldsOf, type IdText, notificationText, type Outcome } from "./rpc-message.ts";
+import { asFields, callText, type IdText, notificationText, type Outcome } from "./rpc-message.ts";
 
 /**
  * State of a call on the current connection:
@@ -77,7 +77,7 @@ export function isConditionalWrite(method: string, params: unknown): boolean {
     case "config/delete":
       return holdsOnce(params);
     case "config/batch": {
-      const { operations } = fieldsOf(params);
+      const { operations } = asFields(params);
       return Array.isArray(operations) && operations.some(holdsOnce);
     }
     default:
@@ -90,7 +90,7 @@ export function isConditionalWrite(method: string, params: unknown): boolean {
  * expires.
  */
 function holdsOnce(operation: unknown): boolean {
-  const { cas } = fieldsOf(operation);
+  const { cas } = asFields(operation);
   return typeof cas === "number" && cas > 0;
 }
 

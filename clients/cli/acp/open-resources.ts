@@ -1,7 +1,7 @@
 import { ConfigSubscriptions, scopeKey } from "./config-subscriptions.ts";
 import type { OpenCall } from "./open-calls.ts";
-import { codeOf } from "./rejection.ts";
-import { type Fields, fieldsOf, type Outcome, textOf } from "./rpc-message.ts";
+import { errorCodeName } from "./rejection.ts";
+import { asFields, asString, type Fields, type Outcome } from "./rpc-message.ts";
 import { SessionCursors, sessionIdOf } from "./session-cursors.ts";
 
 /** A call of the bridge that restores a session or subscription on a new connection. */
@@ -35,7 +35,7 @@ export class OpenResources {
         this.#sessions.began(call);
         break;
       case "session/prompt":
-        this.#sessions.ranTurn(sessionIdOf(params), fieldsOf(fieldsOf(params)["_meta"])["clientTurnId"]);
+        this.#sessions.ranTurn(sessionIdOf(params), asFields(asFields(params)["_meta"])["clientTurnId"]);
         break;
       case "config/subscribe":
         if (!call.isRepeated) this.#subscriptions.began(params);
@@ -104,7 +104,7 @@ export class OpenResources {
       params: this.#sessions.get(sessionId)?.resumeParams(sessionId) ?? {},
       answered: (outcome) => {
         if ("result" in outcome) this.#sessions.get(sessionId)?.opened(outcome.result);
-        else if (codeOf(outcome) === "SESSION_NOT_FOUND") this.#sessions.closed(sessionId);
+        else if (errorCodeName(outcome) === "SESSION_NOT_FOUND") this.#sessions.closed(sessionId);
         else return { note: `Failed to restore a session: ${outcome.error.message}` };
         return undefined;
       },
@@ -147,7 +147,7 @@ export class OpenResources {
 
 /** Returns the turn ID in the response to a `session/prompt`. */
 function turnIdOf(result: unknown): string | undefined {
-  return textOf(fieldsOf(fieldsOf(result)["_meta"])["turnId"]);
+  return asString(asFields(asFields(result)["_meta"])["turnId"]);
 }
 
 function sessionKey(sessionId: string): string {
@@ -165,7 +165,7 @@ function subscribe(params: Fields): RestoringCall {
     params,
     answered: (outcome) => {
       if ("result" in outcome) return undefined;
-      if (codeOf(outcome) !== "COMPACTED") return { note: `Failed to restore a subscription: ${outcome.error.message}` };
+      if (errorCodeName(outcome) !== "COMPACTED") return { note: `Failed to restore a subscription: ${outcome.error.message}` };
       return { note: "Missed configuration changes that are no longer available", instead: { ...params, since: undefined } };
     },
   };

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { UsageError } from "../errors.ts";
-import { readSettings } from "./options.ts";
+import { readBridgeSettings } from "./options.ts";
 
 const DEFAULTS = { url: "http://127.0.0.1:8080", token: null, tokenFile: null, agentType: null, isVerbose: false };
 
@@ -16,11 +16,11 @@ test.each([
   [["--token-file", "f"], { DIMINUENDO_TOKEN: "e" }, { ...DEFAULTS, tokenFile: "f" }],
   [[], { DIMINUENDO_URL: "", DIMINUENDO_TOKEN: "" }, DEFAULTS],
 ])("%j with %j comes to %j", (args, env, settings) => {
-  expect(readSettings(args, env)).toEqual(settings);
+  expect(readBridgeSettings(args, env)).toEqual(settings);
 });
 
 test.each([["--help"], ["-h"]])("%s asks for help", (arg) => {
-  expect(readSettings([arg], {})).toBeNull();
+  expect(readBridgeSettings([arg], {})).toBeNull();
 });
 
 test.each([
@@ -29,6 +29,6 @@ test.each([
   [["--url"], /--url/],
   [["--token", "t", "--token-file", "f"], /--token-file/],
 ])("%j is rejected", (args, message) => {
-  expect(() => readSettings(args, {})).toThrow(UsageError);
-  expect(() => readSettings(args, {})).toThrow(message);
+  expect(() => readBridgeSettings(args, {})).toThrow(UsageError);
+  expect(() => readBridgeSettings(args, {})).toThrow(message);
 });

@@ -19,7 +19,7 @@ export interface BridgeSettings {
  * @returns null if help was requested
  * @throws UsageError
  */
-export function readSettings(args: readonly string[], env: Readonly<Record<string, string | undefined>>): BridgeSettings | null {
+export function readBridgeSettings(args: readonly string[], env: Readonly<Record<string, string | undefined>>): BridgeSettings | null {
   const values = parseArguments(args, ACP_OPTIONS);
   if (values.help) return null;
   if (values.token !== undefined && values["token-file"] !== undefined) {

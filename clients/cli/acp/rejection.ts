@@ -1,7 +1,7 @@
 import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AcpErrorData, ErrorCode } from "../../../generated/gateway/types.ts";
-import { countOf, fieldsOf, type Outcome, type RpcError, textOf } from "./rpc-message.ts";
+import { asFields, asInteger, asString, type Outcome, type RpcError } from "./rpc-message.ts";
 
 /** Delay before a retry if the gateway specifies none, in ms. */
 const RETRY_MS = 1_000;
@@ -13,14 +13,14 @@ export function rejection(code: ErrorCode, message: string, facts: Omit<AcpError
 }
 
 /** Returns the name of an outcome's error code; undefined if it succeeded or has none. */
-export function codeOf(outcome: Outcome): string | undefined {
-  return "error" in outcome ? textOf(fieldsOf(fieldsOf(outcome.error)["data"])["code"]) : undefined;
+export function errorCodeName(outcome: Outcome): string | undefined {
+  return "error" in outcome ? asString(asFields(asFields(outcome.error)["data"])["code"]) : undefined;
 }
 
 /** Returns the delay before retrying a rejected call, in ms; null if it succeeded or must not be retried. */
 export function retryDelayOf(outcome: Outcome): number | null {
-  if (!("error" in outcome) || codeOf(outcome) !== "RATE_LIMITED") return null;
-  return countOf(fieldsOf(outcome.error.data)["retryAfterMs"]) ?? RETRY_MS;
+  if (!("error" in outcome) || errorCodeName(outcome) !== "RATE_LIMITED") return null;
+  return asInteger(asFields(outcome.error.data)["retryAfterMs"]) ?? RETRY_MS;
 }
 
 /** Returns the error for a call whose response was lost. */
@@ -37,5 +37,5 @@ export function tooLarge(): { readonly error: RpcError } {
 
 /** Marks a version conflict as uncertain: an earlier attempt of the same write may have caused it. */
 export function withUnknownOutcome({ error }: { readonly error: RpcError }): { readonly error: RpcError } {
-  return { error: { ...error, data: { ...fieldsOf(error.data), outcomeUnknown: true } } };
+  return { error: { ...error, data: { ...asFields(error.data), outcomeUnknown: true } } };
 }

@@ -1,6 +1,6 @@
 import type { OpenCall } from "./open-calls.ts";
 import type { RestoringCall } from "./open-resources.ts";
-import { codeOf, retryDelayOf } from "./rejection.ts";
+import { errorCodeName, retryDelayOf } from "./rejection.ts";
 import type { Fields, Outcome } from "./rpc-message.ts";
 
 /** Side effects of a restoration. */
@@ -63,7 +63,7 @@ export class Restoration {
         return;
       }
       // The connection is about to close. Restore on the next one.
-      if (codeOf(outcome) === "SHUTTING_DOWN") return;
+      if (errorCodeName(outcome) === "SHUTTING_DOWN") return;
       const { note, instead } = restoring.answered(outcome) ?? {};
       if (note !== undefined) this.#ports.note(note);
       if (instead !== undefined) {

@@ -45,7 +45,7 @@ export function readMessage(text: string): RpcMessage {
 
 /** Returns the ID in a `$/cancel_request`; null if it has none. Pure. @param text the original message */
 export function cancelledId(params: unknown, text: string): IdText | null {
-  return idText(fieldsOf(params)["requestId"], text, (message) => fieldsOf(message["params"])["requestId"]);
+  return idText(asFields(params)["requestId"], text, (message) => asFields(message["params"])["requestId"]);
 }
 
 /** Returns the JSON of a call. */
@@ -65,17 +65,17 @@ export function answerText(id: IdText, outcome: Outcome): string {
 }
 
 /** Returns the fields of an object; none if the value is not an object. */
-export function fieldsOf(value: unknown): Readonly<Fields> {
+export function asFields(value: unknown): Readonly<Fields> {
   return isFields(value) ? value : {};
 }
 
 /** Returns a string; undefined if the value is not a string. */
-export function textOf(value: unknown): string | undefined {
+export function asString(value: unknown): string | undefined {
   return typeof value === "string" ? value : undefined;
 }
 
 /** Returns an integer; undefined if the value is not a safe integer. */
-export function countOf(value: unknown): number | undefined {
+export function asInteger(value: unknown): number | undefined {
   return Number.isSafeInteger(value) ? (value as number) : undefined;
 }
 

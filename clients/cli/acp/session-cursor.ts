@@ -1,7 +1,7 @@
-import { countOf, type Fields, fieldsOf, textOf } from "./rpc-message.ts";
+import { asFields, asInteger, asString, type Fields } from "./rpc-message.ts";
 
 /** Maximum number of updates without `seq` that are kept. No single event causes more. */
-const KEPT_UNPLACED = 64;
+const MAX_UPDATES_WITHOUT_SEQ = 64;
 
 /** The position in a session's log up to which the editor has received updates. */
 export class SessionCursor {
@@ -35,10 +35,10 @@ export class SessionCursor {
 
   /** The session was opened. @param result the response to the call */
   opened(result: unknown): void {
-    const { epoch, lastSeq, resume } = fieldsOf(fieldsOf(result)["_meta"]);
+    const { epoch, lastSeq, resume } = asFields(asFields(result)["_meta"]);
     const isOfOtherLog = resume === "reset" && !this.#hasMoved;
-    this.#epoch = textOf(epoch) ?? this.#epoch;
-    this.#seq = Math.max(isOfOtherLog ? 0 : (this.#seq ?? 0), countOf(lastSeq) ?? 0);
+    this.#epoch = asString(epoch) ?? this.#epoch;
+    this.#seq = Math.max(isOfOtherLog ? 0 : (this.#seq ?? 0), asInteger(lastSeq) ?? 0);
   }
 
   /** The editor has started a turn. @param name its `clientTurnId` or `turnId` */
@@ -61,9 +61,9 @@ export class SessionCursor {
    * @returns whether the update is new to the editor
    */
   take(params: unknown, isPast: boolean): boolean {
-    const { update, _meta } = fieldsOf(params);
-    const meta = { ...fieldsOf(_meta), ...fieldsOf(fieldsOf(update)["_meta"]) };
-    const seq = countOf(meta["seq"]);
+    const { update, _meta } = asFields(params);
+    const meta = { ...asFields(_meta), ...asFields(asFields(update)["_meta"]) };
+    const seq = asInteger(meta["seq"]);
     if (seq === undefined) {
       if (!this.#isNew(JSON.stringify(params))) return false;
     } else {
@@ -73,12 +73,12 @@ export class SessionCursor {
       this.#unplaced = [];
       this.#expected = [];
     }
-    return isPast || !this.#isOwnText(fieldsOf(update), meta);
+    return isPast || !this.#isOwnText(asFields(update), meta);
   }
 
   #isNew(update: string): boolean {
     this.#unplaced.push(update);
-    if (this.#unplaced.length > KEPT_UNPLACED) this.#unplaced.shift();
+    if (this.#unplaced.length > MAX_UPDATES_WITHOUT_SEQ) this.#unplaced.shift();
     const place = this.#expected.indexOf(update);
     this.#expected = place === -1 ? [] : this.#expected.slice(place + 1);
     return place === -1;

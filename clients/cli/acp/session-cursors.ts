@@ -1,5 +1,5 @@
 import type { OpenCall } from "./open-calls.ts";
-import { type Fields, fieldsOf, textOf } from "./rpc-message.ts";
+import { asFields, asString, type Fields } from "./rpc-message.ts";
 import { SessionCursor } from "./session-cursor.ts";
 
 /** A session being opened by a call of the editor. */
@@ -16,13 +16,13 @@ export class SessionCursors {
   /** A `session/load` or `session/resume` is sent, for the first time or again. */
   began(call: OpenCall): void {
     if (this.#openingOf(call) === undefined)
-      this.#opening.set(sessionIdOf(call.params), { call, cursor: new SessionCursor(fieldsOf(call.params)) });
+      this.#opening.set(sessionIdOf(call.params), { call, cursor: new SessionCursor(asFields(call.params)) });
   }
 
   /** A `session/new`, `session/load` or `session/resume` has succeeded. */
   opened(call: OpenCall, result: unknown): void {
-    const params = fieldsOf(call.params);
-    const sessionId = textOf(params["sessionId"]) ?? sessionIdOf(result);
+    const params = asFields(call.params);
+    const sessionId = asString(params["sessionId"]) ?? sessionIdOf(result);
     const cursor = this.#openingOf(call)?.cursor ?? new SessionCursor(params);
     this.failed(call);
     cursor.opened(result);
@@ -89,5 +89,5 @@ export class SessionCursors {
 
 /** Returns the session ID in parameters; empty if there is none. */
 export function sessionIdOf(params: unknown): string {
-  return textOf(fieldsOf(params)["sessionId"]) ?? "";
+  return asString(asFields(params)["sessionId"]) ?? "";
 }

@@ -6,7 +6,7 @@ import type { OptionValues } from "../command-line.ts";
 import { UsageError } from "../errors.ts";
 import { print, printBody, printEach, type Result, styleOf } from "../output.ts";
 import { COMMON } from "../shared-options.ts";
-import { timeOf } from "../time-option.ts";
+import { readTime } from "../time-option.ts";
 
 const DEFAULT_LIMIT = 50;
 /** Number of earlier entries that `--follow` begins with. */
@@ -44,7 +44,7 @@ export const COMMANDS = [
       "Prints the newest entries first. Times are UTC. Needs the permission audit:read. docs/guides/audit.md describes the entries and their types.",
     options: AUDIT_OPTIONS,
     async run({ options, rest }) {
-      const filter = filterOf(options, Date.now());
+      const filter = readFilter(options, Date.now());
       if (options.csv) {
         if (options.json || options.follow || options.limit !== undefined) {
           throw new UsageError("--csv prints all entries. Omit --json, --follow and --limit.");
@@ -99,15 +99,15 @@ async function printTable(entries: readonly AuditEntry[]): Promise<(entry: Audit
 }
 
 /** @throws UsageError */
-function filterOf(options: AuditOptions, now: number): Filter {
+function readFilter(options: AuditOptions, now: number): Filter {
   const { actor } = options;
   const values = {
     type: options.type.join(",") || undefined,
     subject: options.subject,
     actor: actor === undefined || actor === "system" || actor.includes(":") ? actor : `user:${actor}`,
     search: options.search,
-    from: timeOf("from", options.from, now),
-    to: timeOf("to", options.to, now),
+    from: readTime("from", options.from, now),
+    to: readTime("to", options.to, now),
   };
   return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined));
 }

@@ -52,7 +52,7 @@ export const COMMANDS = [
       return listing(
         found,
         ["ID", "STATE", "NEXT RUN (UTC)", "LAST RUN", "NAME"],
-        rowOf,
+        automationRow,
         "No automations. Create one with: diminuendo automations create",
       );
     },
@@ -69,7 +69,7 @@ export const COMMANDS = [
         body: {
           name,
           prompt,
-          triggers: triggersOf(options),
+          triggers: readTriggers(options),
           ...readSettings(options),
           policy: readPolicy(options),
           ...(agentType === undefined ? {} : { agentType }),
@@ -241,7 +241,7 @@ function defined(automation: Automation, done: "Created" | "Changed"): Result {
   return { json: automation, note: `${done} the automation.${next}${url}`, text: id };
 }
 
-function triggersOf(options: OptionValues<typeof CREATE_OPTIONS>): AutomationTrigger[] {
+function readTriggers(options: OptionValues<typeof CREATE_OPTIONS>): AutomationTrigger[] {
   const timeZone = options["time-zone"] ?? Intl.DateTimeFormat().resolvedOptions().timeZone;
   const { every: seconds, event: types } = options;
   return [
@@ -251,18 +251,18 @@ function triggersOf(options: OptionValues<typeof CREATE_OPTIONS>): AutomationTri
   ];
 }
 
-function rowOf({ id, state, nextRunAt, lastRun, name }: Automation): string[] {
+function automationRow({ id, state, nextRunAt, lastRun, name }: Automation): string[] {
   return [id, state, nextRunAt === undefined ? "" : utc(nextRunAt), lastRun?.status ?? "", oneLine(name, TEXT_LENGTH)];
 }
 
 function runRow({ id, status, cause, plannedAt, sessionId, error, answer, heldBy, retriedBy, github }: RecordedRun): string[] {
   const result = heldBy === undefined ? (error?.message ?? answer ?? "") : HOLDS[heldBy];
   const shown = retriedBy === undefined ? status : `${status}, repeated`;
-  return [id, shown, cause, utc(plannedAt), sessionId ?? "", postOf(github) ?? oneLine(result, TEXT_LENGTH)];
+  return [id, shown, cause, utc(plannedAt), sessionId ?? "", githubPostText(github) ?? oneLine(result, TEXT_LENGTH)];
 }
 
 /** Returns the page of a result at GitHub, or why it is not there; undefined if there is nothing to post. */
-function postOf(post: GithubPost | undefined): string | undefined {
+function githubPostText(post: GithubPost | undefined): string | undefined {
   if (post === undefined || post.status === "skipped") return undefined;
   const { status, url = "", message } = post;
   return oneLine(status === "posted" ? url : `GitHub: ${status}. ${message ?? ""}`, 2 * TEXT_LENGTH);

@@ -1,7 +1,7 @@
 import type { Budget, RestClient, SpendingLimits, TenantBudget } from "#sdk";
 import { columns } from "../../../packages/text-files/columns.ts";
 import { enteredAmount } from "../../shared/price-amounts.ts";
-import { priceOf } from "../agent-list.ts";
+import { formatPrice } from "../agent-list.ts";
 import { command } from "../command.ts";
 import { UsageError } from "../errors.ts";
 import { memberNames, type NameOf } from "../member-names.ts";
@@ -18,8 +18,8 @@ export const COMMANDS = [
     async run({ rest }) {
       const { body } = await rest.billing.readBudget();
       const nameOf = await memberNames(rest, Object.keys(body.members ?? {}));
-      const table = columns([["FOR", "DAY", "SOFT", "MONTH", "SOFT"], ...rowsOf(body, nameOf)], process.stdout.columns);
-      const prices = Object.entries(body.prices ?? {}).map(([agentType, price]) => [agentType, priceOf(price)]);
+      const table = columns([["FOR", "DAY", "SOFT", "MONTH", "SOFT"], ...budgetRows(body, nameOf)], process.stdout.columns);
+      const prices = Object.entries(body.prices ?? {}).map(([agentType, price]) => [agentType, formatPrice(price)]);
       const priceTable = prices.length === 0 ? [] : [columns([["AGENT", "CREDITS (TOKENS PER 1,000)"], ...prices], process.stdout.columns)];
       return { json: body, text: [table, ...priceTable, ...coverageOf(body)].join("\n\n") };
     },
@@ -103,7 +103,7 @@ async function changeBudget(
 
 function priceIn({ prices }: Budget, agentType: string): string {
   const price = prices?.[agentType];
-  return price === undefined ? "none" : priceOf(price);
+  return price === undefined ? "none" : formatPrice(price);
 }
 
 /** Describes what happens to the turns of agents without a price. Empty if there are none, and none would be rejected. */
@@ -113,7 +113,7 @@ function coverageOf({ uncoveredAgents, rejectUncovered }: TenantBudget): string[
   return [`Not covered: ${uncoveredAgents.join(", ")}. Their turns ${effect}. Set a price with: diminuendo billing price AGENT`];
 }
 
-function rowsOf({ tenant, eachMember, members = {} }: Budget, nameOf: NameOf): string[][] {
+function budgetRows({ tenant, eachMember, members = {} }: Budget, nameOf: NameOf): string[][] {
   const row = (name: string, { day, month }: SpendingLimits = {}) => [
     name,
     ...[day?.hard, day?.soft, month?.hard, month?.soft].map((amount) => amount ?? "-"),

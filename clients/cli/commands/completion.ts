@@ -30,12 +30,12 @@ export const COMMANDS = [
 /** Returns all places with something to complete, the most specific first. */
 function contextsOf(commands: readonly Command[]): CompletionContext[] {
   return [
-    ...commands.flatMap(placesOf),
-    ...[...groupsOf(commands), ""].map((group) => ({ after: group, option: null, choices: membersOf(commands, group) })),
+    ...commands.flatMap(commandContexts),
+    ...[...groupsOf(commands), ""].map((group) => ({ after: group, option: null, choices: groupChoices(commands, group) })),
   ];
 }
 
-function placesOf({ name, options, arguments: known = [] }: Command): CompletionContext[] {
+function commandContexts({ name, options, arguments: known = [] }: Command): CompletionContext[] {
   const values = Object.entries(options).flatMap(([option, { choices }]): CompletionContext[] =>
     choices === undefined ? [] : [{ after: name, option: `--${option}`, choices: choices.map((choice) => [choice, ""]) }],
   );
@@ -45,7 +45,7 @@ function placesOf({ name, options, arguments: known = [] }: Command): Completion
 }
 
 /** Returns the words that may follow those of a group, or begin a command. */
-function membersOf(commands: readonly Command[], group: string): CompletionContext["choices"] {
+function groupChoices(commands: readonly Command[], group: string): CompletionContext["choices"] {
   const names = commands.map(({ name, about }) => [name, about] as const);
   const groups = groupsOf(commands).map((name) => [name, `commands for ${name}`] as const);
   return [...names, ...groups].flatMap(([name, about]) => {

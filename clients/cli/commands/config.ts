@@ -32,7 +32,7 @@ export const COMMANDS = [
     arguments: [{ name: "KEY", isOptional: true }],
     options: { ...SCOPE_OPTIONS, ...COMMON },
     async run({ args: [key], options, rest, withConfig }) {
-      const target = await targetOf(rest, options);
+      const target = await readTarget(rest, options);
       return withConfig(async (config) => {
         if (key === "") {
           const { items } = await config.list(target);
@@ -59,7 +59,7 @@ export const COMMANDS = [
       ...COMMON,
     },
     async run({ args: [key, text], options, rest, withConfig }) {
-      const target = { ...(await targetOf(rest, options)), key };
+      const target = { ...(await readTarget(rest, options)), key };
       const isRemoved = options.delete;
       if (isRemoved !== (text === "") && !options.text) throw new UsageError("Give either a VALUE or --delete.");
       return withConfig(async (config) => {
@@ -77,7 +77,7 @@ export const COMMANDS = [
     options: { ...SCOPE_OPTIONS, ...COMMON },
     /** Prints changes until the process ends. The client reconnects and misses none. */
     async run({ options, rest, withConfig }) {
-      const target = await targetOf(rest, options);
+      const target = await readTarget(rest, options);
       return withConfig(async (config) => {
         const changes: ConfigSubscription = config.subscribe(target);
         await changes.opened;
@@ -93,7 +93,7 @@ export const COMMANDS = [
 ];
 
 /** @throws UsageError */
-async function targetOf(rest: RestClient, { scope = "user", id }: OptionValues<typeof SCOPE_OPTIONS>): Promise<Target> {
+async function readTarget(rest: RestClient, { scope = "user", id }: OptionValues<typeof SCOPE_OPTIONS>): Promise<Target> {
   const name = scope in ID_NAMES ? ID_NAMES[scope as keyof typeof ID_NAMES] : undefined;
   if ((name === undefined) !== (id === undefined)) {
     throw new UsageError(name === undefined ? `The scope ${scope} takes no --id.` : `The scope ${scope} needs --id.`);

@@ -31,7 +31,7 @@ export const COMMANDS = [
       return listing(
         found,
         ["NAME", "USED BY", "LAST USED", "CHANGED", "BY"],
-        (credential) => rowOf(credential, nameOf),
+        (credential) => credentialRow(credential, nameOf),
         `No credentials. Store one with: diminuendo credentials set${options.personal ? " --personal" : ""}`,
       );
     },
@@ -88,7 +88,7 @@ function resourceOf(rest: RestClient, { personal }: { personal?: boolean | undef
   return personal ? rest.personalCredentials : rest.credentials;
 }
 
-function rowOf({ name, usedBy, lastUsedAt = "never", updatedAt, updatedBy }: Credential, nameOf: NameOf): string[] {
+function credentialRow({ name, usedBy, lastUsedAt = "never", updatedAt, updatedBy }: Credential, nameOf: NameOf): string[] {
   const day = (time: string) => time.slice(0, 10);
   return [name, usedBy.join(", ") || "nothing", day(lastUsedAt), day(updatedAt), nameOf(updatedBy)].map((text) =>
     oneLine(text, NAME_LENGTH),

@@ -46,7 +46,7 @@ export const COMMANDS = [
       ...COMMON,
     },
     async run({ args: [name], options, rest }) {
-      const unset = (options.unset ?? []).map(fieldOf);
+      const unset = (options.unset ?? []).map(ruleField);
       const given = {
         ...Object.fromEntries(
           Object.entries(FIELDS).map(([option, field]) => [field, options[option as keyof typeof options] || undefined]),
@@ -83,7 +83,7 @@ export const COMMANDS = [
   }),
 ];
 
-function fieldOf(option: string): keyof DirectoryRules {
+function ruleField(option: string): keyof DirectoryRules {
   const field = Object.hasOwn(FIELDS, option) ? FIELDS[option] : undefined;
   if (field === undefined) throw new UsageError(`--unset takes one of: ${Object.keys(FIELDS).join(", ")}.`);
   return field;

@@ -2,7 +2,7 @@ import { writeFile } from "node:fs/promises";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import { CommandError } from "../errors.ts";
-import { files } from "../listings.ts";
+import { formatFiles } from "../listings.ts";
 import { printable, styleOf } from "../output.ts";
 import { COMMON, OUTPUT_OPTION, SESSION } from "../shared-options.ts";
 
@@ -16,7 +16,7 @@ export const COMMANDS = [
     async run({ args: [sessionId, path], rest }) {
       const entries = await collect(rest.sessionFiles.list({ sessionId, path }));
       if (entries.length === 0) return { json: entries, note: "No files." };
-      return { json: entries, text: files(entries, styleOf(process.stdout)) };
+      return { json: entries, text: formatFiles(entries, styleOf(process.stdout)) };
     },
   }),
   command({

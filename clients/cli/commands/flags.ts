@@ -18,7 +18,7 @@ export const COMMANDS = [
       return listing(
         flags,
         ["NAME", "PERCENTAGE", "ON FOR", "OFF FOR", "DESCRIPTION"],
-        rowOf,
+        flagRow,
         "No flags. Create one with: diminuendo flags set",
       );
     },
@@ -100,6 +100,6 @@ function exceptionsOf({ onFor, offFor }: Pick<Flag, "onFor" | "offFor"> = {}): s
   return `${onFor === undefined ? "" : `; always on for ${onFor.join(", ")}`}${offFor === undefined ? "" : `; always off for ${offFor.join(", ")}`}`;
 }
 
-function rowOf({ name, percentage, onFor = ["-"], offFor = ["-"], description = "" }: Flag): string[] {
+function flagRow({ name, percentage, onFor = ["-"], offFor = ["-"], description = "" }: Flag): string[] {
   return [name, String(percentage), onFor.join(" "), offFor.join(" "), oneLine(description, TEXT_LENGTH)];
 }

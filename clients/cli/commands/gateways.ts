@@ -34,7 +34,7 @@ export const COMMANDS = [
         String(gateway.runningTurns ?? "-"),
         gateway.owns.map(({ kind, count }) => `${kind}:${count}`).join(" ") || "-",
         gateway.version,
-        timeOf(gateway.startedAt),
+        formatTime(gateway.startedAt),
         gateway.lastBeatAt.slice(11, 19),
         gateway.address ?? "-",
       ]);
@@ -75,7 +75,7 @@ export const COMMANDS = [
         move.id,
         move.tenantId ?? "-",
         move.to.name,
-        timeOf(move.movedAt),
+        formatTime(move.movedAt),
       ]);
     },
   }),
@@ -139,7 +139,7 @@ async function running(gateways: Gateways, text: string): Promise<GatewayStatus>
 
 function takeoverRow({ gateway, cause, endedAt, receivers }: Takeover): string[] {
   const takers = receivers.map(({ name, count }) => `${name} (${count})`).join(", ");
-  return [timeOf(endedAt), gateway.name, gateway.id.slice(0, 8), cause, takers || "-"];
+  return [formatTime(endedAt), gateway.name, gateway.id.slice(0, 8), cause, takers || "-"];
 }
 
 /** Reports items as a table whose cells are safe to print. */
@@ -147,6 +147,6 @@ function table<Item>(items: Item[], none: string, heads: string[], rowOf: (item:
   return listing(items, heads, (item) => rowOf(item).map((cell) => oneLine(cell, TEXT_LENGTH)), none);
 }
 
-function timeOf(instant: string): string {
+function formatTime(instant: string): string {
   return instant.slice(0, 19).replace("T", " ");
 }

@@ -22,7 +22,7 @@ export const COMMANDS = [
     async run({ options, rest }) {
       const { limit = DEFAULT_LIMIT } = options;
       const found = await collect(rest.inbox.list({ limit: Math.min(limit, MAX_PAGE), archived: options.archived }), limit);
-      return listing(found, ["ID", "STATE", "TIME (UTC)", "ABOUT", "TEXT"], rowOf, "No notifications.");
+      return listing(found, ["ID", "STATE", "TIME (UTC)", "ABOUT", "TEXT"], inboxRow, "No notifications.");
     },
   }),
   command({
@@ -50,7 +50,7 @@ export const COMMANDS = [
   }),
 ];
 
-function rowOf({ itemId, readAt, closedAt, createdAt, title, text }: InboxEntry): string[] {
+function inboxRow({ itemId, readAt, closedAt, createdAt, title, text }: InboxEntry): string[] {
   const state = closedAt !== null ? "done" : readAt === null ? "unread" : "read";
   return [itemId, state, createdAt.slice(0, 16).replace("T", " "), oneLine(title, TEXT_LENGTH), oneLine(text, TEXT_LENGTH)];
 }

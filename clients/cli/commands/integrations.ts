@@ -2,7 +2,7 @@ import type { Integration, NewIntegration } from "#sdk";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import { listing } from "../output.ts";
-import { secretIn } from "../secret-file.ts";
+import { readSecretFile } from "../secret-file.ts";
 import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
 
@@ -33,7 +33,7 @@ export const COMMANDS = [
     options: COMMON,
     async run({ rest }) {
       const found = await collect(rest.integrations.list());
-      return listing(found, ["SERVICE", "STATE", "ACCOUNT"], rowOf);
+      return listing(found, ["SERVICE", "STATE", "ACCOUNT"], integrationRow);
     },
   }),
   command({
@@ -62,7 +62,7 @@ export const COMMANDS = [
       const request: NewIntegration = {};
       for (const [option, field] of SECRETS) {
         const file = options[option];
-        if (file !== undefined) request[field] = secretIn(option, file);
+        if (file !== undefined) request[field] = readSecretFile(option, file);
       }
       for (const [option, field] of SETTINGS) {
         const value = options[option];
@@ -85,7 +85,7 @@ export const COMMANDS = [
   }),
 ];
 
-function rowOf({ name, connected, account = "", failure }: Integration): string[] {
+function integrationRow({ name, connected, account = "", failure }: Integration): string[] {
   const state = failure === undefined ? (connected ? "connected" : "not connected") : `failing: ${failure.message}`;
   return [name, state, account].map((text) => oneLine(text, TEXT_LENGTH));
 }

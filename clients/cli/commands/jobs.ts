@@ -35,7 +35,7 @@ export const COMMANDS = [
         ...(type === undefined ? {} : { type }),
       };
       const found = await collect(rest.jobs.list(filter), limit);
-      return listing(found, ["ID", "TYPE", "STATE", "ADDED (UTC)", "DETAILS"], rowOf, "No jobs.");
+      return listing(found, ["ID", "TYPE", "STATE", "ADDED (UTC)", "DETAILS"], jobRow, "No jobs.");
     },
   }),
   command({
@@ -97,7 +97,7 @@ function jobResult(job: Job): Result {
   return { json: job, text: columns(rows.flatMap(([name, value]) => (value === undefined ? [] : [[name, oneLine(value, TEXT_LENGTH)]]))) };
 }
 
-function rowOf(job: Job): string[] {
+function jobRow(job: Job): string[] {
   const { id, type, state, createdAt, message, error } = job;
   const details = state === "running" ? `${percent(job)} ${message ?? ""}` : (error ?? message ?? "");
   return [id, type, state, createdAt.slice(0, 16).replace("T", " "), oneLine(details.trim(), TEXT_LENGTH)];

@@ -20,7 +20,7 @@ export const COMMANDS = [
       return listing(
         found,
         ["ID", "NAME", "LAST USED", "EXPIRES", "PERMISSIONS"],
-        rowOf,
+        keyRow,
         "No API keys. Create one with: diminuendo keys create",
       );
     },
@@ -87,10 +87,10 @@ function keyResult(key: ApiKey & { key: string }): Result {
   return { json: key, note: "Store this key now. It is not shown again.", text: key.key };
 }
 
-function rowOf({ id, name, lastUsedAt, expiresAt, permissions }: ApiKey): string[] {
-  return [id, oneLine(name, NAME_LENGTH), dayOf(lastUsedAt), dayOf(expiresAt), permissions.join(" ")];
+function keyRow({ id, name, lastUsedAt, expiresAt, permissions }: ApiKey): string[] {
+  return [id, oneLine(name, NAME_LENGTH), formatDay(lastUsedAt), formatDay(expiresAt), permissions.join(" ")];
 }
 
-function dayOf(time: string | undefined): string {
+function formatDay(time: string | undefined): string {
   return time?.slice(0, 10) ?? "never";
 }

@@ -26,7 +26,12 @@ export const COMMANDS = [
     async run({ options, rest }) {
       const owner = ownerOf(options);
       const found = await collect("sessionId" in owner ? rest.sessionMcpServers.list(owner) : rest.agentMcpServers.list(owner));
-      return listing(found, ["NAME", "TYPE", "SERVER", "SECRETS", "SET FOR"], rowOf, "No MCP servers. Add one with: diminuendo mcp add");
+      return listing(
+        found,
+        ["NAME", "TYPE", "SERVER", "SECRETS", "SET FOR"],
+        serverRow,
+        "No MCP servers. Add one with: diminuendo mcp add",
+      );
     },
   }),
   command({
@@ -90,6 +95,6 @@ function ownerOf({ session, agent }: OptionValues<typeof OWNER_OPTIONS>): { sess
   throw new UsageError("Give either --session or --agent.");
 }
 
-function rowOf({ name, type, command: program, origin, secretNames, source }: McpServer): string[] {
+function serverRow({ name, type, command: program, origin, secretNames, source }: McpServer): string[] {
   return [name, type, program ?? origin ?? "", secretNames.join(", "), source].map((text) => oneLine(text, TEXT_LENGTH));
 }

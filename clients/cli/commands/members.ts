@@ -79,7 +79,7 @@ export const COMMANDS = [
       );
       await rest.members.delete({ userId, ...(successor !== undefined && { successor }) });
       const remaining = before.filter((member) => member.userId !== leaver?.userId);
-      return { ...listing(remaining, HEADINGS, rowOf), note: `${held}Removed the member.` };
+      return { ...listing(remaining, HEADINGS, memberRow), note: `${held}Removed the member.` };
     },
   }),
   command({
@@ -108,7 +108,7 @@ async function holdingsOf(rest: RestClient, userId: string): Promise<Result> {
 /** Makes a change, and reports the members after it. */
 async function manage(withSocket: Clients["withSocket"], change: Change): Promise<Result> {
   const { members } = await withSocket((client) => client.manageMembers(change));
-  return listing(members, HEADINGS, rowOf);
+  return listing(members, HEADINGS, memberRow);
 }
 
 /** Returns the fields that assign a role. */
@@ -117,7 +117,7 @@ async function roleOf(rest: RestClient, name: string): Promise<Pick<Change, "rol
   return body.predefined ? { role: body.name as NonNullable<Change["role"]> } : { customRole: body.name };
 }
 
-function rowOf({ userId, role, customRole = role, email = "", emailUnverified, createdAt }: Member): string[] {
+function memberRow({ userId, role, customRole = role, email = "", emailUnverified, createdAt }: Member): string[] {
   const address = `${oneLine(email, TEXT_LENGTH)}${emailUnverified ? " (unconfirmed)" : ""}`;
   return [oneLine(userId, TEXT_LENGTH), customRole, address, createdAt.slice(0, 10)];
 }

@@ -19,7 +19,12 @@ export const COMMANDS = [
     options: COMMON,
     async run({ rest }) {
       const found = await collect(rest.projects.list());
-      return listing(found, ["ID", "AGENT", "NAME", "REPOSITORY"], rowOf, "No projects. Create one with: diminuendo projects create NAME");
+      return listing(
+        found,
+        ["ID", "AGENT", "NAME", "REPOSITORY"],
+        projectRow,
+        "No projects. Create one with: diminuendo projects create NAME",
+      );
     },
   }),
   command({
@@ -72,7 +77,7 @@ export const COMMANDS = [
   }),
 ];
 
-function rowOf({ id, agentType = "-", name, repository, source }: Project): string[] {
+function projectRow({ id, agentType = "-", name, repository, source }: Project): string[] {
   const place = source?.repositoryId ?? (repository && `${repository.owner}/${repository.name}`) ?? "-";
   const ref = (source ?? repository)?.ref;
   return [id, agentType, oneLine(name, NAME_LENGTH), oneLine(ref === undefined ? place : `${place}@${ref}`, NAME_LENGTH)];

@@ -1,7 +1,7 @@
 import type { NewPush, RestClient, SessionPullRequest } from "#sdk";
 import { columns } from "../../../packages/text-files/columns.ts";
 import { command } from "../command.ts";
-import { changesOf, committedWork, REPLACES_OPTION, sendCommit } from "../commit-options.ts";
+import { changesReader, committedWork, REPLACES_OPTION, sendCommit } from "../commit-options.ts";
 import { UsageError } from "../errors.ts";
 import { COMMON, SESSION } from "../shared-options.ts";
 import { harmless, oneLine } from "../style.ts";
@@ -68,7 +68,7 @@ async function push<Body>(
   { rest, sessionId, commit, replaces }: { rest: RestClient; sessionId: string; commit: string | undefined; replaces: string | undefined },
   send: (update: NewPush) => PromiseLike<{ readonly body: Body }>,
 ): Promise<{ json: Body; warning?: string }> {
-  const changes = changesOf(rest, sessionId);
+  const changes = changesReader(rest, sessionId);
   const { commit: chosen, ...warning } = commit === undefined ? committedWork(sessionId, await changes(), "pushed") : { commit };
   return { json: (await sendCommit({ commit: chosen, replaces }, changes, send)).body, ...warning };
 }

@@ -42,7 +42,7 @@ export const COMMANDS = [
     options: COMMON,
     async run({ rest }) {
       const found = await collect(rest.repositories.list());
-      const rowOf = (each: Repository) => [each.id, line(each.name), each.kind, stateOf(each), line(each.location)];
+      const rowOf = (each: Repository) => [each.id, line(each.name), each.kind, stateText(each), line(each.location)];
       return listing(
         found,
         ["ID", "NAME", "KIND", "STATE", "LOCATION"],
@@ -163,7 +163,7 @@ function timeLimitOf(seconds: string): number {
   return Number(seconds) * 1000;
 }
 
-function stateOf({ state, progress }: Repository): string {
+function stateText({ state, progress }: Repository): string {
   return progress === undefined ? state : `${state} ${progress}%`;
 }
 
@@ -173,7 +173,7 @@ function details(repository: Repository): Result {
     Name: repository.name,
     Kind: repository.kind,
     Location: repository.location,
-    State: stateOf(repository),
+    State: stateText(repository),
     Problem: repository.message,
     Branch: repository.defaultBranch,
     Uncommitted: repository.uncommittedFiles,

@@ -18,7 +18,7 @@ export const COMMANDS = [
     arguments: [ROOM, { name: "EVENT" }, { name: "DATA", isOptional: true }],
     options: COMMON,
     async run({ args: [roomId, event, json], rest }) {
-      const data = dataOf(json === "-" ? await text(process.stdin) : json);
+      const data = readEventData(json === "-" ? await text(process.stdin) : json);
       const { body } = await rest.rooms.trigger({ roomId, body: { event, data } });
       return { json: body, note: `Sent event ${body.seq}.` };
     },
@@ -75,7 +75,7 @@ function eventLine({ ts, from, event, data }: RoomEvent, style: Style): string {
 }
 
 /** @throws UsageError */
-function dataOf(json: string): unknown {
+function readEventData(json: string): unknown {
   if (json.trim() === "") return null;
   try {
     return JSON.parse(json);

@@ -39,7 +39,10 @@ export const COMMANDS = [
       if (found.length === 0) return { json: found, note: "No rooms. Create one with: diminuendo rooms create" };
       return {
         json: found,
-        text: table([["ID", "PEOPLE", "VISIBILITY", "NAME"], ...found.map((room) => [room.id, sizeOf(room), room.visibility, room.name])]),
+        text: table([
+          ["ID", "PEOPLE", "VISIBILITY", "NAME"],
+          ...found.map((room) => [room.id, occupancyText(room), room.visibility, room.name]),
+        ]),
       };
     },
   }),
@@ -58,16 +61,16 @@ export const COMMANDS = [
       const stateOf = ({ agentType }: RoomAgent) => agents.find((state) => state.agentType === agentType);
       const text = table([
         ["Name", room.name],
-        ...rowsOf("Description", room.description === undefined ? [] : [room.description]),
+        ...headedRows("Description", room.description === undefined ? [] : [room.description]),
         ["Visibility", room.predefined ? `${room.visibility}, predefined` : room.visibility],
-        ["People", sizeOf({ ...room, size: present.size })],
-        ...rowsOf("Events", room.events.map(eventLine)),
-        ...rowsOf(
+        ["People", occupancyText({ ...room, size: present.size })],
+        ...headedRows("Events", room.events.map(eventLine)),
+        ...headedRows(
           "Agents",
           room.agents.flatMap((agent) => agentLines(agent, stateOf(agent))),
         ),
-        ...rowsOf("Invited", room.members.map(nameOf)),
-        ...rowsOf(
+        ...headedRows("Invited", room.members.map(nameOf)),
+        ...headedRows(
           "Present",
           present.items.map(({ userId }) => nameOf(userId)),
         ),
@@ -153,11 +156,11 @@ function table(rows: readonly (readonly string[])[]): string {
 }
 
 /** Returns a row for each line, of which the first has the heading. */
-function rowsOf(heading: string, lines: readonly string[]): string[][] {
+function headedRows(heading: string, lines: readonly string[]): string[][] {
   return lines.map((each, index) => [index === 0 ? heading : "", each]);
 }
 
-function sizeOf({ size, maxSize }: Pick<Room, "maxSize"> & { size: number }): string {
+function occupancyText({ size, maxSize }: Pick<Room, "maxSize"> & { size: number }): string {
   return maxSize === undefined ? String(size) : `${size} of ${maxSize}`;
 }
 

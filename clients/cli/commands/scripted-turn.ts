@@ -11,11 +11,11 @@ import {
 import { advance, EMPTY_VIEW, paragraphBreak, type SessionView, separatesText } from "#sdk/view";
 import { failureText } from "../../shared/failure-text.ts";
 import { EXIT, type ExitCode } from "../exit-codes.ts";
-import { reasonOf } from "../failure.ts";
+import { errorText } from "../failure.ts";
 import { formatEvent } from "../format-event.ts";
 import { endAfter, printable, printJson, styleOf } from "../output.ts";
 import { harmless, oneLine } from "../style.ts";
-import { resultOf } from "./turn-result.ts";
+import { turnResult } from "./turn-result.ts";
 
 /** Signals that stop the turn and then end the process. */
 const SIGNALS = ["SIGINT", "SIGTERM"] as const;
@@ -81,7 +81,7 @@ export class ScriptedTurn {
     }
     const end = await turn.ended;
     this.#endLine();
-    if (this.#options.isJson) printJson({ ...resultOf(this.#session.id, this.#view.turns[0], end), context: this.#view.context });
+    if (this.#options.isJson) printJson({ ...turnResult(this.#session.id, this.#view.turns[0], end), context: this.#view.context });
     else if (end.type === "turn_error" && !process.stderr.isTTY) {
       process.stderr.write(`${harmless(failureText(end.message, this.#view.turns[0]))} (${end.code})\n`);
     }
@@ -145,7 +145,7 @@ export class ScriptedTurn {
 
   /** Somebody else may have answered already. */
   #answer(requestId: string, answer: Answer): void {
-    this.#session.answer(requestId, answer).catch((error: unknown) => this.report(reasonOf(error)));
+    this.#session.answer(requestId, answer).catch((error: unknown) => this.report(errorText(error)));
   }
 
   #write(text: string): void {

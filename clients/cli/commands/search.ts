@@ -8,7 +8,7 @@ import { memberNames, type NameOf } from "../member-names.ts";
 import { styleOf } from "../output.ts";
 import { COMMON } from "../shared-options.ts";
 import { harmless, type Style } from "../style.ts";
-import { timeOf } from "../time-option.ts";
+import { readTime } from "../time-option.ts";
 
 type Request = Parameters<RestClient["search"]["find"]>[0];
 
@@ -48,7 +48,7 @@ export const COMMANDS = [
     options: SEARCH_OPTIONS,
     async run({ args, options, rest }) {
       const { limit = DEFAULT_LIMIT } = options;
-      const request = { ...requestOf(args, options, Date.now()), limit: Math.min(limit, MAX_PAGE) };
+      const request = { ...searchRequest(args, options, Date.now()), limit: Math.min(limit, MAX_PAGE) };
       const page = await completePage(rest, request);
       const hits = [...page.items];
       if (hits.length < limit && page.nextCursor !== null) {
@@ -60,7 +60,7 @@ export const COMMANDS = [
         rest,
         hits.map(({ userId }) => userId),
       );
-      const text = hits.map((hit) => linesOf(hit, styleOf(process.stdout), nameOf)).join("\n\n");
+      const text = hits.map((hit) => hitLines(hit, styleOf(process.stdout), nameOf)).join("\n\n");
       const total = `${page.total}${page.truncated ? "+" : ""}`;
       const footer = page.total > hits.length ? { footer: `\n${hits.length} of ${total} results. Show more with --limit.` } : {};
       return { json: hits, text, ...footer, ...warning };
@@ -79,7 +79,7 @@ async function completePage(rest: RestClient, request: Request): Promise<SearchP
 }
 
 /** @throws UsageError */
-function requestOf(words: readonly string[], options: OptionValues<typeof SEARCH_OPTIONS>, now: number): Request {
+function searchRequest(words: readonly string[], options: OptionValues<typeof SEARCH_OPTIONS>, now: number): Request {
   const q = words.join(" ").trim();
   if (q === "") throw new UsageError("WORDS must not be empty.");
   const filters = {
@@ -89,13 +89,13 @@ function requestOf(words: readonly string[], options: OptionValues<typeof SEARCH
     agentType: options.agent,
     projectId: options.project,
     userId: options.user,
-    from: timeOf("from", options.from, now),
-    to: timeOf("to", options.to, now),
+    from: readTime("from", options.from, now),
+    to: readTime("to", options.to, now),
   };
   return { q, ...Object.fromEntries(Object.entries(filters).filter(([, value]) => value !== undefined)) };
 }
 
-function linesOf(
+function hitLines(
   { type, subject, sessionId, title, snippet, time, role, activity, userId, matchedBy }: SearchHit,
   style: Style,
   nameOf: NameOf,

@@ -1,7 +1,7 @@
 import type { ChangedFilePage, CommitSummary, DeliveryReceipt } from "#sdk";
 import { formatChangedFiles, formatPath, formatPaths, formatTotals } from "../changed-files.ts";
 import { command } from "../command.ts";
-import { changesOf, committedWork, REPLACES_OPTION, sendCommit } from "../commit-options.ts";
+import { changesReader, committedWork, REPLACES_OPTION, sendCommit } from "../commit-options.ts";
 import { UsageError } from "../errors.ts";
 import { printBody } from "../output.ts";
 import { COMMON, SESSION } from "../shared-options.ts";
@@ -100,14 +100,14 @@ export const COMMANDS = [
     async run({ args: [sessionId], options, rest }) {
       const { how = "branch", commit, replaces } = options;
       if (replaces !== undefined && how !== "branch") throw new UsageError("--replaces is only for --how branch.");
-      const changes = changesOf(rest, sessionId);
+      const changes = changesReader(rest, sessionId);
       const latest = (page: ChangedFilePage) =>
         how === "apply" ? { commit: page.checkpoint, ...warningOf(page) } : committedWork(sessionId, page, "delivered");
       const { commit: chosen, ...warning } = commit === undefined ? latest(await changes()) : { commit };
       const { body: receipt } = await sendCommit({ commit: chosen, replaces }, changes, (update) =>
         rest.sessionCommits.deliver({ sessionId, body: { ...update, how } }),
       );
-      return { json: receipt, note: noteOf(receipt), ...warning };
+      return { json: receipt, note: deliveryNote(receipt), ...warning };
     },
   }),
 ];
@@ -138,7 +138,7 @@ function warningOf({ warning, skipped = [] }: ChangedFilePage, further: readonly
   return lines.length === 0 ? {} : { warning: lines.join("\n") };
 }
 
-function noteOf({ how, branch = "", commit = "", unchanged }: DeliveryReceipt): string {
+function deliveryNote({ how, branch = "", commit = "", unchanged }: DeliveryReceipt): string {
   if (unchanged) return `Nothing has changed: the ${how === "apply" ? "folder" : `branch ${harmless(branch)}`} already has the work.`;
   if (how === "apply") return "Applied the work to the files of the folder.";
   return `${how === "merge" ? "Merged. " : ""}The branch ${harmless(branch)} of the folder is at ${commit.slice(0, SHORT_HASH)}.`;

@@ -56,7 +56,7 @@ export const COMMANDS = [
         rest,
         found.map(({ createdBy }) => createdBy),
       );
-      const rows = found.map((session) => rowOf(session, nameOf));
+      const rows = found.map((session) => privateSessionRow(session, nameOf));
       return { json: found, text: columns([["ID", "CREATOR", "AGENT", "UPDATED (UTC)", "TOKENS", "COST"], ...rows]) };
     },
   }),
@@ -84,7 +84,7 @@ async function access(rest: RestClient, session: Session): Promise<Result> {
   return { json: session, text: columns(rows) };
 }
 
-function rowOf(
+function privateSessionRow(
   { id, createdBy, agentType, updatedAt, usage: { inputTokens, outputTokens, cost } }: PrivateSession,
   nameOf: NameOf,
 ): string[] {

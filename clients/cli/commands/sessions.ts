@@ -9,7 +9,7 @@ import { command } from "../command.ts";
 import { isConfirmed } from "../confirmation.ts";
 import { UsageError } from "../errors.ts";
 import { EXIT } from "../exit-codes.ts";
-import { history } from "../listings.ts";
+import { formatHistory } from "../listings.ts";
 import { memberNames } from "../member-names.ts";
 import { NEW_SESSION_OPTIONS, newSession } from "../new-session.ts";
 import { printBody, styleOf } from "../output.ts";
@@ -134,7 +134,7 @@ export const COMMANDS = [
         ["Updated", session.updatedAt],
         ["Usage", `${inputTokens} tokens in, ${outputTokens} out${cost === null ? "" : `, ${cost.amount} ${cost.currency}`}`],
       ]);
-      const text = `${style("bold", oneLine(session.name, NAME_LENGTH))}\n${facts}\n\n${history(page.items, style)}`;
+      const text = `${style("bold", oneLine(session.name, NAME_LENGTH))}\n${facts}\n\n${formatHistory(page.items, style)}`;
       return { json: { ...session, messages: page.items }, text };
     },
   }),

@@ -2,7 +2,7 @@ import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import { UsageError } from "../errors.ts";
 import { listing } from "../output.ts";
-import { secretIn } from "../secret-file.ts";
+import { readSecretFile } from "../secret-file.ts";
 import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
 
@@ -47,7 +47,7 @@ export const COMMANDS = [
         body: {
           issuer,
           clientId,
-          ...(secretFile === undefined ? {} : { clientSecret: secretIn("secret-file", secretFile) }),
+          ...(secretFile === undefined ? {} : { clientSecret: readSecretFile("secret-file", secretFile) }),
           ...(company === undefined ? {} : { company }),
           ...(role === undefined ? {} : { role }),
         },

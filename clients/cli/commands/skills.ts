@@ -56,9 +56,9 @@ export const COMMANDS = [
     async run({ args: [path], options, rest }) {
       const { skills } = rest;
       const replaced = options.replace;
-      const body = await formOf(path);
+      const body = await skillForm(path);
       const { body: skill } =
-        replaced === undefined ? await skills.create({ body }) : await skills.replace({ skillId: await idOf(rest, replaced), body });
+        replaced === undefined ? await skills.create({ body }) : await skills.replace({ skillId: await findSkillId(rest, replaced), body });
       const note =
         replaced === undefined
           ? `Added ${skill.name}. Agents get it after: diminuendo skills enable ${skill.name}`
@@ -73,7 +73,7 @@ export const COMMANDS = [
     arguments: [SKILL],
     options: COMMON,
     async run({ args: [name], rest }) {
-      await rest.skills.delete({ skillId: await idOf(rest, name) });
+      await rest.skills.delete({ skillId: await findSkillId(rest, name) });
       return { json: { name, deleted: true }, note: `Removed ${oneLine(name, TEXT_LENGTH)}.` };
     },
   }),
@@ -111,7 +111,7 @@ export const COMMANDS = [
 ];
 
 async function change(rest: RestClient, name: string, options: ScopeOptions, action: "enable" | "disable" | "reset"): Promise<Result> {
-  const skillId = await idOf(rest, name);
+  const skillId = await findSkillId(rest, name);
   const { body } = await rest.skills[action]({ skillId, body: scopeOf(options) });
   const where = options.session !== undefined ? "session" : options.project !== undefined ? "project" : "tenant";
   return { json: body, note: `${body.name} is ${body.enabled ? "enabled" : "disabled"} for the ${where}.` };
@@ -128,13 +128,13 @@ function scopeOf(options: ScopeOptions): { projectId?: string; sessionId?: strin
 }
 
 /** Returns the ID of the skill with a name. @throws CommandError */
-async function idOf(rest: RestClient, name: string): Promise<string> {
+async function findSkillId(rest: RestClient, name: string): Promise<string> {
   for await (const skill of rest.skills.list({ limit: 200 })) if (skill.name === name || skill.id === name) return skill.id;
   throw new CommandError(`There is no skill ${oneLine(name, TEXT_LENGTH)}. List the skills with: diminuendo skills list`);
 }
 
 /** Returns a form with a ZIP archive, or with the files of a folder. @throws CommandError if there is no skill */
-async function formOf(given: string): Promise<FormData> {
+async function skillForm(given: string): Promise<FormData> {
   const path = resolve(given);
   const form = new FormData();
   const found = await stat(path).catch(() => null);

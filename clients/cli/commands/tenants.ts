@@ -39,7 +39,7 @@ export const COMMANDS = [
     async run({ options, rest }) {
       const { state } = options;
       const found = await collect(rest.tenants.list(state === undefined ? {} : { state }));
-      return listing(found, ["ID", "STATE", "MEMBERS", "SESSIONS", "NAME"], rowOf, "No tenants.");
+      return listing(found, ["ID", "STATE", "MEMBERS", "SESSIONS", "NAME"], tenantRow, "No tenants.");
     },
   }),
   command({
@@ -50,7 +50,7 @@ export const COMMANDS = [
     options: COMMON,
     async run({ args: [tenantId], rest }) {
       const { body } = await rest.tenants.read({ tenantId });
-      return { json: body, text: columns(factsOf(body), process.stdout.columns) };
+      return { json: body, text: columns(tenantFacts(body), process.stdout.columns) };
     },
   }),
   command({
@@ -141,7 +141,7 @@ export const COMMANDS = [
         await delay(PROGRESS_MS);
         ({ body: tenant } = await tenants.read({ tenantId }));
       }
-      return { json: tenant, note: `Purged the tenant ${tenant.id}: ${totalsOf(tenant)}.` };
+      return { json: tenant, note: `Purged the tenant ${tenant.id}: ${totalsText(tenant)}.` };
     },
   }),
 ];
@@ -152,7 +152,7 @@ async function move(rest: RestClient, tenantId: string, action: "suspend" | "res
 }
 
 function askForName(tenant: Tenant): Promise<string> {
-  const warning = `This permanently removes the tenant ${tenant.id}: ${totalsOf(tenant)}.`;
+  const warning = `This permanently removes the tenant ${tenant.id}: ${totalsText(tenant)}.`;
   return askToConfirm(`${warning}\nType its name, ${oneLine(tenant.name, TEXT_LENGTH)}, to confirm:`, "--name");
 }
 
@@ -163,36 +163,36 @@ function descriptionOf({ name, note }: OptionValues<typeof DESCRIPTION>): Tenant
 /** Reports a link on standard output, so that scripts can pass it on. */
 function linkResult(invitation: OwnerInvitation): Result {
   const { link, expiresAt } = invitation;
-  return { json: invitation, note: `Pass this link on to the first owner. It works once, until ${timeOf(expiresAt)}.`, text: link };
+  return { json: invitation, note: `Pass this link on to the first owner. It works once, until ${formatTime(expiresAt)}.`, text: link };
 }
 
-function rowOf({ id, state, totals, name }: Tenant): string[] {
+function tenantRow({ id, state, totals, name }: Tenant): string[] {
   const kept = state === "purged" ? undefined : totals;
   return [id, state, String(kept?.members ?? "-"), String(kept?.sessions ?? "-"), oneLine(name, TEXT_LENGTH)];
 }
 
-function factsOf(tenant: Tenant): string[][] {
+function tenantFacts(tenant: Tenant): string[][] {
   const { id, name, note, state, flags, purge: progress, createdAt, stateChangedAt } = tenant;
   const facts = {
     ID: id,
     Name: name,
-    State: `${state} since ${timeOf(stateChangedAt)}`,
+    State: `${state} since ${formatTime(stateChangedAt)}`,
     Step: [progress?.step, progress?.error].filter((part) => part !== undefined).join(": "),
-    Created: timeOf(createdAt),
-    [state === "purged" ? "Removed" : "Data"]: totalsOf(tenant),
+    Created: formatTime(createdAt),
+    [state === "purged" ? "Removed" : "Data"]: totalsText(tenant),
     Flags: flags.join(" "),
     Note: note,
   };
   return Object.entries(facts).flatMap(([label, value]) => (value === "" ? [] : [[label, oneLine(value, TEXT_LENGTH)]]));
 }
 
-function totalsOf({ totals }: Tenant): string {
+function totalsText({ totals }: Tenant): string {
   if (totals === undefined) return "its data cannot be counted";
   const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? "" : "s"}`;
   const { members, sessions, files, fileBytes } = totals;
   return `${counted(members, "member")}, ${counted(sessions, "session")}, ${counted(files, "file")} (${counted(fileBytes, "byte")})`;
 }
 
-function timeOf(instant: string): string {
+function formatTime(instant: string): string {
   return `${instant.slice(0, 16).replace("T", " ")} UTC`;
 }

@@ -10,7 +10,7 @@ import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import { CommandError, UsageError } from "../errors.ts";
 import { EXIT } from "../exit-codes.ts";
-import { reasonOf } from "../failure.ts";
+import { errorText } from "../failure.ts";
 import { localFile, saveDownload, showProgress, uploadLocalFile } from "../local-file.ts";
 import { withImportFile } from "../log-archive.ts";
 import { VISIBILITY_OPTION } from "../new-session.ts";
@@ -52,7 +52,7 @@ export const COMMANDS = [
         await discard(rest, file);
       }
       const saved = file === undefined ? [] : [`Saved ${path} (${sizeText(file.size)}).`];
-      return resultOf(ended, rest.exports.problems({ exportId: ended.id, ...PAGE }), saved);
+      return transferResult(ended, rest.exports.problems({ exportId: ended.id, ...PAGE }), saved);
     },
   }),
   command({
@@ -95,7 +95,7 @@ export const COMMANDS = [
       const ended = await follow(rest, body, async () => (await rest.imports.read({ importId: body.id })).body);
       await discard(rest, file);
       if (ended === null) return { exitCode: EXIT.interrupted };
-      return resultOf(ended, rest.imports.problems({ importId: ended.id, ...PAGE }), nextSteps(ended));
+      return transferResult(ended, rest.imports.problems({ importId: ended.id, ...PAGE }), nextSteps(ended));
     },
   }),
 ];
@@ -133,7 +133,7 @@ async function follow<View extends Export | Import>(rest: RestClient, begun: Vie
 async function cancel(rest: RestClient, jobId: string): Promise<null> {
   const outcome = await rest.jobs.cancel({ jobId }).then(
     () => "Cancelled.",
-    (error: unknown) => `The job ${jobId} was not cancelled: ${reasonOf(error)}`,
+    (error: unknown) => `The job ${jobId} was not cancelled: ${errorText(error)}`,
   );
   showProgress("");
   process.stderr.write(`${outcome}\n`);
@@ -169,11 +169,11 @@ async function download(rest: RestClient, { id: fileId, size, hash }: UploadedFi
 async function discard(rest: RestClient, { id: fileId }: UploadedFile): Promise<void> {
   await rest.files.delete({ fileId, permanent: true }).catch((error: unknown) => {
     if (error instanceof GatewayError && error.code === "FORBIDDEN") return;
-    process.stderr.write(`The gateway keeps its copy of the file until it expires: ${reasonOf(error)}\n`);
+    process.stderr.write(`The gateway keeps its copy of the file until it expires: ${errorText(error)}\n`);
   });
 }
 
-async function resultOf(ended: Export | Import, pages: AsyncIterable<TransferProblem>, notes: readonly string[]): Promise<Result> {
+async function transferResult(ended: Export | Import, pages: AsyncIterable<TransferProblem>, notes: readonly string[]): Promise<Result> {
   const problems = await collect(pages);
   const { state, report, error = "The job was cancelled." } = ended;
   const result = { json: { ...ended, problems }, exitCode: state === "done" && report?.errors === 0 ? EXIT.done : EXIT.failed };

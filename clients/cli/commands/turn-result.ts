@@ -2,12 +2,12 @@ import type { TurnEnd } from "#sdk";
 import { changeOf, type RequestItem, type TurnView, textOf } from "#sdk/view";
 
 /** Returns what `run --json` prints. Pure. */
-export function resultOf(sessionId: string, turn: TurnView | undefined, end: TurnEnd) {
+export function turnResult(sessionId: string, turn: TurnView | undefined, end: TurnEnd) {
   const { items = [], files = [], usage } = turn ?? {};
   return {
     sessionId,
     turnId: end.turnId,
-    outcome: OUTCOMES[end.type],
+    outcome: TURN_OUTCOMES[end.type],
     ...(end.type === "turn_complete" ? { stopReason: end.stopReason } : {}),
     ...(end.type === "turn_error" ? { error: { code: end.code, message: end.message, retryable: end.retryable } } : {}),
     text: textOf({ items }),
@@ -27,4 +27,4 @@ function requestResult({ request, answer }: RequestItem) {
   return { question: request?.question, dismissed: answer?.type !== "question_answered" || answer.dismissed };
 }
 
-const OUTCOMES = { turn_complete: "complete", turn_stopped: "stopped", turn_error: "failed" } as const;
+const TURN_OUTCOMES = { turn_complete: "complete", turn_stopped: "stopped", turn_error: "failed" } as const;

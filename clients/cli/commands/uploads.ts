@@ -72,7 +72,7 @@ export const COMMANDS = [
     arguments: [FILE],
     options: { ...OUTPUT_OPTION, ...COMMON },
     async run({ args: [name], options, rest }) {
-      const { body: response } = await rest.files.content({ fileId: await idOf(name, rest.files.list(PAGE)) });
+      const { body: response } = await rest.files.content({ fileId: await findId(name, rest.files.list(PAGE)) });
       const { output } = options;
       if (output !== undefined) await saveDownload((response.body ?? []) as AsyncIterable<Uint8Array>, output);
       else if (!process.stdout.isTTY || response.headers.get("content-type")?.startsWith("text/")) await printBody(response);
@@ -95,7 +95,7 @@ export const COMMANDS = [
     async run({ args: [name], options, rest }) {
       const { minutes } = options;
       if (minutes !== undefined && minutes > LINK_MINUTES) throw new UsageError(`--minutes must be at most ${LINK_MINUTES}.`);
-      const fileId = await idOf(name, rest.files.list(PAGE));
+      const fileId = await findId(name, rest.files.list(PAGE));
       const { body } = await rest.files.sign({ fileId, body: minutes === undefined ? {} : { expiresInSeconds: minutes * 60 } });
       return { json: body, text: body.url };
     },
@@ -110,7 +110,7 @@ export const COMMANDS = [
     async run({ args: [name], options, rest }) {
       const { permanent } = options;
       const deleted = permanent ? [rest.files.list({ ...PAGE, deleted: true })] : [];
-      const id = await idOf(name, rest.files.list(PAGE), ...deleted, rest.uploads.list(PAGE));
+      const id = await findId(name, rest.files.list(PAGE), ...deleted, rest.uploads.list(PAGE));
       const outcome = await deleteFileOrUpload(rest, id, permanent);
       return { json: { id, deleted: true }, note: `${outcome}` };
     },
@@ -123,7 +123,7 @@ export const COMMANDS = [
     options: COMMON,
     async run({ args: [name], rest }) {
       const { files } = rest;
-      const { body } = await files.restore({ fileId: await idOf(name, files.list({ ...PAGE, deleted: true })) });
+      const { body } = await files.restore({ fileId: await findId(name, files.list({ ...PAGE, deleted: true })) });
       return { json: body, note: `Restored ${oneLine(body.name, NAME_LENGTH)}.` };
     },
   }),
@@ -163,7 +163,7 @@ async function deleteFileOrUpload(rest: RestClient, id: string, permanent: boole
 }
 
 /** Returns the ID that a name or ID stands for. @throws CommandError unless exactly one item of the lists has the name */
-async function idOf(given: string, ...lists: AsyncIterable<Named>[]): Promise<string> {
+async function findId(given: string, ...lists: AsyncIterable<Named>[]): Promise<string> {
   if (ID.test(given)) return given;
   const found = (await Promise.all(lists.map((list) => collect(list)))).flat().filter(({ name }) => name === given.normalize("NFC"));
   const [first, second] = found;

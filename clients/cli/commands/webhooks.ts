@@ -19,7 +19,7 @@ export const COMMANDS = [
     options: COMMON,
     async run({ rest }) {
       const found = await collect(rest.webhooks.list());
-      return listing(found, ["ID", "STATE", "TYPES", "URL"], rowOf, "No webhooks. Create one with: diminuendo webhooks create");
+      return listing(found, ["ID", "STATE", "TYPES", "URL"], webhookRow, "No webhooks. Create one with: diminuendo webhooks create");
     },
   }),
   command({
@@ -142,20 +142,20 @@ async function change(rest: RestClient, webhookId: string, enabled: boolean): Pr
 /** Reports the last attempt. A failed one is a failure of the command. */
 function lastAttempt(delivery: WebhookDelivery): Result {
   const failed = delivery.attempts.at(-1)?.error !== undefined;
-  return { json: delivery, text: resultOf(delivery), exitCode: failed ? EXIT.failed : EXIT.done };
+  return { json: delivery, text: lastAttemptText(delivery), exitCode: failed ? EXIT.failed : EXIT.done };
 }
 
-function rowOf({ id, enabled, disabledReason, failingSince, types, url }: Webhook): string[] {
+function webhookRow({ id, enabled, disabledReason, failingSince, types, url }: Webhook): string[] {
   const state = enabled ? (failingSince === undefined ? "enabled" : "failing") : `disabled${disabledReason ? ` (${disabledReason})` : ""}`;
   return [id, state, types.join(" "), url];
 }
 
 function deliveryRow(delivery: WebhookDelivery): string[] {
   const { id, state, type, createdAt } = delivery;
-  return [id, state, type, createdAt.slice(0, 16).replace("T", " "), resultOf(delivery)];
+  return [id, state, type, createdAt.slice(0, 16).replace("T", " "), lastAttemptText(delivery)];
 }
 
-function resultOf({ attempts }: WebhookDelivery): string {
+function lastAttemptText({ attempts }: WebhookDelivery): string {
   const last = attempts.at(-1);
   if (last === undefined) return "none";
   return oneLine(last.error ?? `status ${last.status} after ${last.durationMs} ms`, TEXT_LENGTH);

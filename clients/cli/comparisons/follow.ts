@@ -5,7 +5,7 @@ import { EXIT, type ExitCode } from "../exit-codes.ts";
 import { showProgress } from "../local-file.ts";
 import { type Result, styleOf } from "../output.ts";
 import { shortId } from "../session-reference.ts";
-import { labelOf } from "./references.ts";
+import { attemptLabel } from "./references.ts";
 import { adviceFor, formatComparison, formatProgress } from "./report.ts";
 
 const POLL_MS = 500;
@@ -46,7 +46,7 @@ function notesOf({ id, attempts }: Comparison): string[] {
     `The comparison continues after Ctrl-C. Stop it with: diminuendo compare stop ${shortId(id)}`,
     ...attempts.flatMap((attempt, index) =>
       attempt.state === "waiting"
-        ? `${labelOf(attempt, index)} needs an answer: diminuendo chat --session ${shortId(attempt.sessionId)}`
+        ? `${attemptLabel(attempt, index)} needs an answer: diminuendo chat --session ${shortId(attempt.sessionId)}`
         : [],
     ),
   ];

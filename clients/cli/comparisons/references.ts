@@ -2,7 +2,7 @@ import type { Attempt, Comparison, NewAttempt, RestClient } from "#sdk";
 import { readSettings } from "../agent-settings.ts";
 import { collect } from "../collect.ts";
 import { CommandError, UsageError } from "../errors.ts";
-import { FULL_ID, MIN_LENGTH } from "../session-reference.ts";
+import { FULL_ID, MIN_ID_PREFIX_LENGTH } from "../session-reference.ts";
 import { oneLine } from "../style.ts";
 
 /** The files before the task. */
@@ -14,7 +14,8 @@ export async function findComparison(rest: RestClient, text: string): Promise<Co
   const read = async (comparisonId: string) => (await rest.comparisons.read({ comparisonId })).body;
   const prefix = text.toLowerCase();
   if (FULL_ID.test(prefix)) return read(prefix);
-  if (prefix.length < MIN_LENGTH) throw new UsageError(`COMPARISON must be an ID, or at least its first ${MIN_LENGTH} characters.`);
+  if (prefix.length < MIN_ID_PREFIX_LENGTH)
+    throw new UsageError(`COMPARISON must be an ID, or at least its first ${MIN_ID_PREFIX_LENGTH} characters.`);
   const [found, other] = (await collect(rest.comparisons.list())).filter(({ id }) => id.startsWith(prefix));
   if (found === undefined)
     throw new CommandError(`No comparison has an ID that begins with ${text}. List them with: diminuendo compare list`);
@@ -23,25 +24,25 @@ export async function findComparison(rest: RestClient, text: string): Promise<Co
 }
 
 /** Returns the letter of the attempt at a position. Pure. */
-export function letterOf(index: number): string {
+export function attemptLetter(index: number): string {
   return String.fromCharCode("A".charCodeAt(0) + index);
 }
 
 /** Returns the letter and the name of an attempt. Pure. */
-export function labelOf({ name }: Attempt, index: number): string {
-  return `${letterOf(index)} ${oneLine(name, NAME_LENGTH)}`;
+export function attemptLabel({ name }: Attempt, index: number): string {
+  return `${attemptLetter(index)} ${oneLine(name, NAME_LENGTH)}`;
 }
 
 /** Finds an attempt by its letter, or else by its name or the prefix of its session's ID. Pure. @throws UsageError */
 export function findAttempt({ attempts }: Comparison, text: string): Attempt {
-  const lettered = attempts.find((_, index) => letterOf(index) === text.toUpperCase());
+  const lettered = attempts.find((_, index) => attemptLetter(index) === text.toUpperCase());
   if (lettered !== undefined) return lettered;
   const [found, other] = attempts.filter(
-    ({ name, sessionId }) => name === text || (text.length >= MIN_LENGTH && sessionId.startsWith(text.toLowerCase())),
+    ({ name, sessionId }) => name === text || (text.length >= MIN_ID_PREFIX_LENGTH && sessionId.startsWith(text.toLowerCase())),
   );
   if (found !== undefined && other === undefined) return found;
   throw new UsageError(
-    `${text} names ${found ? "several attempts" : "no attempt"}. Give the letter of one: ${attempts.map(labelOf).join(", ")}.`,
+    `${text} names ${found ? "several attempts" : "no attempt"}. Give the letter of one: ${attempts.map(attemptLabel).join(", ")}.`,
   );
 }
 

@@ -4,7 +4,7 @@ import { columns } from "../../../packages/text-files/columns.ts";
 import { formatPath, formatTotals } from "../changed-files.ts";
 import { shortId } from "../session-reference.ts";
 import { harmless, oneLine, type Style } from "../style.ts";
-import { BASE, labelOf, letterOf } from "./references.ts";
+import { attemptLabel, attemptLetter, BASE } from "./references.ts";
 
 const TEXT_LENGTH = 200;
 const TONES = { good: "green", bad: "red", warning: "yellow", neutral: "dim" } as const;
@@ -19,7 +19,7 @@ export function formatEstimate({ attempts, reservedCredits = "no", testRuns, tes
 export function formatProgress({ base, attempts }: Comparison): string {
   const runs = [base, ...attempts].flatMap(({ tests }) => tests);
   const ended = runs.filter(({ status }) => status !== "pending" && status !== "running");
-  const states = attempts.map(({ state }, index) => `${letterOf(index)} ${state}`).join(", ");
+  const states = attempts.map(({ state }, index) => `${attemptLetter(index)} ${state}`).join(", ");
   return runs.length === 0 ? states : `${states}; ${ended.length} of ${runs.length} test runs`;
 }
 
@@ -28,8 +28,8 @@ export function formatComparison(comparison: Comparison, style: Style): string {
   const { id, name, state, round, attempts, base, keptSessionId } = comparison;
   const summaryOf = (attempt: Attempt, index: number) => {
     const { sessionId } = attempt;
-    const heading = `${style("bold", labelOf(attempt, index))}: ${sessionId === keptSessionId ? "kept" : attempt.state}, session ${shortId(sessionId)}`;
-    const rows = factsOf(attempt, style).flatMap(([label, value]) => (value ? [["", label, value]] : []));
+    const heading = `${style("bold", attemptLabel(attempt, index))}: ${sessionId === keptSessionId ? "kept" : attempt.state}, session ${shortId(sessionId)}`;
+    const rows = attemptFacts(attempt, style).flatMap(([label, value]) => (value ? [["", label, value]] : []));
     return `${heading}\n${columns(rows)}`.trimEnd();
   };
   return [
@@ -43,7 +43,7 @@ export function formatComparison(comparison: Comparison, style: Style): string {
 export function formatRun(run: TestRun): string {
   const { exitCode, durationMs, missingNames = [], message, outputTruncated } = run;
   const lines = [
-    listed(describeTestRun(run).text, exitCode === undefined ? undefined : `exit code ${exitCode}`, durationOf(durationMs)),
+    listed(describeTestRun(run).text, exitCode === undefined ? undefined : `exit code ${exitCode}`, durationText(durationMs)),
     missingNames.length > 0 && `The tests use names that this code does not have: ${missingNames.join(", ")}`,
     message,
     outputTruncated && "The output was too long to be stored completely.",
@@ -67,7 +67,7 @@ export function adviceFor({ id, hint, state, testCommand, repositoryId, attempts
   return [...lines, `Keep an attempt with: diminuendo compare keep ${reference} LETTER`];
 }
 
-function factsOf({ error, verdict, testChanges, changes, durationMs, usage }: Attempt, style: Style): [string, string | undefined][] {
+function attemptFacts({ error, verdict, testChanges, changes, durationMs, usage }: Attempt, style: Style): [string, string | undefined][] {
   const texts = verdict && describeVerdict(verdict);
   return [
     ["Error", error && style("red", oneLine(error, Number.POSITIVE_INFINITY))],
@@ -75,12 +75,15 @@ function factsOf({ error, verdict, testChanges, changes, durationMs, usage }: At
     ["Own tests", texts && toned(texts.ownTests, style)],
     ["Others' tests", texts && toned(texts.othersTests, style)],
     ["Test changes", testChanges && toned(describeTestChanges(testChanges), style)],
-    ...(testChanges ?? []).flatMap(detailsOf).map((line): [string, string] => ["", line]),
-    ["Size and cost", listed(changes && formatTotals(changes), durationOf(durationMs), usage && listed(costOf(usage), unchargedOf(usage)))],
+    ...(testChanges ?? []).flatMap(testChangeLines).map((line): [string, string] => ["", line]),
+    [
+      "Size and cost",
+      listed(changes && formatTotals(changes), durationText(durationMs), usage && listed(costText(usage), unchargedOf(usage))),
+    ],
   ];
 }
 
-function detailsOf({ path, change, removedTests, skippedTests }: TestChange): string[] {
+function testChangeLines({ path, change, removedTests, skippedTests }: TestChange): string[] {
   const named = (verb: string) => (name: string) => `${verb} "${oneLine(name, TEXT_LENGTH)}" in ${formatPath(path)}`;
   const lines = [...removedTests.map(named("deleted")), ...skippedTests.map(named("skipped"))];
   return lines.length === 0 && (change === "modified" || change === "deleted") ? [`${change} ${formatPath(path)}`] : lines;
@@ -89,7 +92,7 @@ function detailsOf({ path, change, removedTests, skippedTests }: TestChange): st
 function formatMatrix({ base, attempts }: Comparison, style: Style): string {
   const sides = [
     { sessionId: BASE, label: BASE, ...base },
-    ...attempts.map((attempt, index) => ({ ...attempt, label: labelOf(attempt, index) })),
+    ...attempts.map((attempt, index) => ({ ...attempt, label: attemptLabel(attempt, index) })),
   ];
   const rows = sides.map(({ sessionId: code, label, tests }) => [
     label,
@@ -100,14 +103,14 @@ function formatMatrix({ base, attempts }: Comparison, style: Style): string {
       return code === BASE ? describeTestRun(run).text : toned(describeTestRun(run), style);
     }),
   ]);
-  return columns([["CODE", "BASE TESTS", ...attempts.map((_, index) => `${letterOf(index)}'S TESTS`)], ...rows]);
+  return columns([["CODE", "BASE TESTS", ...attempts.map((_, index) => `${attemptLetter(index)}'S TESTS`)], ...rows]);
 }
 
 function toned({ text, tone }: ResultText, style: Style): string {
   return style(TONES[tone], text);
 }
 
-function costOf({ credits, cost, inputTokens, outputTokens }: TurnUsage): string | undefined {
+function costText({ credits, cost, inputTokens, outputTokens }: TurnUsage): string | undefined {
   if (credits !== undefined) return `${credits} credits`;
   if (cost !== undefined) return harmless(`${cost.amount} ${cost.currency}`);
   return inputTokens + outputTokens === 0 ? undefined : `${inputTokens + outputTokens} tokens`;
@@ -117,7 +120,7 @@ function unchargedOf({ unchargedCredits }: TurnUsage): string | undefined {
   return unchargedCredits && `${unchargedCredits} credits (not charged)`;
 }
 
-function durationOf(ms: number | undefined): string | undefined {
+function durationText(ms: number | undefined): string | undefined {
   return ms === undefined ? undefined : `${(ms / 1000).toFixed(1)} s`;
 }
 

@@ -1,4 +1,4 @@
-import { type Choice, choicesOf, objectOf, type Schema } from "../../../shared/schema-choices.ts";
+import { asSchema, type Choice, type Schema, schemaChoices } from "../../../shared/schema-choices.ts";
 
 /** A field of a question's form. */
 export interface FormField {
@@ -22,8 +22,8 @@ const INPUTS: Readonly<Record<string, "email" | "url" | "date">> = { email: "ema
 /** Returns the form fields for a JSON Schema of an object. Pure. */
 export function formFields(schema: Schema | undefined): FormField[] {
   const required = Array.isArray(schema?.["required"]) ? schema["required"] : [];
-  return Object.entries(objectOf(schema?.["properties"])).map(([name, value]) => {
-    const property = objectOf(value);
+  return Object.entries(asSchema(schema?.["properties"])).map(([name, value]) => {
+    const property = asSchema(value);
     const control = controlFor(property);
     const { title, description, default: initial } = property;
     return {
@@ -51,7 +51,7 @@ export function readForm(fields: readonly FormField[], values: Readonly<Record<s
 
 function controlFor(schema: Schema): Control {
   const { type, format, minimum, maximum, maxLength } = schema;
-  const choices = choicesOf(schema);
+  const choices = schemaChoices(schema);
   if (choices.length > 0) return { kind: "choice", choices };
   const limits = { ...(typeof minimum === "number" ? { min: minimum } : {}), ...(typeof maximum === "number" ? { max: maximum } : {}) };
   switch (type) {
@@ -61,7 +61,7 @@ function controlFor(schema: Schema): Control {
     case "number":
       return { kind: "number", isInteger: type === "integer", ...limits };
     case "array": {
-      const items = choicesOf(objectOf(schema["items"]));
+      const items = schemaChoices(asSchema(schema["items"]));
       return items.length > 0 ? { kind: "checks", choices: items } : { kind: "json" };
     }
     case "string":
