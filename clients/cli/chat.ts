@@ -13,8 +13,8 @@ import { readMcpConfig } from "./mcp-config.ts";
 import { type ChatOptions, readChatOptions } from "./options.ts";
 import { styleOf } from "./output.ts";
 import { obeyProxyVariables } from "./proxy.ts";
+import { readSource } from "./repository-options.ts";
 import { findSession, latestSession } from "./session-reference.ts";
-import { readSource } from "./source.ts";
 import { Terminal } from "./terminal.ts";
 
 const EXIT_FAILURE = 1;

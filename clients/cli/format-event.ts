@@ -11,9 +11,8 @@ import type {
   TurnUsage,
 } from "#sdk";
 import { type SessionView, type ToolItem, type TurnView, titleOf } from "#sdk/view";
-import { failureText } from "../shared/failure-text.ts";
 import { type DiffLine, diffLines } from "../shared/line-diff.ts";
-import { withoutFence } from "../shared/without-fence.ts";
+import { failureText, withoutFence } from "../shared/turn-text.ts";
 import { fewLines, harmless, oneLine, type Style } from "./style.ts";
 
 const TITLE_LENGTH = 200;

@@ -3,12 +3,17 @@ import { createWriteStream } from "node:fs";
 import { open, rename, rm, stat } from "node:fs/promises";
 import { basename, resolve } from "node:path";
 import { pipeline } from "node:stream/promises";
-import type { RestClient, UploadedFile, UploadOptions, UploadSource } from "#sdk";
+import type { Attachment, RestClient, UploadedFile, UploadOptions, UploadSource } from "#sdk";
 import { sizeText } from "#sdk/view/size-text";
-import { CommandError } from "./errors.ts";
+import type { Options } from "./arguments.ts";
+import { CommandError, UsageError } from "./errors.ts";
 import { oneLine } from "./style.ts";
 
 const NAME_LENGTH = 40;
+
+export const ATTACH_OPTION = {
+  attach: { type: "string", value: "FILE", about: "send this file with the prompt; repeat it for several", multiple: true },
+} as const satisfies Options;
 
 /** A file of this machine as the source of an upload. */
 export interface LocalFile extends UploadSource {
@@ -69,4 +74,19 @@ export async function saveDownload(content: AsyncIterable<Uint8Array>, path: str
 export function showProgress(text: string): void {
   const { stderr } = process;
   if (stderr.isTTY) stderr.write(`\r\x1b[K${text.slice(0, stderr.columns - 1)}`);
+}
+
+/** Uploads the files to send with the prompt. @throws UsageError */
+export async function uploadAttachments(rest: RestClient, paths: readonly string[]): Promise<Attachment[]> {
+  const files = await Promise.all(paths.map(attachedFile));
+  const attachments: Attachment[] = [];
+  for (const file of files) attachments.push({ fileId: (await uploadLocalFile(rest, file)).id });
+  return attachments;
+}
+
+/** Opens a file. Its content is read when it is sent. @throws UsageError */
+async function attachedFile(path: string): Promise<LocalFile> {
+  const file = await localFile(path);
+  if (file === null) throw new UsageError(`--attach cannot find the file ${path}.`);
+  return file;
 }

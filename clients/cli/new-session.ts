@@ -4,9 +4,8 @@ import type { Options } from "./arguments.ts";
 import type { OptionValues } from "./command-line.ts";
 import { defaultAgent } from "./default-agent.ts";
 import { readMcpConfig } from "./mcp-config.ts";
-import { readRepository } from "./repository.ts";
+import { readRepository, readSource } from "./repository-options.ts";
 import { MCP_CONFIG_OPTION, REPOSITORY_OPTION, SOURCE_OPTIONS } from "./shared-options.ts";
-import { readSource } from "./source.ts";
 
 /** Audience of a session. */
 export const VISIBILITY_OPTION = { type: "string", value: "WHO", choices: ["tenant", "private"] } as const;

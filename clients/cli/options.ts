@@ -3,9 +3,8 @@ import { readSettings } from "./agent-settings.ts";
 import { gatewayOf, parseArguments } from "./arguments.ts";
 import { CHAT_OPTIONS } from "./commands/chat.ts";
 import { UsageError } from "./errors.ts";
-import { readRepository } from "./repository.ts";
+import { checkSource, readRepository, type SourceValues } from "./repository-options.ts";
 import { sessionOptionOf } from "./session-reference.ts";
-import { checkSource, type SourceValues } from "./source.ts";
 
 /** Options of the terminal client. */
 export interface ChatOptions {

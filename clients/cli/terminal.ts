@@ -1,7 +1,6 @@
 import { clearScreenDown, createInterface, cursorTo, type Interface, type Key, moveCursor } from "node:readline";
 import { PassThrough, type Readable, type Writable } from "node:stream";
-import { PasteDecoder } from "./paste-decoder.ts";
-import { type EditedLine, Pastes } from "./pastes.ts";
+import { type EditedLine, PasteDecoder, Pastes } from "./pastes.ts";
 
 /** Asks the terminal to mark pasted text, and to stop that. */
 const [MARK_PASTES, UNMARK_PASTES] = ["\x1b[?2004h", "\x1b[?2004l"];

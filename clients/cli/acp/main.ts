@@ -2,8 +2,7 @@ import { randomUUID } from "node:crypto";
 import { UsageError } from "../errors.ts";
 import { withLocalGateway } from "../local-gateway.ts";
 import { obeyProxyVariables } from "../proxy.ts";
-import { acpAddress } from "./address.ts";
-import { type BridgeSettings, readBridgeSettings } from "./options.ts";
+import { acpAddress, type BridgeSettings, readBridgeSettings } from "./options.ts";
 import { StdioBridge } from "./stdio-bridge.ts";
 
 const EXIT_USAGE = 2;

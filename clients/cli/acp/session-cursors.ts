@@ -1,6 +1,8 @@
 import type { OpenCall } from "./open-calls.ts";
-import { asFields, asString, type Fields } from "./rpc-message.ts";
-import { SessionCursor } from "./session-cursor.ts";
+import { asFields, asInteger, asString, type Fields } from "./rpc-message.ts";
+
+/** Maximum number of updates without `seq` that are kept. No single event causes more. */
+const MAX_UPDATES_WITHOUT_SEQ = 64;
 
 /** A session being opened by a call of the editor. */
 interface PendingOpen {
@@ -90,4 +92,92 @@ export class SessionCursors {
 /** Returns the session ID in parameters; empty if there is none. */
 export function sessionIdOf(params: unknown): string {
   return asString(asFields(params)["sessionId"]) ?? "";
+}
+
+/** The position in a session's log up to which the editor has received updates. */
+export class SessionCursor {
+  /** Parameters that open the session again. */
+  readonly #params: Readonly<Fields>;
+  #epoch: string | undefined;
+  #seq: number | undefined;
+  /** Whether updates of the log were received on the current connection. */
+  #hasMoved = false;
+  /** Updates since the last one with a `seq`. They may belong to an event that was not completely received. */
+  #unplaced: string[] = [];
+  /** Of those, the updates that may be repeated after a lost connection, in order. */
+  #expected: string[] = [];
+  /** Turns started by the editor, by `clientTurnId` and by `turnId`. */
+  readonly #ownTurns = new Set<string>();
+
+  /** @param params parameters of the call that opens the session */
+  constructor({ cwd, mcpServers, additionalDirectories }: Readonly<Fields>) {
+    this.#params = { cwd, mcpServers, additionalDirectories };
+  }
+
+  /** Whether the editor has received updates of the log. */
+  get hasPlace(): boolean {
+    return this.#seq !== undefined;
+  }
+
+  /** Returns the parameters of the `session/resume` that continues from here. */
+  resumeParams(sessionId: string): Fields {
+    return { sessionId, ...this.#params, _meta: { afterSeq: this.#seq, epoch: this.#epoch } };
+  }
+
+  /** The session was opened. @param result the response to the call */
+  opened(result: unknown): void {
+    const { epoch, lastSeq, resume } = asFields(asFields(result)["_meta"]);
+    const isOfOtherLog = resume === "reset" && !this.#hasMoved;
+    this.#epoch = asString(epoch) ?? this.#epoch;
+    this.#seq = Math.max(isOfOtherLog ? 0 : (this.#seq ?? 0), asInteger(lastSeq) ?? 0);
+  }
+
+  /** The editor has started a turn. @param name its `clientTurnId` or `turnId` */
+  ranTurn(name: string): void {
+    this.#ownTurns.add(name);
+  }
+
+  /** The connection was lost: an event that was partly received is repeated completely. */
+  lost(): void {
+    this.#expected = [...this.#unplaced, ...this.#expected];
+    this.#unplaced = [];
+    this.#hasMoved = false;
+  }
+
+  /**
+   * Handles an update.
+   *
+   * @param params parameters of the `session/update`
+   * @param isPast whether the editor requested the session's history, including its own turns
+   * @returns whether the update is new to the editor
+   */
+  take(params: unknown, isPast: boolean): boolean {
+    const { update, _meta } = asFields(params);
+    const meta = { ...asFields(_meta), ...asFields(asFields(update)["_meta"]) };
+    const seq = asInteger(meta["seq"]);
+    if (seq === undefined) {
+      if (!this.#isNew(JSON.stringify(params))) return false;
+    } else {
+      // A `seq` is never repeated, unless the log was replaced. Then all updates are new.
+      this.#seq = seq;
+      this.#hasMoved = true;
+      this.#unplaced = [];
+      this.#expected = [];
+    }
+    return isPast || !this.#isOwnText(asFields(update), meta);
+  }
+
+  #isNew(update: string): boolean {
+    this.#unplaced.push(update);
+    if (this.#unplaced.length > MAX_UPDATES_WITHOUT_SEQ) this.#unplaced.shift();
+    const place = this.#expected.indexOf(update);
+    this.#expected = place === -1 ? [] : this.#expected.slice(place + 1);
+    return place === -1;
+  }
+
+  /** Whether an update repeats the editor's own prompt. */
+  #isOwnText({ sessionUpdate }: Readonly<Fields>, { clientTurnId, turnId }: Readonly<Fields>): boolean {
+    if (sessionUpdate !== "user_message_chunk") return false;
+    return [clientTurnId, turnId].some((name) => typeof name === "string" && this.#ownTurns.has(name));
+  }
 }

@@ -1,11 +1,10 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { readTextSync } from "../../../packages/text-files/decode-text.ts";
 import { LineSplitter } from "../../../packages/text-files/line-splitter.ts";
-import type { AcpAddress } from "./address.ts";
 import { Bridge, type BridgePorts } from "./bridge.ts";
 import { folderIdOf } from "./folder-id.ts";
 import { GatewayLink } from "./gateway-link.ts";
-import type { BridgeSettings } from "./options.ts";
-import { currentToken } from "./token-source.ts";
+import type { AcpAddress, BridgeSettings } from "./options.ts";
 
 /** Time to finish pending messages after the editor has exited, in ms. */
 const SHUTDOWN_MS = 1_000;
@@ -101,4 +100,20 @@ export class StdioBridge {
     await closed;
     process.stdout.end(() => process.exit());
   }
+}
+
+/** Source of the bridge's token. */
+interface TokenSettings {
+  readonly token: string | null;
+  readonly tokenFile: string | null;
+}
+
+/**
+ * Returns the current token; null if there is none. Surrounding white space in the file is ignored.
+ *
+ * @throws Error if the file cannot be read
+ */
+function currentToken({ token, tokenFile }: TokenSettings): string | null {
+  if (tokenFile === null) return token;
+  return readTextSync(tokenFile).trim() || null;
 }

@@ -1,7 +1,16 @@
-import type { Automation, AutomationPatch, AutomationTrigger, GithubPost, NewAutomation, RecordedRun, RestClient, RunHold } from "#sdk";
+import type {
+  Automation,
+  AutomationPatch,
+  AutomationPolicy,
+  AutomationTrigger,
+  GithubPost,
+  NewAutomation,
+  RecordedRun,
+  RestClient,
+  RunHold,
+} from "#sdk";
 import { readSettings, SETTING_OPTIONS } from "../agent-settings.ts";
 import type { Options } from "../arguments.ts";
-import { POLICY_OPTIONS, readPolicy } from "../automation-policy.ts";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import type { OptionValues } from "../command-line.ts";
@@ -18,6 +27,24 @@ const HOLDS: Readonly<Record<RunHold, string>> = {
   dailyLimit: "Waits because the daily limit is reached.",
   overload: "Waits because the provider is overloaded.",
 };
+
+/** Options that say what the agent of an automation may do. */
+const POLICY_OPTIONS = {
+  permissions: {
+    type: "string",
+    value: "ANSWER",
+    about: "allow, reject or ask for permission requests (default: ask; with --event, reject)",
+    choices: ["allow", "reject", "ask"],
+  },
+  questions: {
+    type: "string",
+    value: "ANSWER",
+    about: "dismiss or ask for questions of the agent (default: ask; with --event, dismiss)",
+    choices: ["dismiss", "ask"],
+  },
+  git: { type: "string", value: "ACCESS", about: "read or write (default: write; with --event, read)", choices: ["read", "write"] },
+  host: { type: "string", value: "HOST", about: "the only host that the agent reaches, or none; repeat it for several", multiple: true },
+} as const satisfies Options;
 
 const CREATE_OPTIONS = {
   cron: { type: "string", value: "PATTERN", about: "times as a cron pattern with five fields; repeat it for several", multiple: true },
@@ -270,4 +297,14 @@ function githubPostText(post: GithubPost | undefined): string | undefined {
 
 function utc(instant: string): string {
   return instant.slice(0, 16).replace("T", " ");
+}
+
+/** Reads the values of `POLICY_OPTIONS`. Pure. */
+function readPolicy({ permissions, questions, git, host }: OptionValues<typeof POLICY_OPTIONS>): AutomationPolicy {
+  return {
+    ...(permissions && { permissions }),
+    ...(questions && { questions }),
+    ...(git && { git }),
+    ...(host.length > 0 && { hosts: [...host] }),
+  };
 }

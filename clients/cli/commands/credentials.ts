@@ -4,7 +4,7 @@ import { command } from "../command.ts";
 import { EXIT } from "../exit-codes.ts";
 import { memberNames, type NameOf } from "../member-names.ts";
 import { listing } from "../output.ts";
-import { readSecret } from "../secret-input.ts";
+import { readSecret } from "../secrets.ts";
 import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
 

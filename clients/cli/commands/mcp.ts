@@ -6,7 +6,7 @@ import type { OptionValues } from "../command-line.ts";
 import { UsageError } from "../errors.ts";
 import { mcpServerOf } from "../mcp-config.ts";
 import { listing } from "../output.ts";
-import { readSecret } from "../secret-input.ts";
+import { readSecret } from "../secrets.ts";
 import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
 

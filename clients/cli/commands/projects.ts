@@ -3,10 +3,9 @@ import { readSettings, SETTING_OPTIONS } from "../agent-settings.ts";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import { listing } from "../output.ts";
-import { readRepository } from "../repository.ts";
+import { readRepository, readSource } from "../repository-options.ts";
 import { valuesTable } from "../settings-table.ts";
 import { COMMON, REPOSITORY_OPTION, SOURCE_OPTIONS } from "../shared-options.ts";
-import { readSource } from "../source.ts";
 import { oneLine } from "../style.ts";
 
 const NAME_LENGTH = 80;

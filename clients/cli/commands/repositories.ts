@@ -4,8 +4,8 @@ import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import { UsageError } from "../errors.ts";
 import { listing, type Result } from "../output.ts";
+import { findRepository } from "../repository-options.ts";
 import { COMMON } from "../shared-options.ts";
-import { findRepository } from "../source.ts";
 import { oneLine } from "../style.ts";
 
 const TEXT_LENGTH = 500;

@@ -8,14 +8,23 @@ import {
   type TurnEnd,
   type TurnOptions,
 } from "#sdk";
-import { advance, EMPTY_VIEW, paragraphBreak, type SessionView, separatesText } from "#sdk/view";
-import { failureText } from "../../shared/failure-text.ts";
+import {
+  advance,
+  changeOf,
+  EMPTY_VIEW,
+  paragraphBreak,
+  type RequestItem,
+  type SessionView,
+  separatesText,
+  type TurnView,
+  textOf,
+} from "#sdk/view";
+import { failureText } from "../../shared/turn-text.ts";
 import { EXIT, type ExitCode } from "../exit-codes.ts";
 import { errorText } from "../failure.ts";
 import { formatEvent } from "../format-event.ts";
 import { endAfter, printable, printJson, styleOf } from "../output.ts";
 import { harmless, oneLine } from "../style.ts";
-import { turnResult } from "./turn-result.ts";
 
 /** Signals that stop the turn and then end the process. */
 const SIGNALS = ["SIGINT", "SIGTERM"] as const;
@@ -26,6 +35,8 @@ const TITLE_LENGTH = 200;
 const OUTPUT_LENGTH = 2000;
 /** Events that are reported without a terminal, too. */
 const IMPORTANT: readonly string[] = ["agent.retrying", "mcp_server.failed", "sandbox.limit_exceeded"];
+
+const TURN_OUTCOMES = { turn_complete: "complete", turn_stopped: "stopped", turn_error: "failed" } as const;
 
 interface RunOptions {
   readonly isJson: boolean;
@@ -180,4 +191,30 @@ function exitCodeOf(end: TurnEnd): ExitCode {
 function endBy(signal: NodeJS.Signals): void {
   process.removeAllListeners(signal);
   process.kill(process.pid, signal);
+}
+
+/** Returns what `run --json` prints. Pure. */
+function turnResult(sessionId: string, turn: TurnView | undefined, end: TurnEnd) {
+  const { items = [], files = [], usage } = turn ?? {};
+  return {
+    sessionId,
+    turnId: end.turnId,
+    outcome: TURN_OUTCOMES[end.type],
+    ...(end.type === "turn_complete" ? { stopReason: end.stopReason } : {}),
+    ...(end.type === "turn_error" ? { error: { code: end.code, message: end.message, retryable: end.retryable } } : {}),
+    text: textOf({ items }),
+    files: files.flatMap((file) => {
+      const change = changeOf(file);
+      return change === null ? [] : [{ path: file.path, change }];
+    }),
+    requests: items.flatMap((item) => (item.type === "request" ? [requestResult(item)] : [])),
+    usage,
+  };
+}
+
+function requestResult({ request, answer }: RequestItem) {
+  if (request?.type === "permission_requested") {
+    return { permission: request.title, approved: answer?.type === "approval_resolved" && answer.approved };
+  }
+  return { question: request?.question, dismissed: answer?.type !== "question_answered" || answer.dismissed };
 }

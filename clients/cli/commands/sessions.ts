@@ -13,10 +13,10 @@ import { formatHistory } from "../listings.ts";
 import { memberNames } from "../member-names.ts";
 import { NEW_SESSION_OPTIONS, newSession } from "../new-session.ts";
 import { printBody, styleOf } from "../output.ts";
+import { readSource } from "../repository-options.ts";
 import { shortId } from "../session-reference.ts";
 import { settingsTable } from "../settings-table.ts";
 import { COMMON, OUTPUT_OPTION, SESSION, SOURCE_OPTIONS } from "../shared-options.ts";
-import { readSource } from "../source.ts";
 import { harmless, oneLine } from "../style.ts";
 
 const DEFAULT_LIMIT = 20;

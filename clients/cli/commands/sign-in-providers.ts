@@ -2,7 +2,7 @@ import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import { UsageError } from "../errors.ts";
 import { listing } from "../output.ts";
-import { readSecretFile } from "../secret-file.ts";
+import { readSecretFile } from "../secrets.ts";
 import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
 

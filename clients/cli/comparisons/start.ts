@@ -1,14 +1,14 @@
 import { text as textOf } from "node:stream/consumers";
 import type { Comparison, NewComparison, RestClient } from "#sdk";
 import type { Options } from "../arguments.ts";
-import { ATTACH_OPTION, uploadAttachments } from "../attachments.ts";
 import type { OptionValues } from "../command-line.ts";
 import { isConfirmed } from "../confirmation.ts";
 import { CommandError, UsageError } from "../errors.ts";
+import { ATTACH_OPTION, uploadAttachments } from "../local-file.ts";
 import { NEW_SESSION_OPTIONS } from "../new-session.ts";
+import { readSource } from "../repository-options.ts";
 import { CONTINUE_OPTION, latestSession, sessionOptionOf } from "../session-reference.ts";
 import { SOURCE_OPTIONS } from "../shared-options.ts";
-import { readSource } from "../source.ts";
 import { readAttempt } from "./references.ts";
 import { formatEstimate } from "./report.ts";
 

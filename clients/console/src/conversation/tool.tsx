@@ -2,7 +2,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { DiffBlock, ToolContent, TurnStarted } from "#sdk";
 import { type ToolItem, titleOf } from "#sdk/view";
-import { withoutFence } from "../../../shared/without-fence.ts";
+import { withoutFence } from "../../../shared/turn-text.ts";
 import { LaterFileDiff } from "../content/later-diff.tsx";
 import { MediaView } from "../content/media.tsx";
 import { Terminal } from "../content/terminal.tsx";

@@ -2,7 +2,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import type { QuestionAnswered, QuestionRequested, TurnStarted } from "#sdk";
 import { type ThoughtItem, type ToolItem, type TurnView, textOf } from "#sdk/view";
-import { failureText } from "../../../shared/failure-text.ts";
+import { failureText } from "../../../shared/turn-text.ts";
 import { CopyButton } from "../content/code-block.tsx";
 import { Markdown } from "../content/markdown.tsx";
 import { MediaView } from "../content/media.tsx";

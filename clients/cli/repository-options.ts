@@ -1,5 +1,5 @@
 import { realpath } from "node:fs/promises";
-import type { Repository, RestClient, SourceReference } from "#sdk";
+import type { Repository, RepositoryReference, RestClient, SourceReference } from "#sdk";
 import { collect } from "./collect.ts";
 import { CommandError, UsageError } from "./errors.ts";
 import { workingTreeOf } from "./local-gateway.ts";
@@ -51,4 +51,11 @@ async function matchingRepositories(all: readonly Repository[], text: string): P
   const top = /^\.\.?$|[/\\]/.test(text) ? workingTreeOf(folder) : null;
   const exact = all.filter(({ location }) => location === folder);
   return exact.length > 0 ? exact : all.filter(({ location }) => location === top);
+}
+
+/** Reads the value of `--repository`. @throws UsageError */
+export function readRepository(text: string): RepositoryReference {
+  const [, owner = "", name = "", ref] = /^([^/@]+)\/([^/@]+)(?:@(.+))?$/.exec(text) ?? [];
+  if (owner === "") throw new UsageError(`--repository: ${text} is not a repository. Write it like acme/website or acme/website@main.`);
+  return { owner, name, ...(ref === undefined ? {} : { ref }) };
 }

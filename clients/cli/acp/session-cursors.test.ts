@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { SessionCursor } from "./session-cursor.ts";
+import { SessionCursor } from "./session-cursors.ts";
 
 const OPENING = {
   cwd: "/w",

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { withoutFence } from "./without-fence.ts";
+import { withoutFence } from "./turn-text.ts";
 
 test.each([
   ["```console\none\ntwo\n```", "one\ntwo"],
