@@ -1,6 +1,6 @@
 import type { Options } from "./arguments.ts";
-import type { Clients } from "./clients.ts";
 import type { Argument, CommandLine } from "./command-line.ts";
+import type { Clients } from "./gateway/clients.ts";
 import type { Result } from "./output.ts";
 
 /** Input of a handler. Commands with the option `--url` also get the clients of that gateway. */

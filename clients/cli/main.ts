@@ -4,10 +4,10 @@ import { type CommandLine, readCommandLine, withSessionIds } from "./command-lin
 import { COMMANDS } from "./commands.ts";
 import { UsageError } from "./errors.ts";
 import { EXIT, type ExitCode } from "./exit-codes.ts";
+import { userDataFolder, withLocalGateway, workingTreeOf } from "./gateway/local-gateway.ts";
+import { obeyProxyVariables } from "./gateway/proxy.ts";
 import { helpHint, helpOf, helpOfAll, overview } from "./help.ts";
-import { userDataFolder, withLocalGateway, workingTreeOf } from "./local-gateway.ts";
 import { endAfter, printResult } from "./output.ts";
-import { obeyProxyVariables } from "./proxy.ts";
 import { findSession } from "./session-reference.ts";
 
 const HELP_WORDS: readonly string[] = ["--help", "-h", "help"];
@@ -62,7 +62,7 @@ async function run(command: Command, line: CommandLine): Promise<ExitCode> {
   }
   try {
     // Loading the SDK takes longer than everything else, so only commands that use a gateway do it.
-    const clients = usesGateway ? (await import("./clients.ts")).clientsOf(gateway) : null;
+    const clients = usesGateway ? (await import("./gateway/clients.ts")).clientsOf(gateway) : null;
     const input = clients === null ? line : await withSessionIds(command, line, (text) => findSession(clients.rest, text));
     const result = (await command.run?.(Object.assign(clients ?? {}, input, { commands: COMMANDS }))) ?? {};
     printResult(result, Boolean(line.options["json"]));

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { UsageError } from "../errors.ts";
-import { withLocalGateway } from "../local-gateway.ts";
-import { obeyProxyVariables } from "../proxy.ts";
+import { withLocalGateway } from "../gateway/local-gateway.ts";
+import { obeyProxyVariables } from "../gateway/proxy.ts";
 import { acpAddress, type BridgeSettings, readBridgeSettings } from "./options.ts";
 import { StdioBridge } from "./stdio-bridge.ts";
 

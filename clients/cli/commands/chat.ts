@@ -1,8 +1,8 @@
-import { SETTING_OPTIONS } from "../agent-settings.ts";
 import { GATEWAY_OPTIONS, HELP_OPTION, type Options } from "../arguments.ts";
 import { command } from "../command.ts";
+import { SETTING_OPTIONS } from "../options/agent-settings.ts";
+import { MCP_CONFIG_OPTION, REPOSITORY_OPTION, SOURCE_OPTIONS } from "../options/shared-options.ts";
 import { CONTINUE_OPTION } from "../session-reference.ts";
-import { MCP_CONFIG_OPTION, REPOSITORY_OPTION, SOURCE_OPTIONS } from "../shared-options.ts";
 
 export const CHAT_OPTIONS = {
   ...GATEWAY_OPTIONS,

@@ -4,9 +4,9 @@ import type { Options } from "../arguments.ts";
 import { command } from "../command.ts";
 import type { OptionValues } from "../command-line.ts";
 import { CommandError, UsageError } from "../errors.ts";
+import { COMMON } from "../options/shared-options.ts";
 import { printable, printEach } from "../output.ts";
 import { findSession } from "../session-reference.ts";
-import { COMMON } from "../shared-options.ts";
 
 /** Owner of configuration entries, as named in calls. */
 type Target = Parameters<ConfigClient["subscribe"]>[0];

@@ -1,8 +1,8 @@
 import type { InboxEntry } from "#sdk";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
+import { COMMON } from "../options/shared-options.ts";
 import { listing } from "../output.ts";
-import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
 
 const DEFAULT_LIMIT = 20;

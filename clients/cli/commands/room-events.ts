@@ -3,8 +3,8 @@ import type { JoinedRoom, RoomEvent } from "#sdk";
 import { command } from "../command.ts";
 import { UsageError } from "../errors.ts";
 import { EXIT } from "../exit-codes.ts";
+import { COMMON } from "../options/shared-options.ts";
 import { printable, printEach, type Result, styleOf } from "../output.ts";
-import { COMMON } from "../shared-options.ts";
 import { harmless, type Style } from "../style.ts";
 
 const ROOM = { name: "ROOM" };

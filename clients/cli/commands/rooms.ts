@@ -7,9 +7,9 @@ import type { OptionValues } from "../command-line.ts";
 import { isConfirmed } from "../confirmation.ts";
 import { UsageError } from "../errors.ts";
 import { EXIT } from "../exit-codes.ts";
-import { readJson } from "../json-file.ts";
-import { memberNames } from "../member-names.ts";
-import { COMMON } from "../shared-options.ts";
+import { memberNames } from "../format/member-names.ts";
+import { readJson } from "../options/json-file.ts";
+import { COMMON } from "../options/shared-options.ts";
 import { oneLine } from "../style.ts";
 
 const PAGE = 200;

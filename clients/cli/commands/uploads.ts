@@ -6,8 +6,8 @@ import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import { CommandError, UsageError } from "../errors.ts";
 import { localFile, saveDownload, uploadLocalFile } from "../local-file.ts";
+import { COMMON, OUTPUT_OPTION } from "../options/shared-options.ts";
 import { listing, printBody } from "../output.ts";
-import { COMMON, OUTPUT_OPTION } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
 
 const NAME_LENGTH = 255;

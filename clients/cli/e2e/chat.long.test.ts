@@ -6,7 +6,7 @@ import { testClient } from "#sdk/testing/test-client";
 import { programFile } from "../../../scripts/test/program.ts";
 import { type GatewayProcess, shareGateway } from "../../testing/gateway-process.ts";
 import { ScriptedGateway, SESSION_ID, TURN_ID } from "../../testing/scripted-gateway.ts";
-import { INITIAL_STATE, type RenderState, render } from "../render.ts";
+import { INITIAL_STATE, type RenderState, render } from "../chat/render.ts";
 import { plain } from "../style.ts";
 
 const CHAT = programFile("clients/cli/chat.ts");

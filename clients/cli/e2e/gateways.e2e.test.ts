@@ -3,7 +3,7 @@ import { answer, startWaitingTurn } from "../../../server/features/gateways/test
 import { GatewayProcess } from "../../../server/test/fixtures/gateway-process.ts";
 import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
 import { TestClient } from "../../../server/test/fixtures/test-client.ts";
-import { gatewaysNamed } from "../gateway-names.ts";
+import { gatewaysNamed } from "../commands/operations/gateway-names.ts";
 import { CommandProcess } from "../testing/command-process.ts";
 
 test("a gateway is named by its name, its host, or a prefix of its ID", () => {

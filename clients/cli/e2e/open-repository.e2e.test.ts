@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, onTestFinished } from "vitest";
 import { testWith } from "../../../scripts/test/needs.ts";
-import { localGatewayUrl, userDataFolder } from "../local-gateway.ts";
+import { localGatewayUrl, userDataFolder } from "../gateway/local-gateway.ts";
 
 const COMMAND = fileURLToPath(new URL("../diminuendo.js", import.meta.url));
 const run = promisify(execFile);

@@ -1,0 +1,201 @@
+import { createInterface } from "node:readline";
+import { setTimeout as delay } from "node:timers/promises";
+import type { AgentCheck, AgentSignIn, NewAgent, RestClient } from "#sdk";
+import { accountText } from "../../../shared/account-text.ts";
+import { collect } from "../../collect.ts";
+import { command } from "../../command.ts";
+import { CommandError } from "../../errors.ts";
+import { EXIT } from "../../exit-codes.ts";
+import { agentList } from "../../format/agent-list.ts";
+import { settingsTable } from "../../format/settings-table.ts";
+import { PRICE_OPTIONS, priceOfOptions } from "../../options/price-options.ts";
+import { readSecret } from "../../options/secrets.ts";
+import { COMMON } from "../../options/shared-options.ts";
+import { listing, print } from "../../output.ts";
+import { harmless, oneLine } from "../../style.ts";
+
+const MESSAGE_LENGTH = 500;
+
+const PERSONAL = {
+  personal: { type: "boolean", about: "for the sessions that you create (default: for all tenants, as an operator)" },
+} as const;
+
+const SIGN_IN_POLL_MS = 500;
+
+function resultText({ ready, message, account }: AgentCheck): string {
+  const detail = message ?? (account === undefined ? undefined : accountText(account));
+  return `${ready ? "ready" : "not ready"}${detail === undefined ? "" : `. ${oneLine(detail, MESSAGE_LENGTH)}`}`;
+}
+
+export const COMMANDS = [
+  command({
+    name: "agents add",
+    about: "add a language model or a listed program to the tenant, or replace it",
+    details:
+      "With --key, the key is asked for or read from standard input, and stored as that credential. Budgets cover only agents with a price; setting one requires billing:write.",
+    example: "diminuendo agents add sonnet --api anthropic --model claude-sonnet-5-5 --key ANTHROPIC_API_KEY",
+    arguments: [{ name: "AGENT" }],
+    options: {
+      api: { type: "string", value: "API", about: "provider or protocol of the model, for example anthropic or openai" },
+      model: { type: "string", value: "NAME", about: "name of the model" },
+      endpoint: { type: "string", value: "URL", about: "base URL of the model; by default the provider's" },
+      program: { type: "string", value: "ID", about: "listed program in place of a model, for example claude-code" },
+      key: { type: "string", value: "NAME", about: "name of the credential for the key" },
+      ...PRICE_OPTIONS,
+      ...COMMON,
+    },
+    async run({ args: [agentType], options, rest }) {
+      const { api, model, endpoint: url, program: programId, key: name } = options;
+      const pricing = priceOfOptions(options);
+      const key = name === undefined ? undefined : await readSecret("Key (not shown): ");
+      const secret = name === undefined ? {} : programId === undefined ? { apiKey: name, key } : { keys: { [name]: key } };
+      // The gateway checks the values.
+      const { body } = await rest.agents.write({ agentType, body: { api, model, url, programId, pricing, ...secret } as NewAgent });
+      return { json: body, note: `Stored the agent. Test it with: diminuendo agents check ${body.agentType}` };
+    },
+  }),
+  command({
+    name: "agents remove",
+    about: "delete an agent of the tenant",
+    example: "diminuendo agents remove sonnet",
+    arguments: [{ name: "AGENT" }],
+    options: COMMON,
+    async run({ args: [agentType], rest }) {
+      await rest.agents.delete({ agentType });
+      return { json: { agentType, deleted: true }, note: "Deleted the agent. Its credentials stay." };
+    },
+  }),
+  command({
+    name: "agents check",
+    about: "test whether agents can be used",
+    details:
+      "Sends a short prompt to the program or the model of an agent, for which its provider charges. Without AGENT it tests all of them.",
+    example: "diminuendo agents check claude",
+    arguments: [{ name: "AGENT", isOptional: true }],
+    options: COMMON,
+    /** Tests one agent, or all of them one after the other. Fails if one cannot be used. */
+    async run({ args: [wanted], options, rest }) {
+      const agentTypes = wanted === "" ? (await collect(rest.agents.list())).map(({ agentType }) => agentType) : [wanted];
+      const checks: (AgentCheck & { agentType: string })[] = [];
+      for (const agentType of agentTypes) {
+        const { body } = await rest.agents.check({ agentType });
+        checks.push({ agentType, ...body });
+        if (!options.json) print(`${agentType}: ${resultText(body)}`);
+      }
+      return { json: checks, exitCode: checks.every(({ ready }) => ready) ? EXIT.done : EXIT.failed };
+    },
+  }),
+  command({
+    name: "agents sign-in",
+    about: "sign an agent in at its provider, for your own sessions or for all tenants",
+    details:
+      "Shows the link or the device code of the agent's program, and reads a code from standard input if the agent needs one. Ctrl-C cancels.",
+    example: "diminuendo agents sign-in codex --personal",
+    arguments: [{ name: "AGENT" }],
+    options: { method: { type: "string", value: "ID", about: "sign-in method; by default the agent's first" }, ...PERSONAL, ...COMMON },
+    async run({ args: [agentType], options: { method, personal }, rest }) {
+      const signIns = personal ? rest.personalSignIns : rest.agentSignIns;
+      const { body } = await signIns.start({ body: { agentType, ...(method === undefined ? {} : { methodId: method }) } });
+      const signIn = await followSignIn(signIns, body);
+      if (signIn.status === "failed") throw new CommandError(oneLine(signIn.message ?? "The sign-in failed.", MESSAGE_LENGTH));
+      if (signIn.status !== "complete") return { json: signIn, note: "The sign-in was cancelled.", exitCode: EXIT.interrupted };
+      return { json: signIn, note: `Signed in. Test the agent with: diminuendo agents check ${agentType}` };
+    },
+  }),
+  command({
+    name: "agents sign-ins",
+    about: "list the agents that are signed in",
+    example: "diminuendo agents sign-ins --personal",
+    options: { ...PERSONAL, ...COMMON },
+    async run({ options: { personal }, rest }) {
+      const found = await collect((personal ? rest.personalSignedInAgents : rest.signedInAgents).list());
+      const none = `No agent is signed in. Sign one in with: diminuendo agents sign-in AGENT${personal ? " --personal" : ""}`;
+      return listing(found, ["AGENT", "SIGNED IN"], ({ agentType, signedInAt }) => [agentType, signedInAt.slice(0, 10)], none);
+    },
+  }),
+  command({
+    name: "agents sign-out",
+    about: "delete the sign-in of an agent",
+    example: "diminuendo agents sign-out codex --personal",
+    arguments: [{ name: "AGENT" }],
+    options: { ...PERSONAL, ...COMMON },
+    async run({ args: [agentType], options: { personal }, rest }) {
+      await (personal ? rest.personalSignedInAgents : rest.signedInAgents).delete({ agentType });
+      return { json: { agentType, deleted: true }, note: "Signed out. To revoke the sign-in, use your account at the provider." };
+    },
+  }),
+  command({
+    name: "agents settings",
+    about: "list the modes, models and options that an agent offers",
+    details: "Starts the agent, and sends it no prompt. VALUE is the default of a new session.",
+    example: "diminuendo agents settings coding-agent",
+    arguments: [{ name: "AGENT" }],
+    options: COMMON,
+    async run({ args: [agentType], rest }) {
+      const { body } = await rest.agents.settings({ agentType });
+      return { json: body, text: settingsTable(body) };
+    },
+  }),
+  command({
+    name: "agents",
+    about: "list the agents of the gateway",
+    example: "diminuendo agents",
+    details: "Prices are credits for a turn, and for 1,000 tokens in and out. Below the list is what an agent lacks, for example a key.",
+    options: COMMON,
+    async run({ rest }) {
+      const agents = await collect(rest.agents.list());
+      return { json: agents, text: agentList(agents, process.stdout.columns) };
+    },
+  }),
+];
+
+/** Formats what a person has to do; empty if there is nothing. Pure. */
+function signInInstructions({ url, message, methods, methodId }: AgentSignIn): string {
+  if (url === undefined) return "";
+  const others = methods.flatMap((method) => (method.methodId === methodId ? [] : `--method ${method.methodId} (${method.name})`));
+  const lines = [...(others.length === 0 ? [] : [`Other methods: ${others.join(", ")}`]), "Open this link:", `  ${url}`, message ?? ""];
+  return `${harmless(lines.join("\n").trimEnd())}\n`;
+}
+
+/** Shows a sign-in until it has ended, and passes the lines of standard input on as codes. Ctrl-C cancels it. */
+async function followSignIn(agentSignIns: RestClient["agentSignIns" | "personalSignIns"], started: AgentSignIn): Promise<AgentSignIn> {
+  const signInId = started.id;
+  const codes: string[] = [];
+  let isInterrupted = false;
+  const interrupt = () => {
+    isInterrupted = true;
+  };
+  process.once("SIGINT", interrupt).once("SIGTERM", interrupt);
+  const input = createInterface({ input: process.stdin, terminal: false }).on("line", (line) => {
+    if (line.trim() !== "") codes.push(line.trim());
+  });
+  try {
+    let [signIn, shown] = [started, started];
+    while (signIn.status === "starting" || signIn.status === "waiting") {
+      if (signIn.url !== shown.url) process.stderr.write(signInInstructions(signIn));
+      else process.stderr.write(harmless(newLines(shown.message, signIn.message)));
+      if (signIn.needsCode && !shown.needsCode) process.stderr.write("Paste the code that the page shows, and press Enter.\n");
+      shown = signIn;
+      await delay(SIGN_IN_POLL_MS);
+      const code = signIn.needsCode ? codes.shift() : undefined;
+      if (isInterrupted) signIn = (await agentSignIns.cancel({ signInId })).body;
+      else if (code === undefined) signIn = (await agentSignIns.read({ signInId })).body;
+      else signIn = (await agentSignIns.sendCode({ signInId, body: { code } })).body;
+    }
+    return signIn;
+  } catch (error) {
+    await agentSignIns.cancel({ signInId }).catch(() => undefined);
+    throw error;
+  } finally {
+    input.close();
+    process.off("SIGINT", interrupt).off("SIGTERM", interrupt);
+  }
+}
+
+function newLines(before = "", after = ""): string {
+  const known = new Set(["", ...before.split("\n")]);
+  return after
+    .split("\n")
+    .flatMap((line) => (known.has(line) ? [] : `${line}\n`))
+    .join("");
+}

@@ -1,0 +1,89 @@
+import type { NewPush, RestClient, SessionPullRequest } from "#sdk";
+import { columns } from "../../../../packages/text-files/columns.ts";
+import { command } from "../../command.ts";
+import { UsageError } from "../../errors.ts";
+import { changesReader, committedWork, REPLACES_OPTION, sendCommit } from "../../options/commit-options.ts";
+import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { harmless, oneLine } from "../../style.ts";
+
+const LINE_LENGTH = 300;
+const PUSH_OPTIONS = {
+  commit: { type: "string", value: "HASH", about: "commit to push (default: HEAD)" },
+  ...REPLACES_OPTION,
+} as const;
+
+export const COMMANDS = [
+  command({
+    name: "sessions push",
+    about: "push the latest commit of a session to its branch at the server",
+    example: "diminuendo sessions push $ID",
+    arguments: [SESSION],
+    options: { ...PUSH_OPTIONS, ...COMMON },
+    async run({ args: [sessionId], options, rest }) {
+      const { commit, replaces } = options;
+      const pushed = await push({ rest, sessionId, commit, replaces }, (body) => rest.sessionPullRequests.push({ sessionId, body }));
+      return { ...pushed, note: `Pushed ${pushed.json.commit} to ${harmless(pushed.json.branch)}.` };
+    },
+  }),
+  command({
+    name: "sessions pull-request",
+    about: "show the pull request of a session, or push and create or update it",
+    example: 'diminuendo sessions pull-request $ID --title "Fix the login"',
+    details:
+      "With --title it pushes, and creates or updates the pull request. Without --title it changes the open one, and pushes only with --commit or --replaces. Without options it shows the pull request and its checks.",
+    arguments: [SESSION],
+    options: {
+      title: { type: "string", value: "TEXT", about: "title of the pull request" },
+      body: { type: "string", value: "TEXT", about: "description in Markdown" },
+      base: { type: "string", value: "BRANCH", about: "branch that the changes are for (default: the one that the session began from)" },
+      draft: { type: "boolean", about: "mark it as not ready for review" },
+      ready: { type: "boolean", about: "mark it as ready for review" },
+      ...PUSH_OPTIONS,
+      ...COMMON,
+    },
+    async run({ args: [sessionId], options, rest }) {
+      const { title, body, base, draft, ready, commit, replaces } = options;
+      if (draft && ready) throw new UsageError("Use either --draft or --ready.");
+      if (!draft && !ready && (title ?? body ?? base ?? commit ?? replaces) === undefined) {
+        const { body: current } = await rest.sessionPullRequests.read({ sessionId });
+        return { json: current, text: summary(current) };
+      }
+      const kept = title === undefined ? await openPullRequest(rest, sessionId) : { title, commit: undefined };
+      const fields = {
+        ...(body === undefined ? {} : { body }),
+        ...(base === undefined ? {} : { base }),
+        ...(draft || ready ? { draft: !ready } : {}),
+      };
+      const chosen = commit ?? (replaces === undefined ? kept.commit : undefined);
+      const proposed = await push({ rest, sessionId, commit: chosen, replaces }, (update) =>
+        rest.sessionPullRequests.propose({ sessionId, body: { ...update, title: kept.title, ...fields } }),
+      );
+      return { ...proposed, text: summary(proposed.json) };
+    },
+  }),
+];
+
+/** Sends the commit of `--commit`, by default HEAD. */
+async function push<Body>(
+  { rest, sessionId, commit, replaces }: { rest: RestClient; sessionId: string; commit: string | undefined; replaces: string | undefined },
+  send: (update: NewPush) => PromiseLike<{ readonly body: Body }>,
+): Promise<{ json: Body; warning?: string }> {
+  const changes = changesReader(rest, sessionId);
+  const { commit: chosen, ...warning } = commit === undefined ? committedWork(sessionId, await changes(), "pushed") : { commit };
+  return { json: (await sendCommit({ commit: chosen, replaces }, changes, send)).body, ...warning };
+}
+
+/** @throws UsageError unless the session has an open pull request */
+async function openPullRequest(rest: RestClient, sessionId: string): Promise<SessionPullRequest> {
+  const { pullRequest } = (await rest.sessions.read({ sessionId })).body;
+  // Somebody may have changed it at the server since the last poll.
+  const current = pullRequest ? (await rest.sessionPullRequests.read({ sessionId })).body : null;
+  if (current?.state !== "open") throw new UsageError("--title is missing. The session has no open pull request.");
+  return current;
+}
+
+function summary({ number, url, title, state, draft, head, base, checks }: SessionPullRequest): string {
+  const lines = [url, `#${number} ${title}`, `${draft && state === "open" ? "draft" : state}: ${head} into ${base}`];
+  const rows = checks.map((check) => [check.state, oneLine(check.name, LINE_LENGTH), harmless(check.url ?? "")]);
+  return [...lines.map((line) => harmless(line)), ...(rows.length === 0 ? [] : ["", columns(rows)])].join("\n");
+}

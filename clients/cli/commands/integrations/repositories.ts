@@ -1,0 +1,193 @@
+import { resolve } from "node:path";
+import type { NewRepository, Repository } from "#sdk";
+import { collect } from "../../collect.ts";
+import { command } from "../../command.ts";
+import { UsageError } from "../../errors.ts";
+import { findRepository } from "../../options/repository-options.ts";
+import { COMMON } from "../../options/shared-options.ts";
+import { listing, type Result } from "../../output.ts";
+import { oneLine } from "../../style.ts";
+
+const TEXT_LENGTH = 500;
+const KINDS = ["folder", "git", "github", "gitlab", "gitea"] as const;
+const SERVICES: Readonly<Record<string, NewRepository["kind"]>> = {
+  "github.com": "github",
+  "gitlab.com": "gitlab",
+  "gitea.com": "gitea",
+  "codeberg.org": "gitea",
+};
+/** The beginning of a URL, or of an address for SSH. */
+const REMOTE = /^([a-z][a-z+]+:\/\/|[\w.-]+@[\w.-]+:)/i;
+
+const REPOSITORY = { name: "REPOSITORY" } as const;
+const SETTINGS = {
+  name: { type: "string", value: "NAME", about: "display name (default: the last part of the location)" },
+  credential: { type: "string", value: "NAME", about: "credential with a token for the server, or with USER:PASSWORD" },
+  setup: { type: "string", value: "COMMAND", about: "command that runs in each new clone, for example npm ci" },
+  copy: { type: "string", value: "PATTERN", about: "ignored files of a folder that clones get; repeat it for several", multiple: true },
+  test: { type: "string", value: "COMMAND", about: "command that runs the tests in comparisons, for example npm test" },
+  "test-path": { type: "string", value: "PATTERN", about: "test files; repeat it for several (default: common layouts)", multiple: true },
+  "test-time-limit": { type: "string", value: "SECONDS", about: "time after which a test run is stopped (default: 600)" },
+} as const;
+const CHANGES = {
+  ...SETTINGS,
+  location: { type: "string", value: "LOCATION", about: "new folder or URL, which existing sessions use too" },
+} as const;
+
+export const COMMANDS = [
+  command({
+    name: "repositories list",
+    about: "list the repositories of the tenant",
+    example: "diminuendo repositories list",
+    options: COMMON,
+    async run({ rest }) {
+      const found = await collect(rest.repositories.list());
+      const rowOf = (each: Repository) => [each.id, line(each.name), each.kind, stateText(each), line(each.location)];
+      return listing(
+        found,
+        ["ID", "NAME", "KIND", "STATE", "LOCATION"],
+        rowOf,
+        "No repositories. Add one with: diminuendo repositories add .",
+      );
+    },
+  }),
+  command({
+    name: "repositories add",
+    about: "register a folder on the gateway's machine, or the URL of a repository",
+    example: 'diminuendo repositories add . --setup "npm ci" --copy .env',
+    arguments: [{ name: "LOCATION" }],
+    options: {
+      kind: { type: "string", value: "KIND", about: "folder, git, github, gitlab or gitea (default: by the location)", choices: KINDS },
+      ...SETTINGS,
+      ...COMMON,
+    },
+    async run({
+      args: [given],
+      options: { kind = kindOf(given), name, credential, setup, copy, test, "test-path": testPaths, "test-time-limit": limit },
+      rest,
+    }) {
+      const { body } = await rest.repositories.create({
+        body: {
+          kind,
+          location: kind === "folder" ? resolve(given) : given,
+          ...(name !== undefined && { name }),
+          ...(credential !== undefined && { credential }),
+          ...(setup !== undefined && { setupCommand: setup }),
+          ...(copy.length > 0 && { copyFiles: copy }),
+          ...(test !== undefined && { testCommand: test }),
+          ...(testPaths.length > 0 && { testPaths }),
+          ...(limit !== undefined && { testTimeLimitMs: timeLimitOf(limit) }),
+        },
+      });
+      return {
+        json: body,
+        note: `Registered ${line(body.name)}. See its state with: diminuendo repositories show ${body.id}`,
+        text: body.id,
+      };
+    },
+  }),
+  command({
+    name: "repositories show",
+    about: "show a repository, and the state of its mirror",
+    example: "diminuendo repositories show website",
+    arguments: [REPOSITORY],
+    options: COMMON,
+    async run({ args: [given], rest }) {
+      const repositoryId = await findRepository(rest, given);
+      return details((await rest.repositories.read({ repositoryId })).body);
+    },
+  }),
+  command({
+    name: "repositories update",
+    about: "change a repository",
+    details: "An empty value removes a credential, a command, patterns or the time limit.",
+    example: 'diminuendo repositories update . --setup "npm ci"',
+    arguments: [REPOSITORY],
+    options: { ...CHANGES, ...COMMON },
+    async run({
+      args: [given],
+      options: { location, name, credential, setup, copy, test, "test-path": testPaths, "test-time-limit": limit },
+      rest,
+    }) {
+      const repositoryId = await findRepository(rest, given);
+      const patterns = copy.filter((pattern) => pattern !== "");
+      const body = {
+        ...(location !== undefined && { location: location === "" || REMOTE.test(location) ? location : resolve(location) }),
+        ...(name !== undefined && { name }),
+        ...(credential !== undefined && { credential: credential || null }),
+        ...(setup !== undefined && { setupCommand: setup || null }),
+        ...(copy.length > 0 && { copyFiles: patterns }),
+        ...(test !== undefined && { testCommand: test || null }),
+        ...(testPaths.length > 0 && { testPaths: testPaths.filter((pattern) => pattern !== "") }),
+        ...(limit !== undefined && { testTimeLimitMs: limit === "" ? null : timeLimitOf(limit) }),
+      };
+      if (Object.keys(body).length === 0) throw new UsageError(`Give at least one of --${Object.keys(CHANGES).join(", --")}.`);
+      return details((await rest.repositories.update({ repositoryId, body })).body);
+    },
+  }),
+  command({
+    name: "repositories branches",
+    about: "list the branches of a repository",
+    example: "diminuendo repositories branches $ID",
+    arguments: [REPOSITORY],
+    options: COMMON,
+    async run({ args: [given], rest }) {
+      const repositoryId = await findRepository(rest, given);
+      const found = await collect(rest.repositories.branches({ repositoryId }));
+      return listing(found, ["COMMIT", "NAME"], ({ name, commit }) => [commit, line(name)], "The repository has no commits yet.");
+    },
+  }),
+  command({
+    name: "repositories remove",
+    about: "remove a repository from the gateway; its folder or server stays as it is",
+    details: "Its sessions keep their clones, but can no longer fetch, push or deliver.",
+    example: "diminuendo repositories remove $ID",
+    arguments: [REPOSITORY],
+    options: COMMON,
+    async run({ args: [given], rest }) {
+      const repositoryId = await findRepository(rest, given);
+      await rest.repositories.delete({ repositoryId });
+      return { json: { id: repositoryId, deleted: true }, note: "Removed the repository." };
+    },
+  }),
+];
+
+function kindOf(location: string): NewRepository["kind"] {
+  if (!REMOTE.test(location)) return "folder";
+  return (URL.canParse(location) ? SERVICES[new URL(location).hostname] : undefined) ?? "git";
+}
+
+/** Returns the value of `--test-time-limit` in milliseconds. @throws UsageError */
+function timeLimitOf(seconds: string): number {
+  if (!/^[1-9]\d*$/.test(seconds)) throw new UsageError("--test-time-limit must be a whole number of seconds, at least 1.");
+  return Number(seconds) * 1000;
+}
+
+function stateText({ state, progress }: Repository): string {
+  return progress === undefined ? state : `${state} ${progress}%`;
+}
+
+function details(repository: Repository): Result {
+  const fields = Object.entries({
+    ID: repository.id,
+    Name: repository.name,
+    Kind: repository.kind,
+    Location: repository.location,
+    State: stateText(repository),
+    Problem: repository.message,
+    Branch: repository.defaultBranch,
+    Uncommitted: repository.uncommittedFiles,
+    Credential: repository.credential,
+    "Set-up": repository.setupCommand,
+    Copies: repository.copyFiles?.join(", "),
+    Tests: repository.testCommand,
+    "Test files": repository.testPaths?.join(", "),
+    "Time limit": repository.testTimeLimitMs && `${repository.testTimeLimitMs / 1000} s`,
+  });
+  const lines = fields.flatMap(([label, value]) => (value === undefined ? [] : `${label.padEnd(13)}${line(String(value))}`));
+  return { json: repository, text: lines.join("\n") };
+}
+
+function line(text: string): string {
+  return oneLine(text, TEXT_LENGTH);
+}

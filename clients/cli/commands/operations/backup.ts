@@ -1,0 +1,46 @@
+import { command } from "../../command.ts";
+import { UsageError } from "../../errors.ts";
+import { HOST_OPTIONS } from "../../options/shared-options.ts";
+
+export const COMMANDS = [
+  command({
+    name: "backup",
+    about: "write all data of a gateway to one verified archive",
+    example: "diminuendo backup backup.tar.gz --data-dir /var/lib/diminuendo",
+    details:
+      "Run it on the gateway's host, as the gateway's user and with its variables; the gateway may be running or not. The archive has everything that was acknowledged before the command began. Exits with 1 if it lacks something, and says what. It is not for clusters.",
+    arguments: [{ name: "FILE" }],
+    options: {
+      "include-keys": { type: "boolean", about: "also the keys that decrypt secrets, and the sign-ins of agents" },
+      without: {
+        type: "string",
+        value: "PART",
+        multiple: true,
+        choices: ["objects", "configuration"],
+        about: "omit the objects in the bucket, or the configuration; repeat it for both",
+      },
+      ...HOST_OPTIONS,
+    },
+    program({ args: [file] }) {
+      if (file === "" || file === "-") throw new UsageError("FILE must name a file, because the archive is read again to verify it.");
+      return "server/app/commands/backup/main";
+    },
+  }),
+  command({
+    name: "restore",
+    about: "verify a backup, and make it the data of a stopped gateway",
+    example: "diminuendo restore backup.tar.gz --replace --data-dir /var/lib/diminuendo",
+    details:
+      "Run it as the gateway's user. Keys that the archive lacks are taken from the data folder. Sessions and rooms get a new epoch, and everybody has to sign in again.",
+    arguments: [{ name: "FILE" }],
+    options: {
+      replace: { type: "boolean", about: "move the data that the folder has into a folder inside it" },
+      check: { type: "boolean", about: "only verify the archive" },
+      ...HOST_OPTIONS,
+    },
+    program({ options }) {
+      if (options.check && options.replace) throw new UsageError("--check changes nothing. Pass either it or --replace.");
+      return "server/app/commands/restore/main";
+    },
+  }),
+];

@@ -1,0 +1,23 @@
+import { command } from "../../command.ts";
+import { HOST_OPTIONS } from "../../options/shared-options.ts";
+
+const FOR_CLUSTER = "Set DATABASE_URL and FILES_DIR as for the gateways of the cluster.";
+
+export const COMMANDS = [
+  command({
+    name: "cluster import",
+    about: "move a data folder into an empty cluster",
+    example: "diminuendo cluster import --data-dir /var/lib/diminuendo",
+    details: `${FOR_CLUSTER} Stop the gateway of the folder first. The folder keeps its data.`,
+    options: HOST_OPTIONS,
+    program: () => "server/app/commands/cluster-move/main",
+  }),
+  command({
+    name: "cluster export",
+    about: "write the data of a cluster to a new data folder",
+    example: "diminuendo cluster export --data-dir /var/lib/diminuendo",
+    details: `${FOR_CLUSTER} Stop all gateways first. The cluster keeps its data.`,
+    options: HOST_OPTIONS,
+    program: () => "server/app/commands/cluster-move/main",
+  }),
+];

@@ -1,0 +1,152 @@
+import { setTimeout as delay } from "node:timers/promises";
+import type { GatewayStatus, RestClient, Takeover } from "#sdk";
+import { ConnectionLostError, GatewayError } from "#sdk/shared/errors";
+import { collect } from "../../collect.ts";
+import { command } from "../../command.ts";
+import { CommandError, UsageError } from "../../errors.ts";
+import { COMMON, DATA_DIR_OPTION } from "../../options/shared-options.ts";
+import { listing, type Result } from "../../output.ts";
+import { oneLine } from "../../style.ts";
+import { gatewaysNamed } from "./gateway-names.ts";
+
+type Gateways = RestClient["gateways"];
+
+const PAGE = { limit: 200 };
+const TEXT_LENGTH = 300;
+/** Interval at which the progress of a drain is read, in ms. */
+const PROGRESS_MS = 500;
+/** Number of failed requests in a row after which the progress of a drain is given up. */
+const ATTEMPTS = 20;
+
+export const COMMANDS = [
+  command({
+    name: "gateways list",
+    about: "for operators: list the running gateways",
+    example: "diminuendo gateways list",
+    options: COMMON,
+    async run({ rest }) {
+      const found = await collect(rest.gateways.list(PAGE));
+      const heads = ["NAME", "ID", "STATE", "TURNS", "OWNS", "VERSION", "STARTED (UTC)", "LAST HEARTBEAT", "ADDRESS"];
+      return table(found, "No gateways.", heads, (gateway) => [
+        gateway.name,
+        gateway.id.slice(0, 8),
+        gateway.state,
+        String(gateway.runningTurns ?? "-"),
+        gateway.owns.map(({ kind, count }) => `${kind}:${count}`).join(" ") || "-",
+        gateway.version,
+        formatTime(gateway.startedAt),
+        gateway.lastBeatAt.slice(11, 19),
+        gateway.address ?? "-",
+      ]);
+    },
+  }),
+  command({
+    name: "gateways claims",
+    about: "list the sessions and other things that gateways own",
+    example: "diminuendo gateways claims gateway-2 --kind session",
+    arguments: [{ name: "GATEWAY", isOptional: true }],
+    options: { kind: { type: "string", value: "KIND", about: "only those of this kind, for example session" }, ...COMMON },
+    async run({ args: [name], options, rest }) {
+      const { gateways } = rest;
+      const { kind } = options;
+      const owner = name === "" ? {} : { gatewayId: (await running(gateways, name)).id };
+      const found = await collect(gateways.listClaims({ ...PAGE, ...owner, ...(kind === undefined ? {} : { kind }) }));
+      const heads = ["KIND", "ID", "TENANT", "GATEWAY"];
+      return table(found, "Nothing is owned.", heads, (claim) => [claim.kind, claim.id, claim.tenantId ?? "-", claim.owner.name]);
+    },
+  }),
+  command({
+    name: "gateways takeovers",
+    about: "list the gateways that have ended, or where the sessions of one went",
+    example: "diminuendo gateways takeovers gateway-2",
+    arguments: [{ name: "GATEWAY", isOptional: true }],
+    options: COMMON,
+    async run({ args: [name], rest }) {
+      const { gateways } = rest;
+      const found = await collect(gateways.listTakeovers(PAGE));
+      if (name === "") return table(found, "No takeovers.", ["ENDED (UTC)", "NAME", "ID", "CAUSE", "TAKEN OVER BY"], takeoverRow);
+      const ended = found.map(({ gateway }) => gateway);
+      const [newest] = gatewaysNamed(ended, name);
+      if (newest === undefined) throw new CommandError(`No gateway ${name} has ended. List them with: diminuendo gateways takeovers`);
+      const moves = await collect(gateways.listMoves({ ...PAGE, gatewayId: newest.id }));
+      const heads = ["KIND", "ID", "TENANT", "TO", "AT (UTC)"];
+      return table(moves, "Nothing was taken over.", heads, (move) => [
+        move.kind,
+        move.id,
+        move.tenantId ?? "-",
+        move.to.name,
+        formatTime(move.movedAt),
+      ]);
+    },
+  }),
+  command({
+    name: "drain",
+    about: "shut a gateway down after its running turns have ended",
+    example: "diminuendo drain gateway-2",
+    details:
+      "GATEWAY is a name, a host name, or the prefix of an ID, and requires the token of an operator. Without it, the command drains the gateway of the data folder: run it on that host, as the gateway's user. The drain continues if the command is interrupted.",
+    arguments: [{ name: "GATEWAY", isOptional: true }],
+    options: { "no-wait": { type: "boolean", about: "do not wait until the gateway has exited" }, ...DATA_DIR_OPTION, ...COMMON },
+    program({ args: [wanted], options }) {
+      if (wanted !== "") return null;
+      if (options.url !== undefined) throw new UsageError("Name the gateway to drain. List them with: diminuendo gateways list");
+      return "server/app/commands/drain/main";
+    },
+    async run({ args: [wanted], options, rest }) {
+      if (options["data-dir"] !== undefined) throw new UsageError("Give either GATEWAY or --data-dir.");
+      const { gateways } = rest;
+      const { body: gateway } = await gateways.drain({ gatewayId: (await running(gateways, wanted)).id });
+      const name = oneLine(gateway.name, TEXT_LENGTH);
+      const waits = !options["no-wait"];
+      const inform = (text: string) => options.json || process.stderr.write(`${text}\n`);
+      inform(`${name} is being drained. It exits when its running turns have ended.`);
+      if (waits) await whenEnded(gateways, gateway, (turns) => inform(`Running turns: ${turns}`));
+      return { json: { id: gateway.id, name: gateway.name, ended: waits }, ...(waits ? { text: `${name} has exited.` } : {}) };
+    },
+  }),
+];
+
+/** Waits until a gateway has ended. @throws CommandError if no other gateway can report it */
+async function whenEnded(gateways: Gateways, { id, address }: GatewayStatus, onTurns: (turns: number) => void): Promise<void> {
+  let reported = 0;
+  for (let failures = 0; failures < ATTEMPTS; await delay(PROGRESS_MS)) {
+    try {
+      const { runningTurns = 0 } = (await gateways.read({ gatewayId: id })).body;
+      if (runningTurns > 0 && runningTurns !== reported) onTurns(runningTurns);
+      reported = runningTurns;
+      failures = 0;
+    } catch (error) {
+      if (error instanceof GatewayError && error.code === "NOT_FOUND") return;
+      const isLost = error instanceof ConnectionLostError;
+      if (isLost && address === null) return;
+      if (!isLost && !(error instanceof GatewayError && error.retryable)) throw error;
+      failures++;
+    }
+  }
+  throw new CommandError("The drain continues, but no gateway at this URL reports its progress. Use the URL of the load balancer.");
+}
+
+/** @throws CommandError unless the text names exactly one running gateway */
+async function running(gateways: Gateways, text: string): Promise<GatewayStatus> {
+  const found = gatewaysNamed(await collect(gateways.list(PAGE)), text);
+  const [first] = found;
+  if (first === undefined) throw new CommandError(`No gateway ${text} is running. List them with: diminuendo gateways list`);
+  if (found.length === 1) return first;
+  throw new CommandError(
+    `${text} names ${found.length} gateways. Choose one: ${found.map(({ name, id }) => `${name} (${id})`).join(", ")}`,
+  );
+}
+
+function takeoverRow({ gateway, cause, endedAt, receivers }: Takeover): string[] {
+  const takers = receivers.map(({ name, count }) => `${name} (${count})`).join(", ");
+  return [formatTime(endedAt), gateway.name, gateway.id.slice(0, 8), cause, takers || "-"];
+}
+
+/** Reports items as a table whose cells are safe to print. */
+function table<Item>(items: Item[], none: string, heads: string[], rowOf: (item: Item) => string[]): Result {
+  return listing(items, heads, (item) => rowOf(item).map((cell) => oneLine(cell, TEXT_LENGTH)), none);
+}
+
+function formatTime(instant: string): string {
+  return instant.slice(0, 19).replace("T", " ");
+}

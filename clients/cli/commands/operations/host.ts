@@ -1,0 +1,47 @@
+import { existsSync } from "node:fs";
+import { HELP_OPTION } from "../../arguments.ts";
+import { command } from "../../command.ts";
+import { localGatewayUrl, userDataFolder } from "../../gateway/local-gateway.ts";
+import { DATA_DIR_OPTION, HOST_OPTIONS, JSON_OPTION } from "../../options/shared-options.ts";
+
+export const COMMANDS = [
+  command({
+    name: "doctor",
+    about: "check the gateway's environment, and say what to do",
+    example: "PORT=9000 diminuendo doctor",
+    details: "Reads the same environment variables as the gateway. Exits with 1 if something has to be repaired.",
+    options: { ...JSON_OPTION, ...HELP_OPTION },
+    program: () => "server/app/commands/doctor/main",
+  }),
+  command({
+    name: "restart",
+    about: "restart the gateway while running turns continue",
+    example: "diminuendo restart --data-dir /var/lib/diminuendo",
+    details: `Run it on the gateway's host, as the gateway's user. The gateway starts with the installed version, which may be a newer one. Without DATA_DIR and ./data, it restarts the gateway that diminuendo has started in a repository.`,
+    options: HOST_OPTIONS,
+    program() {
+      if (!existsSync("data/process") && localGatewayUrl(process.env) !== null) process.env["DATA_DIR"] ||= userDataFolder(process.env);
+      return "server/app/commands/restart/main";
+    },
+  }),
+  command({
+    name: "stop",
+    about: "stop the gateway that diminuendo has started in a repository",
+    example: "diminuendo stop",
+    details:
+      "Without arguments, in a terminal and in a git repository, diminuendo starts a gateway and opens the repository in the browser.",
+    options: { ...JSON_OPTION, ...HELP_OPTION },
+    program() {
+      process.env["DATA_DIR"] = userDataFolder(process.env);
+      return "server/app/commands/stop/main";
+    },
+  }),
+  command({
+    name: "agent-host",
+    about: "run agents outside of the gateway's container",
+    example: "diminuendo agent-host --data-dir /var/lib/diminuendo",
+    details: "Runs until it is stopped. Gateways on the same data folder start their agents in it.",
+    options: { ...DATA_DIR_OPTION, ...HELP_OPTION },
+    program: () => "server/app/commands/agent-host/main",
+  }),
+];

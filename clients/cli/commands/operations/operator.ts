@@ -1,0 +1,115 @@
+import { HELP_OPTION } from "../../arguments.ts";
+import { command } from "../../command.ts";
+import { HOST_OPTIONS, JSON_OPTION } from "../../options/shared-options.ts";
+
+const TENANT_OPTION = { type: "string", value: "TENANT", about: "the tenant (default: main)" } as const;
+
+const ON_HOST =
+  "Run it on the gateway's host, as the gateway's user; the gateway may be running or not. With DATABASE_URL, a running gateway does the work.";
+
+export const COMMANDS = [
+  command({
+    name: "operator invite",
+    about: "print a link that makes somebody an operator and owner",
+    example: "diminuendo operator invite --data-dir /var/lib/diminuendo",
+    details: `${ON_HOST} The link works once, for 24 hours, and ends the one before. It is the way back in when there is no owner any more.`,
+    options: { tenant: { ...TENANT_OPTION, about: "tenant of the new owner (default: main)" }, ...HOST_OPTIONS },
+    program: () => "server/app/commands/operator/main",
+  }),
+  command({
+    name: "operator list",
+    about: "list the operators",
+    example: "diminuendo operator list",
+    details: ON_HOST,
+    options: HOST_OPTIONS,
+    program: () => "server/app/commands/operator/main",
+  }),
+  command({
+    name: "operator remove",
+    about: "remove an operator, who stays a member of their tenants",
+    example: "diminuendo operator remove ada@acme.example",
+    details: ON_HOST,
+    arguments: [{ name: "ADDRESS" }],
+    options: HOST_OPTIONS,
+    program: () => "server/app/commands/operator/main",
+  }),
+  command({
+    name: "operator journal",
+    about: "print what operators did",
+    example: "diminuendo operator journal --json",
+    details: ON_HOST,
+    options: HOST_OPTIONS,
+    program: () => "server/app/commands/operator/main",
+  }),
+  command({
+    name: "operator grant",
+    about: "grant credits to a tenant",
+    example: "diminuendo operator grant 250 --tenant main",
+    details: ON_HOST,
+    arguments: [{ name: "CREDITS" }],
+    options: { tenant: TENANT_OPTION, ...HOST_OPTIONS },
+    program: () => "server/app/commands/operator/main",
+  }),
+  command({
+    name: "operator recover",
+    about: "print a link that lets somebody back into their account",
+    example: "diminuendo operator recover ada@acme.example --data-dir /var/lib/diminuendo",
+    details: `${ON_HOST} The link sets a new password, removes passkeys and two-factor authentication, and signs all devices out. It works once, for 24 hours.`,
+    arguments: [{ name: "ADDRESS" }],
+    options: HOST_OPTIONS,
+    program: () => "server/app/commands/operator/main",
+  }),
+  command({
+    name: "operator unlink",
+    about: "let an account be linked to another user of a provider",
+    example: "diminuendo operator unlink mia@acme.example",
+    details: `${ON_HOST} Use it if the same person has a new user at their single sign-on provider, or the provider was replaced. The next sign-in with this address gets the account, if the provider has verified the address.`,
+    arguments: [{ name: "ADDRESS" }],
+    options: HOST_OPTIONS,
+    program: () => "server/app/commands/operator/main",
+  }),
+  command({
+    name: "operator release",
+    about: "free the address of an account for somebody else",
+    example: "diminuendo operator release j.smith@acme.example",
+    details: `${ON_HOST} Use it if the address now belongs to another person, who needs a new account. The former account gets a placeholder for its address, and is signed out.`,
+    arguments: [{ name: "ADDRESS" }],
+    options: HOST_OPTIONS,
+    program: () => "server/app/commands/operator/main",
+  }),
+  command({
+    name: "operator domains list",
+    about: "list the email domains that belong to tenants",
+    example: "diminuendo operator domains list",
+    details: ON_HOST,
+    options: { tenant: { ...TENANT_OPTION, about: "only those of this tenant" }, ...HOST_OPTIONS },
+    program: () => "server/app/commands/operator/main",
+  }),
+  command({
+    name: "operator domains confirm",
+    about: "confirm that an email domain belongs to a tenant",
+    example: "diminuendo operator domains confirm acme.example --tenant main",
+    details: `${ON_HOST} The tenant's single sign-on provider can create accounts only for addresses of its domains.`,
+    arguments: [{ name: "DOMAIN" }],
+    options: { tenant: TENANT_OPTION, ...HOST_OPTIONS },
+    program: () => "server/app/commands/operator/main",
+  }),
+  command({
+    name: "operator domains remove",
+    about: "withdraw an email domain from a tenant, whose members stay",
+    example: "diminuendo operator domains remove acme.example --tenant main",
+    details: ON_HOST,
+    arguments: [{ name: "DOMAIN" }],
+    options: { tenant: TENANT_OPTION, ...HOST_OPTIONS },
+    program: () => "server/app/commands/operator/main",
+  }),
+  command({
+    name: "operator restored",
+    about: "prepare the database of a cluster after it was restored from a backup",
+    example: "diminuendo operator restored",
+    details:
+      "Run it with DATABASE_URL and FILES_DIR of the gateways, while none is running. All sessions and rooms get a new epoch, so that no client resumes at a position that the backup does not have.",
+    options: { ...JSON_OPTION, ...HELP_OPTION },
+    program: () => "server/app/commands/operator/main",
+  }),
+];

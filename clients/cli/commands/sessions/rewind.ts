@@ -1,0 +1,34 @@
+import { command } from "../../command.ts";
+import { isConfirmed } from "../../confirmation.ts";
+import { EXIT } from "../../exit-codes.ts";
+import { lastTurnOf, rewindPreview } from "../../format/rewind-preview.ts";
+import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { styleOf } from "../../output.ts";
+
+export const COMMANDS = [
+  command({
+    name: "sessions rewind",
+    about: "undo a turn and all later ones, with their files and commits",
+    example: "diminuendo sessions rewind $ID --dry-run",
+    arguments: [SESSION],
+    options: {
+      turn: { type: "string", value: "ID", about: "first turn to undo (default: the last one)" },
+      "dry-run": { type: "boolean", about: "show what would be deleted and restored, and change nothing" },
+      yes: { type: "boolean", short: "y", about: "do not ask; required if there is no terminal" },
+      ...COMMON,
+    },
+    async run({ args: [sessionId], options, rest, withSocket }) {
+      const turnId = options.turn ?? (await withSocket((client) => lastTurnOf(client, sessionId)));
+      const { body: preview } = await rest.sessionRewinds.preview({ sessionId, turnId });
+      const json = { turnId, rewound: !options["dry-run"], ...preview };
+      const text = rewindPreview(preview, styleOf(process.stdout));
+      if (options["dry-run"]) return { json, text };
+      if (!options.yes) {
+        process.stderr.write(`${rewindPreview(preview, styleOf(process.stderr))}\n`);
+        if (!(await isConfirmed("Rewind?"))) return { exitCode: EXIT.failed };
+      }
+      await rest.sessions.rewind({ sessionId, body: { turnId, confirm: true } });
+      return { json, ...(options.yes ? { text } : {}), note: "Rewound the session." };
+    },
+  }),
+];

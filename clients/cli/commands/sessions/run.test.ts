@@ -1,0 +1,78 @@
+import { once } from "node:events";
+import { expect, test } from "vitest";
+import { delta, type Received, type ScriptedConnection, ScriptedGateway, SESSION_ID, TURN_ID } from "../../../testing/scripted-gateway.ts";
+import { CommandProcess } from "../../testing/command-process.ts";
+
+const stopped = (seq: number) => ({ ...delta(seq), type: "turn_stopped", partialText: "", usage: { inputTokens: 1, outputTokens: 1 } });
+
+/** A command whose turn the gateway has accepted. */
+async function accepted(fields: object = {}): Promise<{ command: CommandProcess; connection: ScriptedConnection; turn: Received }> {
+  const gateway = await ScriptedGateway.start();
+  const command = new CommandProcess(["run", "Hello", "--session", SESSION_ID, "--url", gateway.url]);
+  const connection = await gateway.open();
+  await connection.admit();
+  const turn = await connection.next("run_turn");
+  connection.ack(turn, { turnId: TURN_ID, ...fields });
+  return { command, connection, turn };
+}
+
+function started(seq: number, { clientTurnId }: Received): object {
+  return { ...delta(seq), type: "turn_started", userId: "u", clientTurnId };
+}
+
+test("a turn is stopped once nobody reads its output", async () => {
+  const { command, connection, turn } = await accepted();
+  connection.send(started(1, turn), delta(2));
+  await once(command.child.stdout ?? expect.fail(), "data");
+  command.child.stdout?.destroy();
+  connection.send(delta(3));
+  connection.ack(await connection.next("stop_turn"));
+  connection.send(stopped(4));
+  expect(await once(command.child, "exit")).toEqual([141, null]);
+});
+
+test("an empty line separates the texts around a tool call", async () => {
+  const { command, connection, turn } = await accepted();
+  const said = (seq: number, text: string) => ({ ...delta(seq), text });
+  const tool = { ...delta(3), type: "tool_call_start", toolCallId: "t", toolName: "run" };
+  connection.send(started(1, turn), said(2, "I look."), tool, said(4, "## Res"), said(5, "ult"), stopped(6));
+  expect(await command.result).toMatchObject({ output: "I look.\n\n## Result\n" });
+});
+
+test("Ctrl-C withdraws a queued turn, and stops it if it has just started", async () => {
+  const [queued, late] = await Promise.all([accepted({ queued: true, position: 1 }), accepted({ queued: true, position: 1 })]);
+  for (const { command, connection } of [queued, late]) {
+    await connection.roundTrip();
+    command.child.kill("SIGINT");
+  }
+  const withdrawal = await queued.connection.next("withdraw_turn");
+  expect(withdrawal).toMatchObject({ sessionId: SESSION_ID, turnId: TURN_ID });
+  queued.connection.ack(withdrawal);
+  expect(await queued.command.result).toEqual({ code: "SIGINT", output: "", errors: "" });
+
+  late.connection.refuse(await late.connection.next("withdraw_turn"), "TURN_NOT_QUEUED");
+  late.connection.ack(await late.connection.next("stop_turn"));
+  late.connection.send(started(1, late.turn), stopped(2));
+  expect(await late.command.result).toMatchObject({ code: "SIGINT" });
+});
+
+test("a script's log has the limit that fails a turn once", async () => {
+  const { command, connection, turn } = await accepted();
+  const limit = { type: "sandbox.limit_exceeded", resource: "memory", limit: 1, killed: "sandbox", setting: "S", message: "Too much." };
+  const error = { type: "turn_error", code: "AGENT_FAILED", message: "Too much. The agent exited.", retryable: false };
+  connection.send(started(1, turn), { ...delta(2), ...limit }, { ...delta(3), ...error });
+  expect(await command.result).toMatchObject({ errors: "! Too much.\nThe agent exited. (AGENT_FAILED)\n" });
+});
+
+test("a script's log has a failed set-up command, with its output", async () => {
+  const { command, connection, turn } = await accepted();
+  const event = (seq: number, fields: object) => ({ sessionId: SESSION_ID, seq, ts: 1, processId: TURN_ID, ...fields });
+  connection.send(
+    started(1, turn),
+    event(2, { type: "process.started", purpose: "setup", command: "make" }),
+    event(3, { type: "process.output", data: "No rule.\n" }),
+    event(4, { type: "process.exited", exitCode: 2 }),
+    stopped(5),
+  );
+  expect(await command.result).toMatchObject({ errors: "Set-up:\nNo rule.\n  The command failed: exit code 2\n" });
+});

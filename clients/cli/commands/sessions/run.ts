@@ -1,0 +1,95 @@
+import { fstatSync } from "node:fs";
+import { text as textOf } from "node:stream/consumers";
+import type { Options } from "../../arguments.ts";
+import { command } from "../../command.ts";
+import { UsageError } from "../../errors.ts";
+import { ATTACH_OPTION, uploadAttachments } from "../../local-file.ts";
+import { readSettings } from "../../options/agent-settings.ts";
+import { NEW_SESSION_OPTIONS, newSession } from "../../options/new-session.ts";
+import { COMMON } from "../../options/shared-options.ts";
+import { CONTINUE_OPTION, latestSession, sessionOptionOf } from "../../session-reference.ts";
+import { harmless } from "../../style.ts";
+import { readPipedInput, withInput } from "./piped-input.ts";
+
+/** Time without a connection after which the command gives up, in ms. */
+const RECONNECT_TIMEOUT_MS = 60_000;
+
+const RUN_OPTIONS = {
+  session: { type: "string", value: "ID", about: "run the turn in this session (default: create a session)", isSession: true },
+  ...CONTINUE_OPTION,
+  ...NEW_SESSION_OPTIONS,
+  ...ATTACH_OPTION,
+  stdin: { type: "boolean", about: "wait for standard input beside PROMPT, however late it begins" },
+  approve: { type: "boolean", about: "grant all permissions that the agent requests (default: reject them)" },
+  ...COMMON,
+} as const satisfies Options;
+
+export const COMMANDS = [
+  command({
+    name: "run",
+    about: "run one turn, and print what the agent answers",
+    example: 'diminuendo run "Write a greeting" --approve --json',
+    details:
+      "Standard output has the agent's text, standard error what it does. Without PROMPT, or with -, the prompt is read from " +
+      "standard input. With PROMPT, piped input is sent with it. Ctrl-C stops the turn. diminuendo --help --all lists the exit codes.",
+    arguments: [{ name: "PROMPT", isOptional: true }],
+    options: RUN_OPTIONS,
+    /** Runs a turn. The agent's text goes to standard output as it arrives, everything else to standard error. */
+    async run({ args: [given], options, rest, withSocket }) {
+      const chosenBy = sessionOptionOf(options);
+      if (chosenBy !== null && [options.agent, options.name, options.project, options.repository].some((value) => value !== undefined)) {
+        throw new UsageError(`--agent, --name, --project and --repository apply only to new sessions. Omit them with ${chosenBy}.`);
+      }
+      if (chosenBy !== null && (options.source !== undefined || options.uncommitted)) {
+        throw new UsageError(`--source and --uncommitted apply only to new sessions. Omit them with ${chosenBy}.`);
+      }
+      if (chosenBy !== null && options.visibility !== undefined) {
+        throw new UsageError("--visibility applies only to new sessions. Use: diminuendo sessions access");
+      }
+      const { settings } = readSettings(options);
+      if (chosenBy !== null && options["mcp-config"] !== undefined) {
+        throw new UsageError("--mcp-config applies only to new sessions. Use: diminuendo mcp add");
+      }
+      const isPiped = given === "-" || (given === "" && !process.stdin.isTTY);
+      const prompt = isPiped ? await textOf(process.stdin) : given;
+      if (prompt.trim() === "") throw new UsageError("The prompt is empty.");
+      const { text, file } = isPiped ? { text: prompt } : withInput(prompt, await inputOf(options));
+      const sessionId = options.continue ? await latestSession(rest) : options.session;
+      const [{ ScriptedTurn }, { unreachableFor }] = await Promise.all([
+        import("./scripted-turn.ts"),
+        import("../../gateway/connection.ts"),
+      ]);
+      return withSocket(async (client) => {
+        const attachments = await uploadAttachments(rest, options.attach);
+        if (file !== undefined) attachments.push({ fileId: (await rest.uploadFile(file)).id });
+        if (sessionId !== undefined && settings !== undefined) await rest.sessionSettings.update({ sessionId, body: settings });
+        const create = async () => client.createSession({ ...(await newSession(rest, options)), ...branchHintOf(prompt, options) });
+        const session = await client.join(sessionId ?? (await create()).session.id);
+        const turn = new ScriptedTurn(client, session, { isJson: options.json, approves: options.approve });
+        const exitCode = await Promise.race([
+          turn.play(text, attachments.length === 0 ? {} : { attachments }),
+          unreachableFor(client, RECONNECT_TIMEOUT_MS, (text) => turn.report(text)),
+        ]);
+        // A failed clone is the error of the turn. One that only lacks something would go unnoticed.
+        const isCloned = session.snapshot.session.source !== undefined && sessionId === undefined;
+        const source = isCloned ? (await rest.sessions.read({ sessionId: session.id })).body.source : undefined;
+        return { exitCode, ...(source?.state === "ready" && source.message !== undefined && { warning: harmless(source.message) }) };
+      });
+    },
+  }),
+];
+
+/** Returns the input beside a prompt. Terminals and other devices have none, unless `--stdin` asks for it. */
+async function inputOf({ stdin: waits }: { stdin: boolean }): Promise<Buffer> {
+  if (!waits && fstatSync(0).isCharacterDevice()) return Buffer.alloc(0);
+  return readPipedInput(process.stdin, { waits, warn: (message) => process.stderr.write(`${message}\n`) });
+}
+
+/** Names the branch of a session without a name after the first words of its prompt. Pure. */
+function branchHintOf(
+  prompt: string,
+  { name, source }: { name?: string | undefined; source?: string | undefined },
+): { branchHint?: string } {
+  const words = prompt.match(/[\p{L}\p{M}\p{N}]{1,30}/gu)?.slice(0, 5);
+  return name !== undefined || source === undefined || words === undefined ? {} : { branchHint: words.join(" ") };
+}

@@ -1,0 +1,220 @@
+import {
+  type Answer,
+  type DiminuendoClient,
+  GatewayError,
+  type JoinedSession,
+  type PermissionRequested,
+  type Turn,
+  type TurnEnd,
+  type TurnOptions,
+} from "#sdk";
+import {
+  advance,
+  changeOf,
+  EMPTY_VIEW,
+  paragraphBreak,
+  type RequestItem,
+  type SessionView,
+  separatesText,
+  type TurnView,
+  textOf,
+} from "#sdk/view";
+import { failureText } from "../../../shared/turn-text.ts";
+import { EXIT, type ExitCode } from "../../exit-codes.ts";
+import { errorText } from "../../failure.ts";
+import { formatEvent } from "../../format/format-event.ts";
+import { endAfter, printable, printJson, styleOf } from "../../output.ts";
+import { harmless, oneLine } from "../../style.ts";
+
+/** Signals that stop the turn and then end the process. */
+const SIGNALS = ["SIGINT", "SIGTERM"] as const;
+/** Time in which a stopped turn has to end, in ms. */
+const STOP_TIMEOUT_MS = 5000;
+const TITLE_LENGTH = 200;
+/** Characters of a failed command's output that a script's log gets. */
+const OUTPUT_LENGTH = 2000;
+/** Events that are reported without a terminal, too. */
+const IMPORTANT: readonly string[] = ["agent.retrying", "mcp_server.failed", "sandbox.limit_exceeded"];
+
+const TURN_OUTCOMES = { turn_complete: "complete", turn_stopped: "stopped", turn_error: "failed" } as const;
+
+interface RunOptions {
+  readonly isJson: boolean;
+  /** Whether permissions are granted. */
+  readonly approves: boolean;
+}
+
+/** A turn that nobody watches: the options answer its requests. */
+export class ScriptedTurn {
+  readonly #client: DiminuendoClient;
+  readonly #session: JoinedSession;
+  readonly #options: RunOptions;
+  readonly #style = styleOf(process.stderr);
+  #view: SessionView = EMPTY_VIEW;
+  /** Last two characters of the printed answer. */
+  #printedEnd = "";
+  /** Whether the next text starts a paragraph. */
+  #isApart = false;
+  /** Ends the process after the turn, if something has stopped it. */
+  #exit: (() => void) | null = null;
+  /** The turn, once the gateway has accepted it. */
+  #turn: Turn | null = null;
+
+  constructor(client: DiminuendoClient, session: JoinedSession, options: RunOptions) {
+    this.#client = client;
+    this.#session = session;
+    this.#options = options;
+  }
+
+  async play(prompt: string, options: TurnOptions): Promise<ExitCode> {
+    for (const signal of SIGNALS) process.on(signal, () => this.#stop(() => endBy(signal)));
+    process.stdout.removeAllListeners("error").on("error", (error) => {
+      if (this.#exit === null) this.#stop(() => endAfter(error));
+    });
+    this.#followProcesses();
+    const turn = await this.#session.runTurn(prompt, { ...options, whenBusy: "queue" });
+    this.#turn = turn;
+    if (this.#exit !== null) void this.#cancel(turn, this.#exit);
+    for await (const event of turn) {
+      const before = this.#view;
+      this.#view = advance(this.#view, [event]);
+      if (event.type === "text_delta") {
+        this.#write(event.text);
+        continue;
+      }
+      this.#isApart ||= separatesText(this.#view.activeTurn?.items.at(-1));
+      if (event.type === "permission_requested") this.#answer(event.requestId, this.#decide(event));
+      else if (event.type === "question_requested") this.#answer(event.requestId, { dismissed: true });
+      // A script's log has to explain a delay of minutes, missing tools, killed programs and rejected hosts, too.
+      const isImportant = IMPORTANT.includes(event.type) || (event.type === "agent.notice" && event.code === "HOST_NOT_PERMITTED");
+      if (isImportant && !process.stderr.isTTY) process.stderr.write(`${formatEvent(event, before, this.#style)}\n`);
+      else if (event.type !== "turn_started") this.report(formatEvent(event, before, this.#style));
+    }
+    const end = await turn.ended;
+    this.#endLine();
+    if (this.#options.isJson) printJson({ ...turnResult(this.#session.id, this.#view.turns[0], end), context: this.#view.context });
+    else if (end.type === "turn_error" && !process.stderr.isTTY) {
+      process.stderr.write(`${harmless(failureText(end.message, this.#view.turns[0]))} (${end.code})\n`);
+    }
+    this.#exit?.();
+    return exitCodeOf(end);
+  }
+
+  /** Reports the set-up command, whose events belong to no turn. A script's log gets only its failure, with the end of its output. */
+  #followProcesses(): void {
+    const format = (event: Parameters<typeof formatEvent>[0]) => formatEvent(event, this.#view, this.#style);
+    let output = "";
+    this.#session.on("process.started", (event) => {
+      output = "";
+      this.report(format(event));
+    });
+    this.#session.on("process.output", (event) => {
+      output = (output + event.data).slice(-OUTPUT_LENGTH);
+      this.report(format(event));
+    });
+    this.#session.on("process.exited", (event) => {
+      if (process.stderr.isTTY) this.report(format(event));
+      else if (event.exitCode !== 0) process.stderr.write(`${harmless(`Set-up:\n${output}`.trimEnd())}\n${format(event)}\n`);
+    });
+  }
+
+  /** Stops the turn, and then ends the process. A second call ends it at once. */
+  #stop(exit: () => void): void {
+    if (this.#exit !== null) {
+      exit();
+      return;
+    }
+    this.#exit = exit;
+    if (this.#turn !== null) void this.#cancel(this.#turn, exit);
+    setTimeout(exit, STOP_TIMEOUT_MS).unref();
+  }
+
+  async #cancel({ id: turnId, ack }: Turn, exit: () => void): Promise<void> {
+    try {
+      if (ack.queued) {
+        await this.#client.withdrawTurn({ sessionId: this.#session.id, turnId });
+        exit();
+      } else {
+        await this.#session.stop();
+      }
+    } catch (error) {
+      // The turn has started after it was queued.
+      if (ack.queued && error instanceof GatewayError && error.code === "TURN_NOT_QUEUED") this.#session.stop().catch(exit);
+      else exit();
+    }
+  }
+
+  #decide({ title, options }: PermissionRequested): Answer {
+    const wanted = this.#options.approves ? (["allow_once", "allow_always"] as const) : (["reject_once"] as const);
+    const option = wanted.flatMap((kind) => options.find((candidate) => candidate.kind === kind) ?? [])[0];
+    if (!this.#options.approves) {
+      this.#endLine();
+      process.stderr.write(`Rejected: ${oneLine(title, TITLE_LENGTH)}. --approve grants permissions.\n`);
+    }
+    return option === undefined ? { dismissed: true } : { optionId: option.optionId };
+  }
+
+  /** Somebody else may have answered already. */
+  #answer(requestId: string, answer: Answer): void {
+    this.#session.answer(requestId, answer).catch((error: unknown) => this.report(errorText(error)));
+  }
+
+  #write(text: string): void {
+    if (this.#options.isJson || text === "") return;
+    this.#print(this.#isApart ? paragraphBreak(this.#printedEnd, text) + text : text);
+    this.#isApart = false;
+  }
+
+  #print(text: string): void {
+    process.stdout.write(printable(text));
+    this.#printedEnd = (this.#printedEnd + text).slice(-2);
+  }
+
+  /** Shows progress, if somebody may be watching. */
+  report(text: string): void {
+    if (text === "" || !process.stderr.isTTY) return;
+    if (process.stdout.isTTY) this.#endLine();
+    process.stderr.write(`${text}\n`);
+  }
+
+  #endLine(): void {
+    if (this.#printedEnd !== "" && !this.#printedEnd.endsWith("\n")) this.#print("\n");
+  }
+}
+
+function exitCodeOf(end: TurnEnd): ExitCode {
+  if (end.type === "turn_error") return EXIT.failed;
+  return end.type === "turn_complete" && end.stopReason === "end_turn" ? EXIT.done : EXIT.unfinished;
+}
+
+/** Ends the process as the signal would have, so that a calling script ends, too. */
+function endBy(signal: NodeJS.Signals): void {
+  process.removeAllListeners(signal);
+  process.kill(process.pid, signal);
+}
+
+/** Returns what `run --json` prints. Pure. */
+function turnResult(sessionId: string, turn: TurnView | undefined, end: TurnEnd) {
+  const { items = [], files = [], usage } = turn ?? {};
+  return {
+    sessionId,
+    turnId: end.turnId,
+    outcome: TURN_OUTCOMES[end.type],
+    ...(end.type === "turn_complete" ? { stopReason: end.stopReason } : {}),
+    ...(end.type === "turn_error" ? { error: { code: end.code, message: end.message, retryable: end.retryable } } : {}),
+    text: textOf({ items }),
+    files: files.flatMap((file) => {
+      const change = changeOf(file);
+      return change === null ? [] : [{ path: file.path, change }];
+    }),
+    requests: items.flatMap((item) => (item.type === "request" ? [requestResult(item)] : [])),
+    usage,
+  };
+}
+
+function requestResult({ request, answer }: RequestItem) {
+  if (request?.type === "permission_requested") {
+    return { permission: request.title, approved: answer?.type === "approval_resolved" && answer.approved };
+  }
+  return { question: request?.question, dismissed: answer?.type !== "question_answered" || answer.dismissed };
+}

@@ -1,0 +1,93 @@
+import type { PrivateSession, RestClient, Session } from "#sdk";
+import { columns } from "../../../../packages/text-files/columns.ts";
+import { command } from "../../command.ts";
+import { memberNames, type NameOf } from "../../format/member-names.ts";
+import { VISIBILITY_OPTION } from "../../options/new-session.ts";
+import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { type Result } from "../../output.ts";
+import { harmless } from "../../style.ts";
+
+const USER = { name: "USER" };
+
+export const COMMANDS = [
+  command({
+    name: "sessions access",
+    about: "show or change who can see a session",
+    example: "diminuendo sessions access $ID --visibility private",
+    arguments: [SESSION],
+    options: { visibility: { ...VISIBILITY_OPTION, about: "the whole tenant, or only its creator and those invited" }, ...COMMON },
+    async run({ args: [sessionId], options: { visibility }, rest }) {
+      const { sessions } = rest;
+      const answer = visibility === undefined ? sessions.read({ sessionId }) : sessions.update({ sessionId, body: { visibility } });
+      return access(rest, (await answer).body);
+    },
+  }),
+  command({
+    name: "sessions invite",
+    about: "invite a member to a private session",
+    example: "diminuendo sessions invite $ID jonas@acme.example",
+    arguments: [SESSION, USER],
+    options: COMMON,
+    async run({ args: [sessionId, userId], rest }) {
+      return access(rest, (await rest.sessionInvitations.invite({ sessionId, userId })).body);
+    },
+  }),
+  command({
+    name: "sessions uninvite",
+    about: "remove a member from a private session",
+    example: "diminuendo sessions uninvite $ID jonas@acme.example",
+    arguments: [SESSION, USER],
+    options: COMMON,
+    async run({ args: [sessionId, userId], rest }) {
+      await rest.sessionInvitations.uninvite({ sessionId, userId });
+      return { json: { id: sessionId, userId, removed: true }, note: `Removed ${harmless(userId)} from the session.` };
+    },
+  }),
+  command({
+    name: "private-sessions list",
+    about: "list the private sessions of all members, with their usage",
+    example: "diminuendo private-sessions list",
+    options: COMMON,
+    async run({ rest }) {
+      const found: PrivateSession[] = [];
+      for await (const session of rest.privateSessions.list({ limit: 100 })) found.push(session);
+      if (found.length === 0) return { json: found, note: "No private sessions." };
+      const nameOf = await memberNames(
+        rest,
+        found.map(({ createdBy }) => createdBy),
+      );
+      const rows = found.map((session) => privateSessionRow(session, nameOf));
+      return { json: found, text: columns([["ID", "CREATOR", "AGENT", "UPDATED (UTC)", "TOKENS", "COST"], ...rows]) };
+    },
+  }),
+  command({
+    name: "private-sessions open",
+    about: "join the private session of another member, which is recorded",
+    example: "diminuendo private-sessions open $ID",
+    arguments: [{ name: "ID" }],
+    options: COMMON,
+    async run({ args: [privateSessionId], rest }) {
+      return access(rest, (await rest.privateSessions.open({ privateSessionId })).body);
+    },
+  }),
+];
+
+async function access(rest: RestClient, session: Session): Promise<Result> {
+  const { visibility = "tenant", createdBy, members = [], attemptOf, excludesCreator } = session;
+  const nameOf = await memberNames(rest, [createdBy, ...members]);
+  const rows = [
+    ["Visibility", visibility],
+    ["Creator", `${nameOf(createdBy)}${excludesCreator ? " (no access)" : ""}`],
+    ["Invited", members.length === 0 ? "nobody" : members.map(nameOf).join(", ")],
+    ...(attemptOf === undefined ? [] : [["Attempt of", attemptOf]]),
+  ];
+  return { json: session, text: columns(rows) };
+}
+
+function privateSessionRow(
+  { id, createdBy, agentType, updatedAt, usage: { inputTokens, outputTokens, cost } }: PrivateSession,
+  nameOf: NameOf,
+): string[] {
+  const price = cost === null ? "" : harmless(`${cost.amount} ${cost.currency}`);
+  return [id, nameOf(createdBy), agentType, updatedAt.slice(0, 16).replace("T", " "), String(inputTokens + outputTokens), price];
+}

@@ -1,0 +1,226 @@
+import { createWriteStream } from "node:fs";
+import { Readable } from "node:stream";
+import { pipeline } from "node:stream/promises";
+import type { ReadableStream } from "node:stream/web";
+import type { Session } from "#sdk";
+import { columns } from "../../../../packages/text-files/columns.ts";
+import { command } from "../../command.ts";
+import { isConfirmed } from "../../confirmation.ts";
+import { UsageError } from "../../errors.ts";
+import { EXIT } from "../../exit-codes.ts";
+import { formatHistory } from "../../format/listings.ts";
+import { memberNames } from "../../format/member-names.ts";
+import { settingsTable } from "../../format/settings-table.ts";
+import { readSettings, SETTING_OPTIONS } from "../../options/agent-settings.ts";
+import { NEW_SESSION_OPTIONS, newSession } from "../../options/new-session.ts";
+import { readSource } from "../../options/repository-options.ts";
+import { COMMON, OUTPUT_OPTION, SESSION, SOURCE_OPTIONS } from "../../options/shared-options.ts";
+import { printBody, styleOf } from "../../output.ts";
+import { shortId } from "../../session-reference.ts";
+import { harmless, oneLine } from "../../style.ts";
+
+const DEFAULT_LIMIT = 20;
+const SHOWN_MESSAGES = 10;
+const NAME_LENGTH = 80;
+/** Width of terminals from which on the list has a column for the time, and one for the agent. */
+const WITH_TIME = 68;
+const WITH_AGENT = 82;
+
+export const COMMANDS = [
+  command({
+    name: "sessions list",
+    about: "list sessions, the most recently used first",
+    example: "diminuendo sessions list --limit 5",
+    options: {
+      search: { type: "string", value: "TEXT", about: "only sessions whose name contains each word of the text" },
+      all: { type: "boolean", about: "include archived sessions" },
+      limit: { type: "string", value: "COUNT", about: "maximum number of sessions (default: 20)", isCount: true },
+      ...COMMON,
+    },
+    async run({ options, rest }) {
+      const { limit = DEFAULT_LIMIT } = options;
+      const query = options.search;
+      const found: Session[] = [];
+      const filter = { limit: Math.min(limit, 100), includeArchived: options.all, ...(query === undefined ? {} : { query }) };
+      for await (const session of rest.sessions.list(filter)) {
+        found.push(session);
+        if (found.length === limit) break;
+      }
+      if (found.length === 0)
+        return { json: found, note: query === undefined ? "No sessions. Create one with: diminuendo chat" : "No session found." };
+      return { json: found, text: table(found, process.stdout.columns) };
+    },
+  }),
+  command({
+    name: "sessions create",
+    about: "create a session, and print its ID",
+    example: "diminuendo sessions create --agent coding-agent --mode auto",
+    details: "Send it a prompt with: diminuendo run --session ID",
+    options: { ...NEW_SESSION_OPTIONS, ...COMMON },
+    async run({ options, rest }) {
+      const { body: session } = await rest.sessions.create({ body: await newSession(rest, options) });
+      return { json: session, text: session.id };
+    },
+  }),
+  command({
+    name: "sessions fork",
+    about: "copy a session with its conversation and files, and print the new ID",
+    example: "diminuendo sessions fork $ID",
+    arguments: [SESSION],
+    options: {
+      name: { type: "string", value: "NAME", about: "name of the new session" },
+      seq: { type: "string", value: "NUMBER", about: "last event to copy, as in sessions export --json (default: the newest)" },
+      ...SOURCE_OPTIONS,
+      ...COMMON,
+    },
+    async run({ args: [sessionId], options: { name, seq, source, uncommitted }, rest }) {
+      if (seq !== undefined && !/^\d+$/.test(seq)) throw new UsageError("--seq must be a whole number.");
+      const body = {
+        ...(name !== undefined && { name }),
+        ...(seq !== undefined && { seq: Number(seq) }),
+        ...(await readSource(rest, { source, uncommitted })),
+      };
+      const { body: session } = await rest.sessions.fork({ sessionId, body });
+      return { json: session, text: session.id };
+    },
+  }),
+  command({
+    name: "sessions settings",
+    about: "show or change the mode, model and options of a session",
+    example: "diminuendo sessions settings $ID",
+    arguments: [SESSION],
+    options: {
+      ...SETTING_OPTIONS,
+      reset: { type: "boolean", about: "first discard all chosen values, and restart the agent without them" },
+      ...COMMON,
+    },
+    async run({ args: [sessionId], options, rest }) {
+      const body = { ...readSettings(options).settings, ...(options.reset ? { reset: true } : {}) };
+      const { body: settings } = await (Object.keys(body).length === 0
+        ? rest.sessionSettings.read({ sessionId })
+        : rest.sessionSettings.update({ sessionId, body }));
+      return { json: settings, text: settingsTable(settings) };
+    },
+  }),
+  command({
+    name: "sessions show",
+    about: "show a session and its latest messages",
+    example: "diminuendo sessions show $ID",
+    arguments: [SESSION],
+    options: COMMON,
+    async run({ args: [sessionId], rest }) {
+      const { body: session } = await rest.sessions.read({ sessionId });
+      const { body: page } = await rest.sessions.messages({ sessionId, limit: SHOWN_MESSAGES });
+      const style = styleOf(process.stdout);
+      const { inputTokens, outputTokens, cost } = session.usage;
+      const people = [session.createdBy, ...(session.members ?? [])];
+      const nameOf = await memberNames(rest, people);
+      const facts = columns([
+        ["Status", session.archived ? "archived" : session.status],
+        ["Agent", session.agentType],
+        ...sourceRows(session),
+        ["Created", `${session.createdAt} by ${nameOf(session.createdBy)}${session.isPersonal ? " (personal)" : ""}`],
+        ...(session.visibility === "private"
+          ? [
+              [
+                "Private",
+                people
+                  .slice(session.excludesCreator ? 1 : 0)
+                  .map(nameOf)
+                  .join(", "),
+              ],
+            ]
+          : []),
+        ["Updated", session.updatedAt],
+        ["Usage", `${inputTokens} tokens in, ${outputTokens} out${cost === null ? "" : `, ${cost.amount} ${cost.currency}`}`],
+      ]);
+      const text = `${style("bold", oneLine(session.name, NAME_LENGTH))}\n${facts}\n\n${formatHistory(page.items, style)}`;
+      return { json: { ...session, messages: page.items }, text };
+    },
+  }),
+  command({
+    name: "sessions export",
+    about: "print the conversation, or all events",
+    example: "diminuendo sessions export $ID --output conversation.md",
+    arguments: [SESSION],
+    options: {
+      format: {
+        type: "string",
+        value: "FORMAT",
+        about: "markdown for the conversation, jsonl for all events (default: markdown)",
+        choices: ["markdown", "jsonl"],
+      },
+      ...OUTPUT_OPTION,
+      ...COMMON,
+      json: { type: "boolean", about: "same as --format jsonl" },
+    },
+    async run({ args: [sessionId], options, rest }) {
+      const format = options.json ? "jsonl" : (options.format ?? "markdown");
+      const { body } = await rest.sessions.export({ sessionId, format });
+      const file = options.output;
+      if (file === undefined) await printBody(body);
+      else if (body.body !== null) await pipeline(Readable.fromWeb(body.body as ReadableStream), createWriteStream(file));
+      return {};
+    },
+  }),
+  command({
+    name: "sessions archive",
+    about: "archive a session: it accepts no turns and is hidden in lists",
+    example: "diminuendo sessions archive $ID",
+    arguments: [SESSION],
+    options: { undo: { type: "boolean", about: "unarchive it" }, ...COMMON },
+    async run({ args: [sessionId], options, rest }) {
+      const { sessions } = rest;
+      const input = { sessionId };
+      const { body } = await (options.undo ? sessions.unarchive(input) : sessions.archive(input));
+      return { json: body, note: `${options.undo ? "Unarchived" : "Archived"} ${oneLine(body.name, NAME_LENGTH)}.` };
+    },
+  }),
+  command({
+    name: "sessions delete",
+    about: "delete a session with its conversation and files",
+    example: "diminuendo sessions delete $ID --yes",
+    details: "Members can delete the sessions that they have created. Those of others need the permission session:delete.",
+    arguments: [SESSION],
+    options: { yes: { type: "boolean", short: "y", about: "do not ask; required if there is no terminal" }, ...COMMON },
+    async run({ args: [sessionId], options, rest }) {
+      const { sessions } = rest;
+      const { body } = await sessions.read({ sessionId });
+      const question = `Delete ${oneLine(body.name, NAME_LENGTH)}, with its conversation and files?`;
+      if (!options.yes && !(await isConfirmed(question))) return { exitCode: EXIT.failed };
+      await sessions.delete({ sessionId });
+      return { json: { id: sessionId, deleted: true }, note: `Deleted ${oneLine(body.name, NAME_LENGTH)}.` };
+    },
+  }),
+];
+
+/** Formats sessions, one in a line. Terminals show short IDs, and narrow ones fewer columns, so that there is room for the names. */
+function table(sessions: readonly Session[], width = Number.POSITIVE_INFINITY): string {
+  const rowOf = (id: string, status: string, time: string, agent: string, name: string) => [
+    id,
+    status,
+    ...(width < WITH_TIME ? [] : [time]),
+    ...(width < WITH_AGENT ? [] : [agent]),
+    name,
+  ];
+  const rows = sessions.map(({ id, status, archived, agentType, updatedAt, name, isPersonal, visibility }) =>
+    rowOf(
+      process.stdout.isTTY ? shortId(id) : id,
+      archived ? "archived" : status,
+      updatedAt.slice(0, 16).replace("T", " "),
+      agentType,
+      `${visibility === "private" ? "(private) " : ""}${isPersonal ? "(personal) " : ""}${oneLine(name, NAME_LENGTH)}`,
+    ),
+  );
+  return columns([rowOf("ID", "STATUS", "UPDATED (UTC)", "AGENT", "NAME"), ...rows], width);
+}
+
+function sourceRows({ source }: Session): string[][] {
+  if (source === undefined || source === null) return [];
+  const { name, ref, branch, state, message } = source;
+  return [
+    ["Source", harmless(`${name}@${ref} (${state})`)],
+    ["Branch", harmless(branch)],
+    ...(message ? [["Problem", harmless(message)]] : []),
+  ];
+}

@@ -1,0 +1,284 @@
+import type {
+  ContextRestored,
+  ContextSize,
+  ModelRetry,
+  PermissionRequested,
+  PlanEntry,
+  QuestionRequested,
+  SessionItem,
+  SessionRewound,
+  ToolContent,
+  TurnUsage,
+} from "#sdk";
+import { type SessionView, type ToolItem, type TurnView, titleOf } from "#sdk/view";
+import { type DiffLine, diffLines } from "../../shared/line-diff.ts";
+import { failureText, withoutFence } from "../../shared/turn-text.ts";
+import { fewLines, harmless, oneLine, type Style } from "../style.ts";
+
+const TITLE_LENGTH = 200;
+const SUBAGENT_LENGTH = 30;
+const RESULT_LENGTH = 160;
+const RESULT_LINES = 12;
+const DIFF_LINES = 40;
+const NOTICE_COLORS = { info: "dim", warning: "yellow", error: "red" } as const;
+
+/** Formats an event as complete lines; empty if it is not shown. Pure. @param view the session before the event */
+export function formatEvent(event: SessionItem, view: Pick<SessionView, "activeTurn" | "context">, style: Style): string {
+  const lines = eventLines(event, view, style);
+  const parentId = parentToolCallId(event, view.activeTurn);
+  return parentId === undefined || lines === "" ? lines : lines.replace(/^/gm, () => subagentMargin(parentId, view.activeTurn, style));
+}
+
+/** Returns the prefix of the lines of a sub-agent: the title of the tool call that started it. */
+export function subagentMargin(parentId: string, turn: TurnView | null, style: Style): string {
+  return style("dim", `  [${oneLine(titleIn(turn, parentId) ?? "Sub-agent", SUBAGENT_LENGTH)}] `);
+}
+
+/** Returns the tool call that started the sub-agent whose call an event reports. */
+function parentToolCallId(event: SessionItem, turn: TurnView | null): string | undefined {
+  if (event.type === "tool_call_start") return event.parentToolCallId;
+  const isOfCall = ["tool_call", "tool_call_update", "tool_result", "tool_error"].includes(event.type);
+  return isOfCall && "toolCallId" in event ? toolIn(turn, event.toolCallId)?.parentId : undefined;
+}
+
+function toolIn(turn: TurnView | null, id: string | undefined): ToolItem | undefined {
+  return turn?.items.findLast((item): item is ToolItem => item.type === "tool" && item.id === id);
+}
+
+/** Returns the lines that a running tool has added to its output, for example the progress of an MCP tool. */
+function progressLines(output: unknown, before: unknown): string[] {
+  if (typeof output !== "string" || output === before) return [];
+  // Of a long output, the gateway keeps only the end.
+  const added =
+    typeof before !== "string" ? output : output.startsWith(before) ? output.slice(before.length) : output.trimEnd().split("\n").at(-1);
+  const lines = (added ?? "").split("\n").filter((line) => line.trim() !== "");
+  return lines.slice(-RESULT_LINES).map((line) => `  ${oneLine(line, RESULT_LENGTH)}`);
+}
+
+function eventLines(event: SessionItem, { activeTurn: turn, context }: Pick<SessionView, "activeTurn" | "context">, style: Style): string {
+  const called = (id: string) => oneLine(titleIn(turn, id) ?? id, TITLE_LENGTH);
+  switch (event.type) {
+    case "tool_call_start":
+      return `${style("cyan", "●")} ${oneLine(event.title ?? event.toolName, TITLE_LENGTH)}`;
+    case "tool_call": {
+      const places = (event.locations ?? []).map(({ path, line }) => (line === undefined ? path : `${path}:${line}`));
+      const start = titleIn(turn, event.toolCallId) !== undefined ? [] : [`${style("cyan", "●")} ${oneLine(event.toolName, TITLE_LENGTH)}`];
+      return [...start, ...(places.length === 0 ? [] : [style("dim", `  ${oneLine(places.join(", "), RESULT_LENGTH)}`)])].join("\n");
+    }
+    case "tool_call_update":
+      return progressLines(event.output, toolIn(turn, event.toolCallId)?.output)
+        .map((line) => style("dim", line))
+        .join("\n");
+    case "tool_result": {
+      const duration = event.durationMs === undefined ? "" : style("dim", ` ${event.durationMs} ms`);
+      const head = `${style("green", "✓")} ${called(event.toolCallId)}${duration}`;
+      return [
+        head,
+        ...(event.content === undefined ? shortResult(event.output) : event.content.flatMap((block) => blockLines(block, style))),
+      ].join("\n");
+    }
+    case "tool_error":
+      return `${style("red", "✗")} ${called(event.toolCallId)}: ${oneLine(withoutFence(event.message), RESULT_LENGTH)}`;
+    case "terminal.complete":
+      return style("dim", `    └ ${event.signal === undefined ? `exit ${event.exitCode ?? "unknown"}` : harmless(event.signal)}`);
+    case "plan.updated":
+      return [style("bold", "Plan"), ...event.entries.map((entry) => planLine(entry, style))].join("\n");
+    case "file_changed": {
+      const size = event.change === "deleted" ? "" : `, version ${event.iteration}, ${event.size} bytes`;
+      return style("dim", `  ${event.change} ${oneLine(event.path, TITLE_LENGTH)}${size}`);
+    }
+    case "files_skipped":
+      return style("yellow", `  ${event.count} changed files have no new version (${oneLine(event.reason, TITLE_LENGTH)})`);
+    case "session_rewound":
+      return [style("yellow", `Turns were rewound by ${harmless(event.userId)}.`), ...leftFiles(event, style)].join("\n");
+    case "permission_requested":
+    case "question_requested": {
+      const question = event.type === "permission_requested" ? event.title : event.question;
+      const options = (event.options ?? []).map((option, index) => {
+        const detail = "description" in option && option.description ? style("dim", `  ${oneLine(option.description, RESULT_LENGTH)}`) : "";
+        return `  ${index + 1}) ${oneLine(option.name, TITLE_LENGTH)}${detail}`;
+      });
+      return [`${style("yellow", "?")} ${style("bold", harmless(question))}`, ...askedFor(event, style), ...options].join("\n");
+    }
+    case "approval_resolved":
+      return style("dim", `  ${event.approved ? "allowed" : "rejected"} by ${harmless(event.userId)}: ${called(event.requestId)}`);
+    case "question_answered": {
+      const answer = event.dismissed ? "dismissed" : oneLine(JSON.stringify(event.answers ?? {}), RESULT_LENGTH);
+      return style("dim", `  answered by ${harmless(event.userId)}: ${answer}`);
+    }
+    case "steered":
+      return `${style("yellow", "↪")} ${harmless(event.content)}${style("dim", `  ${harmless(event.userId)}`)}`;
+    case "turn_complete": {
+      const reason = event.stopReason === "end_turn" ? "" : `${event.stopReason.replaceAll("_", " ")}, `;
+      return [...unfinished(turn, style), style("dim", `— ${reason}${usage(event.usage, context)}`)].join("\n");
+    }
+    case "turn_stopped":
+      return [...unfinished(turn, style), `${style("yellow", "Stopped.")} ${style("dim", `— ${usage(event.usage, context)}`)}`].join("\n");
+    case "turn_error": {
+      const advice = event.retryable ? " Running it again may succeed." : "";
+      const reason = harmless(failureText(event.message, turn));
+      return [...unfinished(turn, style), style("red", `The turn failed: ${reason} (${event.code})${advice}`)].join("\n");
+    }
+    case "session_state":
+      return event.status === "error"
+        ? style("red", `The session is in error${event.reason ? `: ${oneLine(event.reason, RESULT_LENGTH)}` : ""}.`)
+        : "";
+    case "agent.starting":
+      return style(
+        "dim",
+        `  The agent is starting: ${event.output === undefined ? seconds(event.elapsedMs) : oneLine(event.output, RESULT_LENGTH)}`,
+      );
+    case "agent.retrying":
+      return retryLine(event, event.ts, style);
+    case "agent.notice": {
+      const title = style(NOTICE_COLORS[event.severity], `! ${harmless(event.title)}`);
+      return [title, ...(event.description === undefined ? [] : fewLines(event.description, RESULT_LINES))].join("\n  ");
+    }
+    case "mcp_server.failed":
+      return style("yellow", `The MCP server ${oneLine(event.name, TITLE_LENGTH)} is not available. ${harmless(event.reason)}`);
+    case "sandbox.limit_exceeded":
+      return style("red", `! ${harmless(event.message)}`);
+    case "process.started":
+      return style("dim", `  ${event.purpose === "setup" ? "Set-up" : "Command"}: ${oneLine(event.command, RESULT_LENGTH)}`);
+    case "process.output":
+      return style("dim", `  ${fewLines(event.data, RESULT_LINES).join("\n  ")}`);
+    case "process.exited":
+      return event.exitCode === 0 ? "" : style("red", `  The command failed: ${harmless(event.message ?? `exit code ${event.exitCode}`)}`);
+    case "checkpoint.failed":
+      return style("yellow", `No checkpoint was stored. ${harmless(event.message)}`);
+    case "commit.created":
+      return style("dim", `  ${harmless(event.userId)} committed ${event.commit.slice(0, 7)} ${oneLine(event.subject, TITLE_LENGTH)}`);
+    case "commit.delivered":
+      return style(
+        "dim",
+        `  ${harmless(`${event.userId} delivered ${event.commit.slice(0, 7)}: ${event.how} ${event.branch ?? ""}`).trimEnd()}`,
+      );
+    case "pull_request.updated": {
+      const { number, state, checks, url } = event.pullRequest;
+      const failed = checks.filter((check) => check.state === "failed").map(({ name }) => `, ${name} failed`);
+      return style("dim", `  ${harmless(`Pull request #${number} is ${state}${failed.join("")}: ${url}`)}`);
+    }
+    case "comparison.updated":
+      return event.state === "ready" ? style("dim", `  A comparison is ready: diminuendo compare show ${event.comparisonId}`) : "";
+    case "context.restored":
+      return contextLine(event, style);
+    case "sandbox.provisioning":
+    case "sandbox.init":
+    case "sandbox.removed":
+      return style("dim", `  ${event.type.replace(".", " ")}${event.message ? `: ${oneLine(event.message, RESULT_LENGTH)}` : ""}`);
+    case "reset":
+      return style("yellow", "The session's log was replaced. All events of the new log follow.");
+    default:
+      return "";
+  }
+}
+
+/** Formats a wait for the model, as of a time in Unix milliseconds. */
+export function retryLine({ reason, retryAt, message }: ModelRetry, now: number, style: Style): string {
+  const cause = reason === "overloaded" ? "The model is overloaded." : "The model's rate limit is reached.";
+  const why = message === undefined ? "" : style("dim", ` Reason: ${oneLine(message, RESULT_LENGTH)}`);
+  return `${style("yellow", `${cause} Retrying in ${seconds(Math.max(1000, retryAt - now))}.`)}${why}`;
+}
+
+/** Returns a line for each tool call that is still open at the end of its turn. Only version 0.1.0 of the gateway leaves any. */
+function unfinished(turn: TurnView | null, style: Style): string[] {
+  return (turn?.items ?? []).flatMap((item) =>
+    item.type === "tool" && (item.status === "pending" || item.status === "in_progress")
+      ? [`${style("red", "✗")} ${oneLine(titleOf(item), TITLE_LENGTH)}: interrupted`]
+      : [],
+  );
+}
+
+/** Returns the lines about the files that a rewind has left alone. */
+function leftFiles({ filesLeft = 0, pathsLeft = [] }: SessionRewound, style: Style): string[] {
+  if (filesLeft === 0) return [];
+  const unnamed = filesLeft - pathsLeft.length;
+  return [
+    style("yellow", "Files that were left unchanged, because their earlier content is unknown or not stored:"),
+    ...pathsLeft.map((path) => `  ${oneLine(path, TITLE_LENGTH)}`),
+    ...(unnamed > 0 ? [style("dim", `  … ${unnamed} not named`)] : []),
+  ];
+}
+
+/** Returns the title of a tool call or request. */
+function titleIn(turn: TurnView | null, id: string): string | undefined {
+  const item = turn?.items.findLast((candidate) => (candidate.type === "tool" || candidate.type === "request") && candidate.id === id);
+  if (item?.type === "tool") return titleOf(item);
+  if (item?.type !== "request" || item.request === undefined) return undefined;
+  return item.request.type === "permission_requested" ? item.request.title : item.request.question;
+}
+
+function seconds(ms: number): string {
+  return `${Math.round(ms / 1000)} s`;
+}
+
+/** Says how an agent got its context after a restart. Nothing is shown if it loaded its former session. */
+function contextLine({ how, messages, leftOut = 0, reason }: ContextRestored, style: Style): string {
+  if (how === "loaded") return "";
+  if (how === "lost") {
+    const why = reason === undefined ? "" : `: ${oneLine(reason, RESULT_LENGTH)}`;
+    return style("yellow", `The agent was restarted and does not know the earlier conversation${why}`);
+  }
+  const older = leftOut === 0 ? "" : ` ${leftOut} older ones were omitted.`;
+  return style("dim", `  The agent was restarted with the last ${messages} messages of the conversation.${older}`);
+}
+
+/** Describes the subject of a permission request: the content of the tool call, or else its input. */
+function askedFor(event: PermissionRequested | QuestionRequested, style: Style): string[] {
+  if (event.type !== "permission_requested") return [];
+  const shown = (event.content ?? []).flatMap((block) => blockLines(block, style));
+  return shown.length > 0 || event.input === undefined ? shown : shortResult(event.input);
+}
+
+function planLine({ content, status }: PlanEntry, style: Style): string {
+  const text = oneLine(content, TITLE_LENGTH);
+  if (status === "completed") return `  ${style("green", "[x]")} ${style("dim", text)}`;
+  return status === "in_progress" ? `  ${style("yellow", "[~]")} ${text}` : `  [ ] ${text}`;
+}
+
+function shortResult(output: unknown): string[] {
+  const text = typeof output === "string" ? output : (JSON.stringify(output) ?? "");
+  const short = oneLine(text, RESULT_LENGTH);
+  return short === "" || short === "null" ? [] : [`  ${short}`];
+}
+
+function blockLines(block: ToolContent, style: Style): string[] {
+  switch (block.type) {
+    case "text":
+      return fewLines(withoutFence(block.text), RESULT_LINES).map((text) => `  ${text}`);
+    case "diff": {
+      const lines = diffLines(block.oldText, block.newText);
+      const shown = lines.slice(0, DIFF_LINES).map((diffLine) => `  ${paintDiff(diffLine, style)}`);
+      const rest = lines.length > DIFF_LINES ? [style("dim", `  … ${lines.length - DIFF_LINES} more lines`)] : [];
+      return [style("bold", `  ${oneLine(block.path, TITLE_LENGTH)}`), ...shown, ...rest];
+    }
+    default:
+      // Terminal output was printed when it arrived. Content types newer than this client are skipped.
+      return [];
+  }
+}
+
+function paintDiff({ kind, text }: DiffLine, style: Style): string {
+  const shown = harmless(text);
+  switch (kind) {
+    case "added":
+      return style("green", `+ ${shown}`);
+    case "removed":
+      return style("red", `- ${shown}`);
+    case "same":
+      return `  ${shown}`;
+    case "gap":
+      return style("dim", "  …");
+  }
+}
+
+function usage(
+  { inputTokens, cacheWriteTokens, outputTokens, cost, credits, unchargedCredits }: TurnUsage,
+  context: ContextSize | undefined,
+): string {
+  const price = credits !== undefined ? `, ${credits} credits` : cost === undefined ? "" : `, ${cost.amount} ${cost.currency}`;
+  const uncharged = unchargedCredits === undefined ? "" : `, ${unchargedCredits} credits (not charged)`;
+  const written = cacheWriteTokens === undefined ? "" : ` (${cacheWriteTokens} written to the cache)`;
+  const size = context === undefined ? "" : `; context ${context.used} of ${context.size} tokens`;
+  return `${inputTokens} tokens in${written}, ${outputTokens} out${price}${uncharged}${size}`;
+}

@@ -1,0 +1,63 @@
+import type { FileContent, FileEntry, HistoryMessage, Identity, Session } from "#sdk";
+import { shortId } from "../session-reference.ts";
+import { harmless, oneLine, type Style } from "../style.ts";
+
+const NAME_LENGTH = 200;
+
+/** Formats the heading of a session: its name, agent and gateway, and the user. */
+export function formatHeading(session: Session, url: string, { email, userId, role, tenantId }: Identity, style: Style): string {
+  const who = harmless(email === "" ? userId : email);
+  return [
+    `${style("bold", oneLine(session.name, NAME_LENGTH))}  ${style("dim", `session ${session.id}`)}`,
+    style("dim", `${session.agentType} at ${url}, as ${who}, ${role} of ${tenantId}. /help lists the commands.`),
+  ].join("\n");
+}
+
+/** Formats the messages of a session, the oldest first. */
+export function formatHistory(messages: readonly HistoryMessage[], style: Style): string {
+  if (messages.length === 0) return style("dim", "No messages yet.");
+  return messages.map((message) => formatMessage(message, style)).join("\n");
+}
+
+function formatMessage({ role, text, separatedText = text, toolCalls = [], stopReason }: HistoryMessage, style: Style): string {
+  if (role === "user") return style("bold", `> ${harmless(text)}`);
+  const tools = toolCalls.map(({ title, toolName, status }) =>
+    style("dim", `  ${mark(status)} ${oneLine(title ?? toolName, NAME_LENGTH)}`),
+  );
+  const end = stopReason === undefined || stopReason === "end_turn" ? [] : [style("yellow", `  (${stopReason.replaceAll("_", " ")})`)];
+  return [...tools, ...(text === "" ? [] : [harmless(separatedText)]), ...end].join("\n");
+}
+
+function mark(status: "pending" | "completed" | "failed"): string {
+  return { pending: "●", completed: "✓", failed: "✗" }[status];
+}
+
+/** Formats a list of files. */
+export function formatFiles(entries: readonly FileEntry[], style: Style): string {
+  if (entries.length === 0) return style("dim", "No files.");
+  const width = Math.max(...entries.map(({ size }) => String(size).length));
+  return entries
+    .map(({ path, type, size, iteration }) => {
+      const version = iteration === undefined ? "" : style("dim", `  version ${iteration}`);
+      const name =
+        type === "directory" ? style("cyan", `${harmless(path)}/`) : `${harmless(path)}${type === "link" ? style("dim", " (link)") : ""}`;
+      return `${(type === "file" ? String(size) : "").padStart(width)}  ${name}${version}`;
+    })
+    .join("\n");
+}
+
+/** Formats a file's content. */
+export function formatFileContent({ content, encoding, size }: FileContent, style: Style): string {
+  if (encoding === "base64") return style("dim", `Binary file of ${size} bytes.`);
+  return content === "" ? style("dim", "The file is empty.") : harmless(content).replace(/\n$/, "");
+}
+
+/** Formats a list of sessions. */
+export function formatSessions(all: readonly Session[], currentId: string, style: Style): string {
+  return all
+    .map(({ id, name, agentType, status }) => {
+      const title = oneLine(name, NAME_LENGTH);
+      return `${id === currentId ? style("green", "*") : " "} ${shortId(id)}  ${status.padEnd(12)}  ${agentType.padEnd(14)}  ${title}`;
+    })
+    .join("\n");
+}

@@ -1,0 +1,91 @@
+import type { ChangedFilePage, RestClient } from "#sdk";
+import { CommandError, UsageError } from "../errors.ts";
+import { formatPaths } from "../format/changed-files.ts";
+
+/** Values of `--commit` and `--replaces`: `HEAD`, a hash, or its first digits. */
+interface CommitOptions {
+  readonly commit?: string | undefined;
+  readonly replaces?: string | undefined;
+}
+
+/** The fields of a request that sends a commit to a branch. */
+interface Update {
+  readonly commit: string;
+  readonly replaces?: string;
+}
+
+type Commits = Pick<ChangedFilePage, "head" | "commits">;
+
+const HASH_LENGTH = 40;
+const REVISION = /^(HEAD|[0-9a-f]{4,40})$/;
+
+export const REPLACES_OPTION = {
+  replaces: { type: "string", value: "HASH", about: "replace the branch if it is at this commit, although commits are lost" },
+} as const;
+
+/** Returns a function that reads the changes of a session, at most once. */
+export function changesReader(rest: RestClient, sessionId: string): () => Promise<ChangedFilePage> {
+  let changes: ChangedFilePage | undefined;
+  return async () => {
+    changes ??= (await rest.sessionChanges.list({ sessionId, limit: 1 })).body;
+    return changes;
+  };
+}
+
+/**
+ * Returns HEAD of a session, and a warning if it lacks some of the work or has more than that. Pure.
+ *
+ * @throws CommandError if it has none of the work, or a push would publish files that the user has not chosen
+ */
+export function committedWork(
+  sessionId: string,
+  { head, commits, hasUncommitted, onlyPersonalUncommitted, committedPersonal, unpushed }: ChangedFilePage,
+  action: "delivered" | "pushed",
+): { commit: string; warning?: string } {
+  const advice = `Commit them with: diminuendo sessions commit ${sessionId} --message TEXT, with --path for a file that you had changed too`;
+  const hasWork = hasUncommitted && !onlyPersonalUncommitted;
+  if (head === null || (commits.length === 0 && hasWork)) throw new CommandError(`The changes are not committed. ${advice}`);
+  const personal = committedPersonal && `The agent has committed your own uncommitted files: ${formatPaths(committedPersonal)}.`;
+  if (personal && action === "pushed")
+    throw new CommandError(`${personal} Ask it to rewrite those commits without them, or publish them with --commit HEAD.`);
+  const published = action === "pushed" && unpushed && `The push includes unpushed commits of your folder: ${unpushed.count}.`;
+  const warning = [hasWork && `Uncommitted changes were not ${action}. ${advice}`, personal, published].filter(Boolean).join("\n");
+  return { commit: head, ...(warning === "" ? {} : { warning }) };
+}
+
+/** Sends a request with the full hashes that the options stand for. @throws UsageError, CommandError */
+export async function sendCommit<Answer>(
+  options: CommitOptions & { readonly commit: string },
+  readCommits: () => Promise<Commits>,
+  send: (update: Update) => PromiseLike<Answer>,
+): Promise<Answer> {
+  for (const name of ["commit", "replaces"] as const) {
+    if (!REVISION.test(options[name] ?? "HEAD")) throw new UsageError(`--${name} must be HEAD, or 4 to 40 digits of a commit's hash.`);
+  }
+  const commit = options.commit.length === HASH_LENGTH ? options.commit : findCommit(await readCommits(), options.commit);
+  const replaces = options.replaces === "HEAD" ? findCommit(await readCommits(), "HEAD") : options.replaces;
+  if (replaces?.length === HASH_LENGTH) return send({ commit, replaces });
+  try {
+    return await send({ commit });
+  } catch (error) {
+    // The session may no longer have the branch's commit, but the rejection names it.
+    const current = replacedCommit(error);
+    if (replaces === undefined || !current?.startsWith(replaces)) throw error;
+    return send({ commit, replaces: current });
+  }
+}
+
+/** Returns the commit by which an error asks to confirm that a branch is replaced. Pure. */
+export function replacedCommit(error: unknown): string | undefined {
+  const { code, details } = Object(error) as { code?: unknown; details?: readonly { path: string; message: string }[] };
+  const detail = code === "CONFLICT" ? details?.find(({ path }) => path === "/body/replaces") : undefined;
+  return /^must be (\w+)/.exec(detail?.message ?? "")?.[1];
+}
+
+function findCommit({ head, commits }: Commits, revision: string): string {
+  const known = new Set([...(head === null ? [] : [head]), ...commits.map(({ commit }) => commit)]);
+  const [found, other] = [...known].filter((commit) => (revision === "HEAD" ? commit === head : commit.startsWith(revision)));
+  if (found === undefined) throw new CommandError(`The changes of the session have no commit ${revision}. For others, give all 40 digits.`);
+  if (other !== undefined) throw new CommandError(`Several commits begin with ${revision}. Give more digits.`);
+  return found;
+}

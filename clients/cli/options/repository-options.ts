@@ -1,0 +1,61 @@
+import { realpath } from "node:fs/promises";
+import type { Repository, RepositoryReference, RestClient, SourceReference } from "#sdk";
+import { collect } from "../collect.ts";
+import { CommandError, UsageError } from "../errors.ts";
+import { workingTreeOf } from "../gateway/local-gateway.ts";
+
+/** Values of `SOURCE_OPTIONS`. */
+export interface SourceValues {
+  readonly source?: string | undefined;
+  readonly uncommitted?: boolean | undefined;
+  readonly repository?: string | undefined;
+}
+
+/** @throws UsageError if the options contradict each other */
+export function checkSource({ source, uncommitted, repository }: SourceValues): void {
+  if (source === undefined && uncommitted) throw new UsageError("--uncommitted requires --source.");
+  if (source !== undefined && repository !== undefined) throw new UsageError("Give either --source or --repository, not both.");
+}
+
+/** Returns the field `source` of a request. Finds the repository by its ID, name or location. @throws UsageError */
+export async function readSource(rest: RestClient, values: SourceValues): Promise<{ source?: SourceReference }> {
+  checkSource(values);
+  const { source: text, uncommitted } = values;
+  if (text === undefined) return {};
+  const all = await collect(rest.repositories.list());
+  // Names and branches can both contain an @.
+  for (const at of [text.length, ...[...text.matchAll(/@(?=.)/g)].map(({ index }) => index)]) {
+    const [found, other] = await matchingRepositories(all, text.slice(0, at));
+    if (found === undefined) continue;
+    if (other !== undefined) throw new UsageError(`--source: several repositories are named ${text.slice(0, at)}. Give the ID.`);
+    const ref = text.slice(at + 1);
+    return { source: { repositoryId: found.id, ...(ref !== "" && { ref }), ...(uncommitted && { includeUncommitted: true }) } };
+  }
+  throw new UsageError(`--source: ${text} is not a registered repository. List them with: diminuendo repositories list`);
+}
+
+/** Returns the ID of the repository that an argument names by its ID, name or location. @throws UsageError */
+export async function findRepository(rest: RestClient, text: string): Promise<string> {
+  const [found, other] = await matchingRepositories(await collect(rest.repositories.list()), text);
+  if (other !== undefined) throw new UsageError(`Several repositories are named ${text}. Give the ID.`);
+  if (found === undefined) throw new CommandError(`${text} is not a registered repository. List them with: diminuendo repositories list`);
+  return found.id;
+}
+
+async function matchingRepositories(all: readonly Repository[], text: string): Promise<Repository[]> {
+  const found = all.filter(({ id, name, location }) => [name, location].includes(text) || id === text.toLowerCase());
+  if (found.length > 0) return found;
+  const folder = await realpath(text).catch(() => null);
+  if (folder === null) return [];
+  // A mistyped name must not select the repository around it only because a subfolder has that name.
+  const top = /^\.\.?$|[/\\]/.test(text) ? workingTreeOf(folder) : null;
+  const exact = all.filter(({ location }) => location === folder);
+  return exact.length > 0 ? exact : all.filter(({ location }) => location === top);
+}
+
+/** Reads the value of `--repository`. @throws UsageError */
+export function readRepository(text: string): RepositoryReference {
+  const [, owner = "", name = "", ref] = /^([^/@]+)\/([^/@]+)(?:@(.+))?$/.exec(text) ?? [];
+  if (owner === "") throw new UsageError(`--repository: ${text} is not a repository. Write it like acme/website or acme/website@main.`);
+  return { owner, name, ...(ref === undefined ? {} : { ref }) };
+}
