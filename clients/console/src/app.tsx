@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { LaterSessionPage } from "./conversation/later-session-page.tsx";
+import { LazySessionPage } from "./conversation/later-session-page.tsx";
 import { closedBy, connection, suspension } from "./gateway/client.ts";
 import { groups, sessions } from "./gateway/sessions.ts";
 import { isEntering, signInRequest } from "./gateway/token.ts";
@@ -16,7 +16,7 @@ import { shownEntries } from "./shell/folded-groups.ts";
 import { dialogs, loadDialogs } from "./shell/later-dialogs.ts";
 import { beginTask, Sidebar } from "./shell/sidebar.tsx";
 import { Button } from "./ui/button.tsx";
-import { Later } from "./ui/later.tsx";
+import { Lazy } from "./ui/later.tsx";
 import { Link } from "./ui/link.tsx";
 
 /** The whole console. */
@@ -95,8 +95,8 @@ export function App(): JSX.Element {
 function Page(): JSX.Element {
   const { value } = route;
   if (value.page === "home") return <Home />;
-  if ("sessionId" in value) return <LaterSessionPage route={value} />;
-  if (value.page !== "unknown") return <Later key={value.page} load={PAGE_COMPONENTS[value.page]} properties={{}} />;
+  if ("sessionId" in value) return <LazySessionPage route={value} />;
+  if (value.page !== "unknown") return <Lazy key={value.page} load={PAGE_COMPONENTS[value.page]} properties={{}} />;
   return (
     <div class="missing">
       <h1>There is no such page</h1>

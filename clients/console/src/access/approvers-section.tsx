@@ -8,23 +8,23 @@ import { roleName } from "../ui/role-name.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 
-const PEOPLE: Readonly<Record<string, string>> = {
+const APPROVER_NAMES: Readonly<Record<string, string>> = {
   session_creator: "The creator of the session",
   turn_starter: "Whoever started the turn",
 };
 
-const KEY = "sessions.approvers";
+const APPROVERS_SETTING = "sessions.approvers";
 
 /** The tenant's choice of who approves the requests of agents. @param roles names of the roles that can run turns */
 export function ApproversSection({ roles }: { roles: readonly string[] }): JSX.Element {
-  const loaded = useLoaded(async () => listIn((await rest.tenantSettings.read()).body.settings), []);
+  const loaded = useLoaded(async () => approversIn((await rest.tenantSettings.read()).body.settings), []);
   const [changed, setChanged] = useState<readonly string[] | null>(null);
   const chosen = changed ?? loaded.value;
   const toggle = async (before: readonly string[], entry: string) => {
     const list = before.includes(entry) ? before.filter((other) => other !== entry) : [...before, entry];
     setChanged(list);
     try {
-      await rest.tenantSettings.update({ body: { settings: { [KEY]: list.length === 0 ? null : list } } });
+      await rest.tenantSettings.update({ body: { settings: { [APPROVERS_SETTING]: list.length === 0 ? null : list } } });
     } catch (error) {
       setChanged(before);
       throw error;
@@ -55,11 +55,11 @@ export function ApproversSection({ roles }: { roles: readonly string[] }): JSX.E
   );
 }
 
-function listIn(settings: Readonly<Record<string, unknown>>): readonly string[] {
-  const value = settings[KEY];
+function approversIn(settings: Readonly<Record<string, unknown>>): readonly string[] {
+  const value = settings[APPROVERS_SETTING];
   return Array.isArray(value) ? value.map(String) : [];
 }
 
 function approverName(entry: string): string {
-  return PEOPLE[entry] ?? `Everybody with the role ${roleName(entry.slice("role:".length))}`;
+  return APPROVER_NAMES[entry] ?? `Everybody with the role ${roleName(entry.slice("role:".length))}`;
 }

@@ -1,13 +1,13 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Invitation } from "#sdk";
-import { nameOf } from "../gateway/names.ts";
+import { nameInSentence } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { clockTime } from "../page/format.ts";
 import { type Rejection, RowProblem } from "../settings/row.tsx";
 import { Button } from "../ui/button.tsx";
 import { ListSection } from "../ui/list-section.tsx";
-import { reasonOf } from "../ui/requested.ts";
+import { rejectionText } from "../ui/requested.ts";
 import { roleName } from "../ui/role-name.ts";
 import type { Listed } from "../ui/use-lists.ts";
 
@@ -24,7 +24,7 @@ export function Invitations({ list }: InvitationsProps): JSX.Element | null {
       await rest.invitations.delete({ invitationId });
       list.reload();
     } catch (error) {
-      setRejection({ row: invitationId, reason: reasonOf(error) });
+      setRejection({ row: invitationId, reason: rejectionText(error) });
     }
   };
   if (list.value?.length === 0) return null;
@@ -38,7 +38,7 @@ export function Invitations({ list }: InvitationsProps): JSX.Element | null {
               {[
                 roleName(role),
                 `valid until ${clockTime(Date.parse(expiresAt))}`,
-                ...(createdBy === undefined ? [] : [`invited by ${nameOf(createdBy)}`]),
+                ...(createdBy === undefined ? [] : [`invited by ${nameInSentence(createdBy)}`]),
               ].join(" · ")}
             </p>
           </div>

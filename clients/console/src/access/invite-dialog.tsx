@@ -12,14 +12,14 @@ import { SelectField } from "../ui/select-field.tsx";
 import type { AddMemberProps } from "./add-member-dialog.tsx";
 import { RoleField } from "./role-select.tsx";
 
-const VALID_TIMES: [hours: number, name: string][] = [
+const INVITATION_LIFETIMES: [hours: number, name: string][] = [
   [24, "1 day"],
   [168, "1 week"],
   [720, "30 days"],
 ];
 
 /** Validity that is chosen at first, in hours. */
-const WEEK = 168;
+const DEFAULT_INVITATION_HOURS = 168;
 
 /** Invites somebody by a link, which the gateway emails, or the person hands on. */
 export function InviteDialog({ roles, onAdded, onClose }: AddMemberProps): JSX.Element {
@@ -65,8 +65,8 @@ export function InviteDialog({ roles, onAdded, onClose }: AddMemberProps): JSX.E
         <SelectField
           label="Valid for"
           name="hours"
-          value={String(WEEK)}
-          choices={VALID_TIMES.map(([hours, name]) => [String(hours), name])}
+          value={String(DEFAULT_INVITATION_HOURS)}
+          choices={INVITATION_LIFETIMES.map(([hours, name]) => [String(hours), name])}
         />
       </Form>
     </Dialog>

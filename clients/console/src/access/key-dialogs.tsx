@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import type { ApiKey, ApiKeyWithSecret, Permission } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { rest } from "../gateway/rest.ts";
-import { dateOf } from "../page/format.ts";
+import { formatDate } from "../page/format.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
@@ -66,7 +66,7 @@ export function KeyDialog({ apiKey, offered, onDone, onClose }: EditKeyProps): J
       onDone();
     }
   };
-  const current = apiKey?.expiresAt === undefined ? "does not expire" : `expires ${dateOf(apiKey.expiresAt)}`;
+  const current = apiKey?.expiresAt === undefined ? "does not expire" : `expires ${formatDate(apiKey.expiresAt)}`;
   const choices = EXPIRY_CHOICES.map(([days, name]) => [String(days), name] as const);
   return (
     <Dialog title={apiKey === undefined ? "New API key" : `Edit “${apiKey.name}”`} class="large" isForm onClose={onClose}>

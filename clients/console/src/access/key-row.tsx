@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import type { ApiKey } from "#sdk";
 import { now } from "../page/clock.ts";
-import { clockTime, counted, dateOf } from "../page/format.ts";
+import { clockTime, counted, formatDate } from "../page/format.ts";
 import { Menu, MenuItem } from "../ui/menu.tsx";
 import { PermissionList } from "./permission-choice.tsx";
 
@@ -24,7 +24,7 @@ export function KeyRow({ apiKey, owner, onEdit, onRotate, onDelete }: KeyRowProp
         <summary>
           <span dir="auto">{name}</span>
           <code class="soft">dim_{id}…</code>
-          <span class="soft facts">{factsOf(apiKey, owner).join(" · ")}</span>
+          <span class="soft facts">{keyFacts(apiKey, owner).join(" · ")}</span>
         </summary>
         <PermissionList permissions={permissions} />
         {allowedAddresses !== undefined && <p class="soft">Only from {allowedAddresses.join(", ")}</p>}
@@ -43,12 +43,12 @@ export function KeyRow({ apiKey, owner, onEdit, onRotate, onDelete }: KeyRowProp
   );
 }
 
-function factsOf({ lastUsedAt, expiresAt, permissions }: ApiKey, owner: string | null): string[] {
+function keyFacts({ lastUsedAt, expiresAt, permissions }: ApiKey, owner: string | null): string[] {
   const isExpired = expiresAt !== undefined && Date.parse(expiresAt) <= now.value;
   return [
     ...(owner === null ? [] : [`of ${owner}`]),
     lastUsedAt === undefined ? "not used yet" : `last used ${clockTime(Date.parse(lastUsedAt))}`,
-    expiresAt === undefined ? "does not expire" : `${isExpired ? "expired" : "expires"} ${dateOf(expiresAt)}`,
+    expiresAt === undefined ? "does not expire" : `${isExpired ? "expired" : "expires"} ${formatDate(expiresAt)}`,
     counted(permissions.length, "permission"),
   ];
 }

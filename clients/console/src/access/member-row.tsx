@@ -2,12 +2,12 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Identity, Member, RoleDefinition } from "#sdk";
 import { client, may } from "../gateway/client.ts";
-import { dateOf } from "../page/format.ts";
+import { formatDate } from "../page/format.ts";
 import { type Rejection, RowProblem } from "../settings/row.tsx";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Icon } from "../ui/icon.tsx";
-import { reasonOf } from "../ui/requested.ts";
+import { rejectionText } from "../ui/requested.ts";
 import { roleName } from "../ui/role-name.ts";
 import { memberLabel } from "../ui/use-lists.ts";
 import { changeableMember } from "./member-rules.ts";
@@ -47,7 +47,7 @@ export function MemberRow({ member, members, person, roles, assignable, onChange
     currentTarget.value = role;
     // Without their role, people cannot undo this themselves.
     if (isSelf) setWanted(value);
-    else setRole(value).catch((error: Error) => setRejection({ row: userId, reason: reasonOf(error) }));
+    else setRole(value).catch((error: Error) => setRejection({ row: userId, reason: rejectionText(error) }));
   };
   return (
     <>
@@ -58,7 +58,9 @@ export function MemberRow({ member, members, person, roles, assignable, onChange
           </span>{" "}
           {isSelf && <span class="soft">(you)</span>}
           <p class="soft hint">
-            {state === "last owner" ? "The only owner. To change this, make somebody else an owner first." : `since ${dateOf(createdAt)}`}
+            {state === "last owner"
+              ? "The only owner. To change this, make somebody else an owner first."
+              : `since ${formatDate(createdAt)}`}
           </p>
         </div>
         {state === "yes" ? (

@@ -4,7 +4,7 @@ import { PERMISSION_DESCRIPTIONS } from "../../../../generated/gateway/permissio
 /** Part of a permission before the colon: the kind of thing that it is about. */
 type Subject = Permission extends `${infer Kind}:${string}` ? Kind : never;
 
-const SUBJECTS: Record<Subject, string> = {
+const SUBJECT_TITLES: Record<Subject, string> = {
   session: "Sessions",
   member: "Members",
   billing: "Billing",
@@ -30,7 +30,7 @@ export interface PermissionGroup {
 export function permissionGroups(permissions: readonly Permission[]): readonly PermissionGroup[] {
   const wanted = new Set(permissions);
   const known = (Object.keys(PERMISSION_DESCRIPTIONS) as Permission[]).filter((name) => wanted.has(name));
-  return Object.entries(SUBJECTS).flatMap(([subject, title]) => {
+  return Object.entries(SUBJECT_TITLES).flatMap(([subject, title]) => {
     const own = known.filter((name) => name.startsWith(`${subject}:`));
     return own.length === 0
       ? []

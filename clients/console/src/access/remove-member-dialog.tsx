@@ -66,7 +66,7 @@ export function RemoveMemberDialog({ member, members, roles, person, onRemoved, 
         <li>{isSelf ? "Everything that you have open here closes at once." : "Everything that they have open here closes at once."}</li>
         {[...Map.groupBy(holdings.value ?? [], ({ kind }) => kind)].map(([kind, ofKind]) => (
           <li key={kind}>
-            {HOLDING_EFFECTS[kind]?.(ofKind.length) ?? kind} <p class="soft breakable">{namesOf(ofKind)}</p>
+            {HOLDING_EFFECTS[kind]?.(ofKind.length) ?? kind} <p class="soft breakable">{holdingNames(ofKind)}</p>
           </li>
         ))}
         <li>{isSelf ? "Only somebody else can let you in again." : "Their sessions and files stay."}</li>
@@ -92,10 +92,10 @@ export function RemoveMemberDialog({ member, members, roles, person, onRemoved, 
 }
 
 /** Kinds whose IDs are names. */
-const NAMED_BY_ID = new Set(["credential", "agentSignIn", "integration", "strangers", "roomAgents"]);
-const MAX_NAMES = 5;
+const HOLDINGS_NAMED_BY_ID = new Set(["credential", "agentSignIn", "integration", "strangers", "roomAgents"]);
+const MAX_HOLDING_NAMES = 5;
 
-function namesOf(holdings: readonly Holding[]): string {
-  const names = holdings.flatMap(({ kind, id, name }) => name ?? (NAMED_BY_ID.has(kind) ? id : []));
-  return [...names.slice(0, MAX_NAMES), ...(names.length > MAX_NAMES ? ["…"] : [])].join(", ");
+function holdingNames(holdings: readonly Holding[]): string {
+  const names = holdings.flatMap(({ kind, id, name }) => name ?? (HOLDINGS_NAMED_BY_ID.has(kind) ? id : []));
+  return [...names.slice(0, MAX_HOLDING_NAMES), ...(names.length > MAX_HOLDING_NAMES ? ["…"] : [])].join(", ");
 }

@@ -8,7 +8,7 @@ import { memberLabel } from "../ui/use-lists.ts";
 import { PermissionList } from "./permission-choice.tsx";
 
 /** Maximum number of members that are listed with their role. The page of members has all. */
-const NAMED = 20;
+const MAX_LISTED_MEMBERS = 20;
 
 interface RoleRowProps {
   readonly role: RoleDefinition;
@@ -42,10 +42,10 @@ export function RoleRow({ role, members, person, onEdit, onDelete }: RoleRowProp
           <>
             <h3>Who has it</h3>
             <ul class="names">
-              {members.slice(0, NAMED).map((member) => (
+              {members.slice(0, MAX_LISTED_MEMBERS).map((member) => (
                 <li key={member.userId}>{memberLabel(member)}</li>
               ))}
-              {members.length > NAMED && <li class="soft">and {counted(members.length - NAMED, "other")}</li>}
+              {members.length > MAX_LISTED_MEMBERS && <li class="soft">and {counted(members.length - MAX_LISTED_MEMBERS, "other")}</li>}
             </ul>
           </>
         )}

@@ -4,11 +4,11 @@ import type { RoleDefinition } from "#sdk";
 import { roleName } from "../ui/role-name.ts";
 
 /** The role that is chosen at first, because most people have it. */
-const USUAL = "member";
+const DEFAULT_ROLE = "member";
 
 /** A field of a form to choose a role, which says what the role is for. */
 export function RoleField({ roles }: { roles: readonly RoleDefinition[] }): JSX.Element {
-  const [chosen, setChosen] = useState(roles.some(({ name }) => name === USUAL) ? USUAL : roles.at(-1)?.name);
+  const [chosen, setChosen] = useState(roles.some(({ name }) => name === DEFAULT_ROLE) ? DEFAULT_ROLE : roles.at(-1)?.name);
   const description = roles.find(({ name }) => name === chosen)?.description;
   return (
     <div class="field">

@@ -7,7 +7,7 @@ import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { AuthError, auth, currentSignIn, type User } from "./auth-client.ts";
 import { NewPassword } from "./join-page.tsx";
 import { addPasskey } from "./passkeys.ts";
-import { go, type TenantOfPerson, tenants } from "./places.ts";
+import { openPage, type TenantOfPerson, tenants } from "./places.ts";
 import { SignInForm } from "./sign-in-page.tsx";
 import { SINGLE_SIGN_ON_HINT, SingleSignOn, type SsoProvider, ssoProblem } from "./single-sign-on.tsx";
 import { leaveFor, SERVICE_NAMES, type Service, socialProblem, useServices } from "./social-sign-in.tsx";
@@ -61,7 +61,7 @@ export function AccountPage(): JSX.Element {
   const signOut = () =>
     run(async () => {
       await auth("sign-out", {});
-      go("sign-in");
+      openPage("sign-in");
     });
   if (account === null) return <Problem message={problem} />;
   const { user, sessions, passkeys, isSso, hasPassword, services } = account;
@@ -90,7 +90,7 @@ export function AccountPage(): JSX.Element {
           <p class="soft">Sign in with your fingerprint, your face or the PIN of your device, without a password.</p>
           <div class="card rows">
             {passkeys.map(({ id, name, createdAt }) => (
-              <Entry key={id} name={name || "Passkey"} description={`Added on ${dateOf(createdAt)}`}>
+              <Entry key={id} name={name || "Passkey"} description={`Added on ${formatDate(createdAt)}`}>
                 <Button size="small" disabled={isBusy} onClick={() => change("passkey/delete-passkey", { id })}>
                   Remove
                 </Button>
@@ -169,7 +169,7 @@ export function AccountPage(): JSX.Element {
             <Entry
               key={id}
               name={deviceName(userAgent)}
-              description={`Last used ${dateOf(updatedAt)}${address === "" ? "" : ` from ${address}`}`}
+              description={`Last used ${formatDate(updatedAt)}${address === "" ? "" : ` from ${address}`}`}
             >
               {isCurrent ? (
                 <span class="soft">This device</span>
@@ -208,7 +208,7 @@ function Entry({ name, description, children }: { name: string; description: str
 function Tenants({ tenants }: Pick<Account, "tenants">): JSX.Element {
   const open = (tenantId: string) => {
     chooseTenant(tenantId);
-    go("");
+    openPage("");
   };
   return (
     <section>
@@ -265,7 +265,7 @@ function ChangePassword({ onChange }: { onChange: () => Promise<void> }): JSX.El
 async function loaded(): Promise<Account | null> {
   const signIn = await currentSignIn();
   if (signIn === null) {
-    go("sign-in#account");
+    openPage("sign-in#account");
     return null;
   }
   const [{ sessions }, passkeys, ofPerson, { providers: ssoProviders }, ways] = await Promise.all([
@@ -285,6 +285,6 @@ function deviceName(userAgent: string): string {
   return [browser === "Edg" ? "Edge" : browser, system].filter((part) => part !== undefined).join(", ") || "Unknown device";
 }
 
-function dateOf(time: string): string {
+function formatDate(time: string): string {
   return new Date(time).toLocaleDateString(undefined, { dateStyle: "medium" });
 }

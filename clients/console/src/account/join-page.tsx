@@ -5,7 +5,7 @@ import { chooseTenant } from "../page/tenant.ts";
 import { Button } from "../ui/button.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { auth } from "./auth-client.ts";
-import { fragment, go, type TenantOfPerson } from "./places.ts";
+import { fragment, openPage, type TenantOfPerson } from "./places.ts";
 import { SignInForm } from "./sign-in-page.tsx";
 import { SingleSignOn } from "./single-sign-on.tsx";
 import { SocialSignIn } from "./social-sign-in.tsx";
@@ -35,10 +35,10 @@ export function JoinPage(): JSX.Element {
   }, []);
   const accept = async () => {
     // Without an invitation, the sign-in page says what to do next.
-    if (isOpen) return go("sign-in");
+    if (isOpen) return openPage("sign-in");
     const { tenantId } = await auth<TenantOfPerson>("accept", {});
     chooseTenant(tenantId);
-    go("");
+    openPage("");
   };
   const toggle = async () => {
     if (account !== undefined) await auth("invitation", { token: fragment, isNotMine: !isNew });

@@ -22,7 +22,7 @@ function decoded(text: string): string {
 }
 
 /** Opens a page of the gateway. @param path relative to the gateway; other addresses open the first page */
-export function go(path: string): void {
+export function openPage(path: string): void {
   const url = URL.canParse(path.replace(/^\/+/, "./"), ROOT) ? new URL(path.replace(/^\/+/, "./"), ROOT) : ROOT;
   const isOwn = url.origin === ROOT.origin && url.pathname.startsWith(ROOT.pathname);
   location.assign(isOwn ? url : ROOT);

@@ -6,7 +6,7 @@ import { Button } from "../ui/button.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { auth, signedInUser } from "./auth-client.ts";
 import { signInWithPasskey } from "./passkeys.ts";
-import { fragment, go, needsSso, tenants } from "./places.ts";
+import { fragment, needsSso, openPage, tenants } from "./places.ts";
 import { SingleSignOn, ssoProblem } from "./single-sign-on.tsx";
 import { SocialSignIn, socialProblem } from "./social-sign-in.tsx";
 
@@ -17,7 +17,7 @@ export function SignInPage(): JSX.Element {
   const enter = async () => {
     const all = await tenants();
     if ((all.find(({ tenantId }) => tenantId === chosenTenant()) ?? all[0])?.needsSignIn) return setState("too old");
-    if (all.length > 0) return go(fragment);
+    if (all.length > 0) return openPage(fragment);
     if (await needsSso()) return setState("needs sso");
     const user = await signedInUser();
     if (SIGN_IN?.isOpen && user?.emailVerified === false) setUnconfirmed(user.email);
@@ -39,7 +39,7 @@ export function SignInPage(): JSX.Element {
     return (
       <>
         <h1>Sign in</h1>
-        <CodeForm onSignedIn={async () => go(fragment)} />
+        <CodeForm onSignedIn={async () => openPage(fragment)} />
         <a href="sign-in">Start again</a>
       </>
     );

@@ -8,7 +8,7 @@ import { usesMcp } from "../gateway/mcp-servers.ts";
 import { rest } from "../gateway/rest.ts";
 import { useIsOperator } from "../gateway/use-may-see.ts";
 import { McpDialog } from "../mcp/mcp-dialog.tsx";
-import { dateOf } from "../page/format.ts";
+import { formatDate } from "../page/format.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { containsWords } from "../ui/contains-words.ts";
@@ -16,7 +16,7 @@ import { Link } from "../ui/link.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { all, PAGE, useAgents, useListed } from "../ui/use-lists.ts";
 import { creditAmount } from "../usage/usage-cost.ts";
-import { DeleteDialog } from "./delete-dialog.tsx";
+import { DeleteAgentDialog } from "./delete-dialog.tsx";
 import { SandboxNotes } from "./sandbox-notes.tsx";
 import { SignInDialog } from "./sign-in-dialog.tsx";
 import { SignOutDialog } from "./sign-out-dialog.tsx";
@@ -111,12 +111,12 @@ function AgentRow({ agent, maySignIn, signedInAt, onSignInChange, onDelete }: Ag
         <span dir="auto">{title}</span> <code class="soft">{agentType}</code>
         {description !== "" && <p class="soft">{description}</p>}
         <p class="soft">
-          {[...factsOf(agent), ...(signedInAt === undefined ? [] : [`signed in for everybody ${dateOf(signedInAt)}`])].join(" · ")}
+          {[...agentFacts(agent), ...(signedInAt === undefined ? [] : [`signed in for everybody ${formatDate(signedInAt)}`])].join(" · ")}
         </p>
         {agent.editable !== true &&
           models.slice(1).map((other) => (
             <p key={other.model} class="soft">
-              or {other.title} · {priceOf(agent, other.pricing)}
+              or {other.title} · {priceText(agent, other.pricing)}
             </p>
           ))}
         {pricing === undefined && agent.kind !== "demo" && may("billing:write") && (
@@ -172,26 +172,29 @@ function AgentRow({ agent, maySignIn, signedInAt, onSignInChange, onDelete }: Ag
           </Button>
         </>
       )}
-      {isDeleting && <DeleteDialog agent={agent} onDone={onDelete} onClose={() => setDeleting(false)} />}
+      {isDeleting && <DeleteAgentDialog agent={agent} onDone={onDelete} onClose={() => setDeleting(false)} />}
     </div>
   );
 }
 
-function factsOf({ kind, editable, models: [first, ...others] = [], pricing, sandbox, meteredByProxy }: Agent): string[] {
+function agentFacts({ kind, editable, models: [first, ...others] = [], pricing, sandbox, meteredByProxy }: Agent): string[] {
   const metering = meteredByProxy === undefined ? [] : [meteredByProxy ? "metered by the key proxy" : "not metered by the key proxy"];
   const isolation = sandbox?.state === "active" ? ["in a sandbox"] : [];
   return [
     KINDS[kind] ?? kind,
     ...(first === undefined ? [] : [first.title]),
     ...(editable && others.length > 0 ? [others.length === 1 ? "1 other model" : `${others.length} other models`] : []),
-    editable && pricing === undefined ? "billed by its provider" : priceOf({ kind, pricing }, first?.pricing),
+    editable && pricing === undefined ? "billed by its provider" : priceText({ kind, pricing }, first?.pricing),
     ...isolation,
     ...metering,
   ];
 }
 
 /** @param tokens price of one of the agent's models */
-function priceOf({ kind, pricing }: { kind: Agent["kind"]; pricing?: AgentPricing | undefined }, tokens: TokenPricing | undefined): string {
+function priceText(
+  { kind, pricing }: { kind: Agent["kind"]; pricing?: AgentPricing | undefined },
+  tokens: TokenPricing | undefined,
+): string {
   if (pricing === undefined) return kind === "demo" ? "free" : "no price";
   if (isFree(pricing)) return "free";
   const { turn = "0" } = pricing;

@@ -5,14 +5,14 @@ import { rest } from "../gateway/rest.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { requested } from "../ui/requested.ts";
 
-interface DeleteDialogProps {
+interface DeleteAgentDialogProps {
   readonly agent: Agent;
   readonly onDone: () => void;
   readonly onClose: () => void;
 }
 
 /** Deletes an agent of the tenant, after a confirmation. */
-export function DeleteDialog({ agent: { agentType, title }, onDone, onClose }: DeleteDialogProps): JSX.Element {
+export function DeleteAgentDialog({ agent: { agentType, title }, onDone, onClose }: DeleteAgentDialogProps): JSX.Element {
   const remove = async () => {
     await requested(() => rest.agents.delete({ agentType }));
     onDone();

@@ -11,7 +11,7 @@ import { Failure } from "../ui/failure.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { EntryRow } from "./entry-row.tsx";
 import { FilterBar } from "./filter-bar.tsx";
-import { type AuditFilters, type AuditRequest, NO_FILTERS, queryOf, readFilters, requestOf } from "./filters.ts";
+import { type AuditFilters, type AuditRequest, auditRequest, filterQuery, NO_FILTERS, readFilters } from "./filters.ts";
 import { dayName } from "./times.ts";
 import { useEntries } from "./use-entries.ts";
 
@@ -31,7 +31,7 @@ function Audit(): JSX.Element {
   const [filters, change] = useAddress();
   const request = useSettled(filters);
   const { items, problem, isLoading, hasMore, loadMore, reload } = useEntries(request);
-  const isFiltered = queryOf(filters) !== "";
+  const isFiltered = filterQuery(filters) !== "";
   return (
     <section class="audit">
       <header class="list-header">
@@ -53,7 +53,7 @@ function Audit(): JSX.Element {
         </div>
       )}
       <div aria-busy={isLoading}>
-        {daysOf(items ?? []).map(({ day, entries }) => (
+        {groupByDay(items ?? []).map(({ day, entries }) => (
           <section key={day} class="day">
             <h3>{day}</h3>
             <div class="card rows">
@@ -103,7 +103,7 @@ function useAddress(): [filters: AuditFilters, change: (changed: Partial<AuditFi
     () => (changed: Partial<AuditFilters>) =>
       setFilters((before) => {
         const next = { ...before, ...changed };
-        history.replaceState(null, "", location.pathname + queryOf(next));
+        history.replaceState(null, "", location.pathname + filterQuery(next));
         return next;
       }),
     [],
@@ -113,8 +113,8 @@ function useAddress(): [filters: AuditFilters, change: (changed: Partial<AuditFi
 
 /** Returns the request for the filters, which changes only when the person has stopped typing. */
 function useSettled(filters: AuditFilters): AuditRequest {
-  const [request, setRequest] = useState(() => requestOf(filters));
-  const next = JSON.stringify(requestOf(filters));
+  const [request, setRequest] = useState(() => auditRequest(filters));
+  const next = JSON.stringify(auditRequest(filters));
   useEffect(() => {
     if (next === JSON.stringify(request)) return;
     const timer = setTimeout(() => setRequest(JSON.parse(next) as AuditRequest), TYPING_MS);
@@ -124,7 +124,7 @@ function useSettled(filters: AuditFilters): AuditRequest {
 }
 
 /** Groups entries, which are in order, by their days. */
-function daysOf(entries: readonly AuditEntry[]): { day: string; entries: AuditEntry[] }[] {
+function groupByDay(entries: readonly AuditEntry[]): { day: string; entries: AuditEntry[] }[] {
   const days: { day: string; entries: AuditEntry[] }[] = [];
   for (const entry of entries) {
     const day = dayName(entry.time);

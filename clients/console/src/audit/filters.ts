@@ -39,7 +39,7 @@ export function readFilters(query: string): AuditFilters {
 }
 
 /** Returns the filters as the query of an address. Pure. */
-export function queryOf(filters: AuditFilters): string {
+export function filterQuery(filters: AuditFilters): string {
   const query = new URLSearchParams(NAMES.filter((name) => filters[name] !== "").map((name) => [name, filters[name]])).toString();
   return query === "" ? "" : `?${query}`;
 }
@@ -55,7 +55,7 @@ export interface AuditRequest {
 }
 
 /** Returns the parameters of a request for the entries. Pure. */
-export function requestOf({ search, actor, kind, subject, from, to }: AuditFilters): AuditRequest {
+export function auditRequest({ search, actor, kind, subject, from, to }: AuditFilters): AuditRequest {
   const parameters = {
     search: search.trim(),
     actor,

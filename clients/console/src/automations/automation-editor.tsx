@@ -13,8 +13,8 @@ import { requested } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { useAgents, useProjects } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { BrakeFields } from "./brake-fields.tsx";
-import { changesOf, creationOf, type Draft, draftOf, EMPTY } from "./draft.ts";
+import { RunLimitFields } from "./brake-fields.tsx";
+import { automationDraft, automationPatch, type Draft, EMPTY, newAutomation } from "./draft.ts";
 import { chosenExample, EXAMPLES } from "./examples.ts";
 import { GithubFields } from "./github-fields.tsx";
 import { NextRuns } from "./next-runs.tsx";
@@ -65,7 +65,7 @@ const PLACEHOLDERS = { event: ["event.type", "event.subject"], webhook: ["body"]
 function Editor({ automation }: { automation: Automation | null }): JSX.Element {
   const [draft, setDraft] = useState(() => {
     const begun = automation ?? chosenExample.value?.automation;
-    return begun === undefined ? EMPTY : draftOf(begun);
+    return begun === undefined ? EMPTY : automationDraft(begun);
   });
   const { run, isBusy, problem } = useAction();
   const agents = useAgents().value ?? [];
@@ -76,8 +76,8 @@ function Editor({ automation }: { automation: Automation | null }): JSX.Element 
   const save = async () => {
     const { id } = await requested(async () =>
       automation === null
-        ? (await rest.automations.create({ body: creationOf(draft) })).body
-        : (await rest.automations.update({ automationId: automation.id, body: changesOf(draft, automation) })).body,
+        ? (await rest.automations.create({ body: newAutomation(draft) })).body
+        : (await rest.automations.update({ automationId: automation.id, body: automationPatch(draft, automation) })).body,
     );
     chosenExample.value = null;
     open({ page: "automation", automationId: id }, true);
@@ -91,7 +91,11 @@ function Editor({ automation }: { automation: Automation | null }): JSX.Element 
       {automation === null && (
         <section>
           <h2>Begin with an example</h2>
-          <ExampleCards label="Begin with an example" examples={EXAMPLES} onChoose={(example) => setDraft(draftOf(example.automation))} />
+          <ExampleCards
+            label="Begin with an example"
+            examples={EXAMPLES}
+            onChoose={(example) => setDraft(automationDraft(example.automation))}
+          />
         </section>
       )}
       <form class="editor" onSubmit={submit}>
@@ -169,7 +173,7 @@ function Limits({ draft, isNew, onChange }: LimitsProps): JSX.Element {
           input={{ inputMode: "decimal", required: false }}
         />
       </FieldRow>
-      <BrakeFields brakes={draft.brakes} onChange={(brakes) => onChange({ brakes })} />
+      <RunLimitFields brakes={draft.brakes} onChange={(brakes) => onChange({ brakes })} />
     </details>
   );
 }

@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Automation } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
-import { nameOf } from "../gateway/names.ts";
+import { nameInSentence } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { open, route } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
@@ -63,7 +63,7 @@ function Details({ automation, changes, onChanged }: DetailsProps): JSX.Element 
       actions={<Actions automation={automation} onChanged={onChanged} />}
     >
       {reason !== undefined && <p class="banner bad">{reason}</p>}
-      {createdBy !== identity.value?.userId && <p class="soft">Acts for {nameOf(createdBy)}</p>}
+      {createdBy !== identity.value?.userId && <p class="soft">Acts for {nameInSentence(createdBy)}</p>}
       {webhookUrl !== undefined && <WebhookAddress automationId={automationId} url={webhookUrl} onChanged={onChanged} />}
       {!isPaused && triggers.some(({ type }) => type === "schedule" || type === "interval") && <NextRuns automation={automation} />}
       <RunHistory automationId={automationId} createdBy={createdBy} isWorkflow={automation.steps !== undefined} changes={changes} />

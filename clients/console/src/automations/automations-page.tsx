@@ -15,7 +15,7 @@ import { all, PAGE, useListed } from "../ui/use-lists.ts";
 import { chosenExample, EXAMPLES, type Example } from "./examples.ts";
 import { RunNowButton } from "./run-now-button.tsx";
 import { RunState } from "./run-state.tsx";
-import { soon } from "./soon.ts";
+import { formatUpcoming } from "./soon.ts";
 import { triggerWords } from "./trigger-words.ts";
 import { useRunChanges } from "./use-run-changes.ts";
 
@@ -106,7 +106,7 @@ function AutomationRow({ automation, onStarted }: { automation: Automation; onSt
         <p class="run-line">
           {lastRun !== undefined && <RunState run={lastRun} isLink />}
           {state === "paused" && <span class="soft">Paused</span>}
-          {state === "active" && nextRunAt !== undefined && <span class="soft">Next run {soon(nextRunAt)}</span>}
+          {state === "active" && nextRunAt !== undefined && <span class="soft">Next run {formatUpcoming(nextRunAt)}</span>}
         </p>
       </div>
       <RunNowButton automation={automation} onStarted={onStarted} isSmall />

@@ -1,11 +1,11 @@
 import type { JSX } from "preact";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { FieldRow, TextField } from "../ui/fields.tsx";
-import type { BrakesDraft } from "./brakes-draft.ts";
+import type { RunLimitsDraft } from "./brakes-draft.ts";
 
 /** The limits that stop an automation when nobody watches it. */
-export function BrakeFields({ brakes, onChange }: { brakes: BrakesDraft; onChange: (brakes: BrakesDraft) => void }): JSX.Element {
-  const field = (name: keyof BrakesDraft) => ({
+export function RunLimitFields({ brakes, onChange }: { brakes: RunLimitsDraft; onChange: (brakes: RunLimitsDraft) => void }): JSX.Element {
+  const field = (name: keyof RunLimitsDraft) => ({
     value: brakes[name],
     onChange: (value: string) => onChange({ ...brakes, [name]: value }),
   });

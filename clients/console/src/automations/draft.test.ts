@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { AutomationStep } from "#sdk";
-import { creationOf, draftOf, freeName } from "./draft.ts";
+import { automationDraft, freeName, newAutomation } from "./draft.ts";
 
 const agent = (name: string, after: string[]): AutomationStep => ({ type: "agent", name, after, prompt: name });
 
 test("steps start after those above, together with the one above, or after those that are named", () => {
   const steps = [agent("a", []), agent("b", []), agent("c", ["a", "b"]), agent("d", ["c"]), agent("e", ["a"])];
-  const draft = draftOf({ name: "x", steps });
+  const draft = automationDraft({ name: "x", steps });
   expect(draft.steps.map(({ start }) => start)).toEqual(["after", "with", "after", "after", ["a"]]);
 });
 
@@ -16,7 +16,7 @@ test("steps that name nothing start after the one before", () => {
     { type: "agent", name: "a", prompt: "1" },
     { type: "approval", name: "b", question: "2" },
   ];
-  expect(creationOf(draftOf({ name: "x", steps })).steps).toEqual([
+  expect(newAutomation(automationDraft({ name: "x", steps })).steps).toEqual([
     { type: "agent", name: "a", after: [], prompt: "1" },
     { type: "approval", name: "b", after: ["a"], question: "2", withinHours: 168 },
   ]);
@@ -33,7 +33,7 @@ test("a workflow is the same after it was opened and saved", () => {
   );
   fc.assert(
     fc.property(workflow, (steps) => {
-      const saved = creationOf(draftOf({ name: "x", steps })).steps ?? [];
+      const saved = newAutomation(automationDraft({ name: "x", steps })).steps ?? [];
       const sorted = (all: readonly AutomationStep[]) => all.map((step) => ({ ...step, after: step.after?.toSorted() }));
       expect(sorted(saved)).toEqual(sorted(steps));
     }),
@@ -41,7 +41,7 @@ test("a workflow is the same after it was opened and saved", () => {
 });
 
 test("an automation without extras has no empty fields", () => {
-  expect(creationOf(draftOf({ name: " Review ", prompt: "Review." }))).toEqual({
+  expect(newAutomation(automationDraft({ name: " Review ", prompt: "Review." }))).toEqual({
     ...{ name: "Review", prompt: "Review.", session: "new", triggers: [], report: "never", catchUp: "one" },
     timeoutMinutes: 60,
     policy: {},
@@ -49,13 +49,13 @@ test("an automation without extras has no empty fields", () => {
 });
 
 test("a new step has a name that no other one has", () => {
-  const { steps } = draftOf({ name: "x", steps: [agent("work", []), agent("work_2", ["work"])] });
+  const { steps } = automationDraft({ name: "x", steps: [agent("work", []), agent("work_2", ["work"])] });
   expect([freeName(steps, "work"), freeName(steps, "check")]).toEqual(["work_3", "check"]);
 });
 
 test("policy and settings are the same after an automation was opened and saved, and no hosts stay none", () => {
   const steps = [{ ...agent("a", []), settings: { modeId: "plan" } }];
   const terms = { steps, settings: { options: { model: "large" } }, policy: { git: "write" as const, hosts: ["a.example", "b.example"] } };
-  expect(creationOf(draftOf({ name: "x", ...terms }))).toMatchObject(terms);
-  expect(creationOf(draftOf({ name: "x", policy: { hosts: [] } })).policy).toEqual({ hosts: ["none"] });
+  expect(newAutomation(automationDraft({ name: "x", ...terms }))).toMatchObject(terms);
+  expect(newAutomation(automationDraft({ name: "x", policy: { hosts: [] } })).policy).toEqual({ hosts: ["none"] });
 });

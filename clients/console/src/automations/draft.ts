@@ -10,9 +10,9 @@ import type {
   OverlapPolicy,
   SettingValues,
 } from "#sdk";
-import { type BrakesDraft, brakesDraftOf, brakesOf, NO_BRAKES } from "./brakes-draft.ts";
-import { type GithubDraft, githubDraftOf, githubFieldOf } from "./github-draft.ts";
-import { type PolicyDraft, policyDraftOf, policyOf } from "./policy-draft.ts";
+import { enteredRunLimits, NO_RUN_LIMITS, type RunLimitsDraft, runLimitsDraft } from "./brakes-draft.ts";
+import { enteredGithubField, type GithubDraft, githubDraft } from "./github-draft.ts";
+import { enteredPolicy, type PolicyDraft, policyDraft } from "./policy-draft.ts";
 
 /** Start of a step: after all steps above, together with the step above, or after those that are named. */
 export type Start = "after" | "with" | readonly string[];
@@ -52,47 +52,47 @@ export interface Draft {
   /** Empty for the default of the gateway, which depends on the triggers. */
   readonly overlap: OverlapPolicy | "";
   readonly catchUp: CatchUpPolicy;
-  readonly brakes: BrakesDraft;
+  readonly brakes: RunLimitsDraft;
   readonly timeoutMinutes: number;
   readonly maxCost: string;
 }
 
 export const EMPTY: Draft = {
-  ...{ settings: null, policy: policyDraftOf() },
-  brakes: brakesDraftOf({}),
-  github: githubDraftOf(),
+  ...{ settings: null, policy: policyDraft() },
+  brakes: runLimitsDraft({}),
+  github: githubDraft(),
   ...{ name: "", isWorkflow: false, prompt: "", steps: [], agentType: "", projectId: "", session: "new", triggers: [], webhookSecret: "" },
   ...{ report: "never", overlap: "", catchUp: "one", timeoutMinutes: 60, maxCost: "" },
 };
 
 /** Returns an automation, or an example of one, for the editor. Pure. */
-export function draftOf(automation: NewAutomation | Automation): Draft {
+export function automationDraft(automation: NewAutomation | Automation): Draft {
   const { prompt = "", steps, agentType = "", projectId = "", triggers = [], maxCost = "", ...rest } = automation;
   const { name, session, report, overlap, catchUp, timeoutMinutes } = { ...EMPTY, ...rest };
   return {
     ...{ name, prompt, agentType, projectId, session, triggers, report, overlap, catchUp, timeoutMinutes, maxCost: String(maxCost) },
-    brakes: brakesDraftOf(automation),
+    brakes: runLimitsDraft(automation),
     settings: automation.settings ?? null,
-    policy: policyDraftOf(automation.policy),
+    policy: policyDraft(automation.policy),
     isWorkflow: steps !== undefined,
     steps: stepDrafts(steps ?? []),
-    github: githubDraftOf(automation.github),
+    github: githubDraft(automation.github),
     webhookSecret: "",
   };
 }
 
 /** Returns the request that creates an automation. Pure. */
-export function creationOf(draft: Draft): NewAutomation {
+export function newAutomation(draft: Draft): NewAutomation {
   const { name, isWorkflow, prompt, agentType, projectId, session, triggers, webhookSecret } = draft;
   const { report, overlap, catchUp, timeoutMinutes, maxCost } = draft;
   return {
     ...{ name: name.trim(), session, triggers: [...triggers], report, catchUp, timeoutMinutes },
-    ...brakesOf(draft.brakes),
+    ...enteredRunLimits(draft.brakes),
     ...(overlap === "" ? {} : { overlap }),
-    ...githubFieldOf(draft.github),
+    ...enteredGithubField(draft.github),
     ...(isWorkflow ? { steps: stepsOf(draft.steps) } : { prompt }),
     ...(draft.settings === null ? {} : { settings: draft.settings }),
-    policy: policyOf(draft.policy),
+    policy: enteredPolicy(draft.policy),
     ...(agentType === "" ? {} : { agentType }),
     ...(projectId === "" ? {} : { projectId }),
     ...(webhookSecret === "" ? {} : { webhookSecret }),
@@ -101,15 +101,15 @@ export function creationOf(draft: Draft): NewAutomation {
 }
 
 /** Returns the request that changes an automation. Triggers stand in it only if they were changed, because intervals restart. Pure. */
-export function changesOf(draft: Draft, before: Automation): AutomationPatch {
-  const { triggers, ...changes } = creationOf(draft);
+export function automationPatch(draft: Draft, before: Automation): AutomationPatch {
+  const { triggers, ...changes } = newAutomation(draft);
   const areSameTriggers = JSON.stringify(triggers) === JSON.stringify(before.triggers);
   return {
     agentType: null,
     settings: null,
     projectId: null,
     maxCost: null,
-    ...NO_BRAKES,
+    ...NO_RUN_LIMITS,
     github: null,
     ...changes,
     ...(areSameTriggers ? {} : { triggers: triggers ?? [] }),

@@ -10,12 +10,12 @@ export interface GithubDraft {
 }
 
 /** Pure. */
-export function githubDraftOf({ post, labels = [], repository = "", number }: GithubResults = {}): GithubDraft {
+export function githubDraft({ post, labels = [], repository = "", number }: GithubResults = {}): GithubDraft {
   return { post: post ?? "", labels: labels.join(", "), repository, number: String(number ?? "") };
 }
 
 /** Returns the field of a request; none if nothing is posted. Leaves out what the editor hides. Pure. */
-export function githubFieldOf({ post, repository, number, ...draft }: GithubDraft): { github?: GithubResults } {
+export function enteredGithubField({ post, repository, number, ...draft }: GithubDraft): { github?: GithubResults } {
   if (post === "pullRequest") return { github: { post } };
   const labels = draft.labels.split(",").flatMap((label) => label.trim() || []);
   if (post === "" && labels.length === 0) return {};

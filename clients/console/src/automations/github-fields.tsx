@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
 import type { GithubPostKind } from "#sdk";
 import { Choice, entriesOf, FieldRow, TextField } from "../ui/fields.tsx";
-import { type GithubDraft, githubFieldOf } from "./github-draft.ts";
+import { enteredGithubField, type GithubDraft } from "./github-draft.ts";
 
-const POST_CHOICES: Record<GithubPostKind | "", string> = {
+const GITHUB_POST_CHOICES: Record<GithubPostKind | "", string> = {
   "": "No",
   comment: "As a comment",
   review: "As a review of the pull request",
@@ -28,12 +28,12 @@ export function GithubFields({ draft, onChange }: { draft: GithubDraft; onChange
         <Choice
           label="Post the answer at GitHub"
           value={draft.post}
-          choices={entriesOf(POST_CHOICES)}
+          choices={entriesOf(GITHUB_POST_CHOICES)}
           onChange={(post) => onChange({ ...draft, post })}
         />
         {hasThread && field("labels", "Labels that the agent may add (optional)", "Separated by commas, such as bug, question")}
       </FieldRow>
-      {hasThread && githubFieldOf(draft).github !== undefined && (
+      {hasThread && enteredGithubField(draft).github !== undefined && (
         <FieldRow>
           {field("repository", "Only in this repository (optional)", "Such as acme/website")}
           {field("number", "Issue or pull request (optional)", "Its number. By default the one that GitHub reports", {

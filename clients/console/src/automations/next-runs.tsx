@@ -7,7 +7,7 @@ import { useLoaded } from "../ui/use-loaded.ts";
 import { PlannedTimes } from "./planned-times.tsx";
 
 /** Delay after the last change before the times are loaded, in ms. */
-const DELAY_MS = 250;
+const NEXT_RUNS_DELAY_MS = 250;
 
 /** The times at which triggers would start runs, or the reason why they cannot. They follow each change. */
 export function NextRuns({ triggers }: { triggers: readonly AutomationTrigger[] }): JSX.Element | null {
@@ -31,7 +31,7 @@ export function NextRuns({ triggers }: { triggers: readonly AutomationTrigger[] 
 function useSettled(value: string): string {
   const [settled, setSettled] = useState(value);
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(value), DELAY_MS);
+    const timer = setTimeout(() => setSettled(value), NEXT_RUNS_DELAY_MS);
     return () => clearTimeout(timer);
   }, [value]);
   return settled;

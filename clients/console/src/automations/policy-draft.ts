@@ -9,7 +9,7 @@ export interface PolicyDraft {
 }
 
 /** Returns a policy for the editor. Pure. */
-export function policyDraftOf({ permissions, questions, git, hosts }: AutomationPolicy = {}): PolicyDraft {
+export function policyDraft({ permissions, questions, git, hosts }: AutomationPolicy = {}): PolicyDraft {
   return {
     permissions: permissions ?? "",
     questions: questions ?? "",
@@ -19,7 +19,7 @@ export function policyDraftOf({ permissions, questions, git, hosts }: Automation
 }
 
 /** Returns the policy for a request. Pure. */
-export function policyOf({ permissions, questions, git, hosts }: PolicyDraft): AutomationPolicy {
+export function enteredPolicy({ permissions, questions, git, hosts }: PolicyDraft): AutomationPolicy {
   const entries = hosts.split(/[\s,]+/).filter((entry) => entry !== "");
   return {
     ...(permissions && { permissions }),

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import type { RecordedRun, RecordedStep, StepStatus } from "#sdk";
 import { Markdown } from "../content/markdown.tsx";
 import { may } from "../gateway/client.ts";
-import { nameOf } from "../gateway/names.ts";
+import { nameInSentence } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { clockTime, duration } from "../page/format.ts";
 import { open, route } from "../page/router.ts";
@@ -118,7 +118,7 @@ const DOTS = {
 function StepItem({ step, runId, onChanged }: { step: RecordedStep; runId: string; onChanged: () => void }): JSX.Element {
   const { name, type, status, question, sessionId, error, comment, startedAt, endedAt, cost } = step;
   const facts = [
-    stateOf(step),
+    stepStateText(step),
     ...(type === "agent" && startedAt !== undefined && endedAt !== undefined
       ? [duration(Date.parse(endedAt) - Date.parse(startedAt))]
       : []),
@@ -154,8 +154,8 @@ function StepItem({ step, runId, onChanged }: { step: RecordedStep; runId: strin
   );
 }
 
-function stateOf({ type, status, decidedBy }: RecordedStep): string {
+function stepStateText({ type, status, decidedBy }: RecordedStep): string {
   const state = type === "approval" && status === "succeeded" ? "Approved" : STEP_STATUSES[status];
-  if (decidedBy !== undefined) return `${state} by ${nameOf(decidedBy)}`;
+  if (decidedBy !== undefined) return `${state} by ${nameInSentence(decidedBy)}`;
   return type === "approval" && status === "rejected" ? "Nobody decided in time" : state;
 }

@@ -29,7 +29,7 @@ export function ScheduleFields({ trigger, onChange }: ScheduleFieldsProps): JSX.
   const { cron, timeZone } = trigger;
   const schedule = readCron(cron);
   const [isPattern, setPattern] = useState(schedule === null);
-  const way = isPattern || schedule === null ? "cron" : wayOf(schedule);
+  const way = isPattern || schedule === null ? "cron" : scheduleFrequency(schedule);
   const set = (next: SimpleSchedule) => onChange({ ...trigger, cron: cronOf(next) });
   const choose = (next: Frequency) => {
     setPattern(next === "cron");
@@ -110,7 +110,7 @@ export function DaysField({ days, onChange }: { days: readonly Weekday[]; onChan
   );
 }
 
-function wayOf(schedule: SimpleSchedule): Frequency {
+function scheduleFrequency(schedule: SimpleSchedule): Frequency {
   return schedule.every === "week" && schedule.days.join() === WORKDAYS.join() ? "weekdays" : schedule.every;
 }
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { draftOf, type StepDraft } from "./draft.ts";
+import { automationDraft, type StepDraft } from "./draft.ts";
 import { moveStep, removeStep, renameStep } from "./step-changes.ts";
 
-const STEPS = draftOf({
+const STEPS = automationDraft({
   name: "x",
   steps: [
     { type: "agent", name: "plan", prompt: "Plan it." },

@@ -43,7 +43,7 @@ export function StepsField({ steps, usualAgent, agents, placeholders, onChange }
           <li key={step.key}>
             <StepFields
               step={step}
-              agentType={agentOf(step, steps.slice(0, index)) || usualAgent}
+              agentType={stepAgentType(step, steps.slice(0, index)) || usualAgent}
               earlier={steps.slice(0, index)}
               isLast={index === steps.length - 1}
               agents={agents}
@@ -71,10 +71,10 @@ export function StepsField({ steps, usualAgent, agents, placeholders, onChange }
 }
 
 /** Returns the agent that a step names itself, or through the step whose session it continues; empty if there is none. */
-function agentOf(step: StepDraft, earlier: readonly StepDraft[]): string {
+function stepAgentType(step: StepDraft, earlier: readonly StepDraft[]): string {
   const index = earlier.findIndex(({ name }) => name === step.continues);
   const continued = earlier[index];
-  return continued === undefined ? step.agentType : agentOf(continued, earlier.slice(0, index));
+  return continued === undefined ? step.agentType : stepAgentType(continued, earlier.slice(0, index));
 }
 
 interface StepFieldsProps {

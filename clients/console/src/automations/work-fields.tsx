@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import type { Agent, AutomationSession, Project } from "#sdk";
 import { Choice, entriesOf, FieldRow } from "../ui/fields.tsx";
 import { Switch } from "../ui/switch.tsx";
-import { type Draft, draftOf } from "./draft.ts";
+import { automationDraft, type Draft } from "./draft.ts";
 import { SettingsField } from "./settings-field.tsx";
 import { AgentChoice, StepsField } from "./steps-field.tsx";
 import { TemplateField } from "./template-field.tsx";
@@ -29,7 +29,7 @@ export function WorkFields({ draft, placeholders, agents, projects, onChange }: 
     agentType || (projects.find(({ id }) => id === projectId)?.agentType ?? agents.find((each) => each.isDefault)?.agentType ?? "");
   const choose = (kind: "task" | "workflow") => {
     // The task becomes the first step.
-    const first = draftOf({ name: "", steps: [{ type: "agent", name: "work", prompt }] }).steps;
+    const first = automationDraft({ name: "", steps: [{ type: "agent", name: "work", prompt }] }).steps;
     onChange({ isWorkflow: kind === "workflow", steps: steps.length === 0 ? first : steps });
   };
   return (

@@ -50,7 +50,7 @@ export function AttemptRows(properties: AttemptRowsProps): JSX.Element {
       <tr>
         <th scope="rowgroup" rowSpan={2}>
           <Link to={{ page: "conversation", sessionId }}>{name}</Link>
-          <p class="soft">{settingsOf(attempt)}</p>
+          <p class="soft">{settingsText(attempt)}</p>
         </th>
         {comparison.testCommand !== undefined && <VerdictCells {...properties} />}
         <td data-label="Changes">
@@ -93,7 +93,7 @@ export function AttemptRows(properties: AttemptRowsProps): JSX.Element {
 }
 
 /** Lists the model, options and mode, which distinguish the attempts of one agent. */
-function settingsOf({ agentType, settings }: Attempt): string {
+function settingsText({ agentType, settings }: Attempt): string {
   const offer = offers.all.value.get(agentType);
   const mode = offer?.modes?.available.find(({ modeId }) => modeId === settings?.modeId)?.name ?? settings?.modeId;
   return [summaryOfOthers(settings, offer, []), mode].filter(Boolean).join(", ");

@@ -6,7 +6,7 @@ import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 
 /** Number of tests and files that are named. The link opens all of them. */
-const MAX_NAMES = 5;
+const MAX_CHANGED_TEST_NAMES = 5;
 
 /** The existing tests that an attempt has deleted, skipped or changed. */
 export function ChangedTests({ comparisonId, attempt }: { comparisonId: string; attempt: Attempt }): JSX.Element | null {
@@ -24,8 +24,8 @@ export function ChangedTests({ comparisonId, attempt }: { comparisonId: string; 
     >
       <Icon name="alert" size={14} />
       <span>
-        <strong>{summary}:</strong> {visibleText(names.slice(0, MAX_NAMES).join(", "))}{" "}
-        {names.length > MAX_NAMES && `and ${names.length - MAX_NAMES} more`}
+        <strong>{summary}:</strong> {visibleText(names.slice(0, MAX_CHANGED_TEST_NAMES).join(", "))}{" "}
+        {names.length > MAX_CHANGED_TEST_NAMES && `and ${names.length - MAX_CHANGED_TEST_NAMES} more`}
       </span>
     </Link>
   );

@@ -13,7 +13,7 @@ import { PageFrame } from "../shell/page-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
-import { later } from "../ui/later.tsx";
+import { lazy } from "../ui/later.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { ComparisonCard } from "./comparison-card.tsx";
@@ -22,7 +22,7 @@ import { RunMatrix } from "./run-matrix.tsx";
 import { TestCommandHint } from "./test-command-hint.tsx";
 import { useRefreshed } from "./use-refreshed.ts";
 
-const AttemptChanges = later(async () => (await import("./attempt-changes.tsx")).AttemptChanges);
+const AttemptChanges = lazy(async () => (await import("./attempt-changes.tsx")).AttemptChanges);
 
 /** A comparison: its results, or the files of two attempts. */
 export function ComparisonPage(): JSX.Element | null {

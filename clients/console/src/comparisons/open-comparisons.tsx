@@ -1,10 +1,10 @@
 import type { JSX } from "preact";
 import { isActive, openComparisons, reloadComparisons } from "../gateway/open-comparisons.ts";
-import { later } from "../ui/later.tsx";
+import { lazy } from "../ui/later.tsx";
 
 const MAX_CARDS = 5;
 
-const ComparisonCard = later(async () => (await import("./comparison-card.tsx")).ComparisonCard, true);
+const ComparisonCard = lazy(async () => (await import("./comparison-card.tsx")).ComparisonCard, true);
 
 /** The latest comparisons that run or wait for a choice. */
 export function OpenComparisons(): JSX.Element | null {

@@ -4,7 +4,7 @@ import { connection } from "../gateway/client.ts";
 import type { Loaded } from "../ui/use-loaded.ts";
 
 /** Pause between two requests while something runs, in ms. */
-const ACTIVE_MS = 1000;
+const ACTIVE_REFRESH_MS = 1000;
 
 /** Keeps a value up to date while the page is visible. After a temporary failure it returns the last value with the problem. */
 export function useRefreshed<Value>(
@@ -21,7 +21,7 @@ export function useRefreshed<Value>(
     const show = (next: Loaded<Value>) => {
       if (!isCurrent) return;
       setState(next);
-      if (next.value !== null && isActive(next.value)) timer = setTimeout(reload, ACTIVE_MS);
+      if (next.value !== null && isActive(next.value)) timer = setTimeout(reload, ACTIVE_REFRESH_MS);
     };
     if (isConnected && !document.hidden) {
       load().then(

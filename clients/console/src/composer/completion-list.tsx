@@ -22,14 +22,14 @@ interface CompletionListProps {
 }
 
 /** Height that the list needs below the text field, in pixels. With less, it opens on the side with more room. */
-const ROOM = 260;
+const COMPLETION_LIST_HEIGHT = 260;
 
 /** Completions beside the text field. */
 export function CompletionList({ id, label, completions, active, note, onChoose }: CompletionListProps): JSX.Element {
   const frame = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const { top = 0, bottom = 0 } = frame.current?.parentElement?.getBoundingClientRect() ?? {};
-    frame.current?.toggleAttribute("data-below", innerHeight - bottom > Math.min(ROOM, top));
+    frame.current?.toggleAttribute("data-below", innerHeight - bottom > Math.min(COMPLETION_LIST_HEIGHT, top));
   }, []);
   useLayoutEffect(() => {
     document.getElementById(`${id}-${active}`)?.scrollIntoView({ block: "nearest" });

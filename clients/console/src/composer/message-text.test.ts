@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { excerptOf, meantBy, trimDraft } from "./message-text.ts";
+import { meantBy, overflowPrompt, trimDraft } from "./message-text.ts";
 
 const image = { name: "image.png", type: "image/png" };
 const report = { name: "Q1 report.pdf", type: "application/pdf" };
@@ -26,6 +26,6 @@ test("trimming keeps indentation and an empty first cell", () => {
 });
 
 test("the excerpt of a long message has both ends and the name of its file, and splits no character", () => {
-  const excerpt = excerptOf(`Start${"😀".repeat(60_000)}End`, "message.txt");
+  const excerpt = overflowPrompt(`Start${"😀".repeat(60_000)}End`, "message.txt");
   expect(excerpt).toMatch(/^Start😀+\n\n.*message\.txt.*\n\n😀+End$/u);
 });

@@ -14,7 +14,7 @@ export function trimDraft(draft: string): string {
 }
 
 /** Returns the prompt for a message that is sent as a file. Pure. */
-export function excerptOf(message: string, fileName: string): string {
+export function overflowPrompt(message: string, fileName: string): string {
   // Without half of a surrogate pair.
   const start = message.slice(0, EXCERPT_LENGTH).replace(/[\ud800-\udbff]$/, "");
   const end = message.slice(-EXCERPT_LENGTH).replace(/^[\udc00-\udfff]/, "");

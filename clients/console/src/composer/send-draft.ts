@@ -1,7 +1,7 @@
 import type { Attachment } from "#sdk";
 import { attach, attachmentsOf, detach, filesOf, release, retryFailed } from "../gateway/attachments.ts";
 import { joined, messageOf } from "../page/drafts.ts";
-import { excerptOf, MAX_PROMPT_LENGTH, textFile, trimDraft } from "./message-text.ts";
+import { MAX_PROMPT_LENGTH, overflowPrompt, textFile, trimDraft } from "./message-text.ts";
 
 /**
  * Sends the text and the files of a draft. If that fails, they are the draft again, and the reason is in its `problem`.
@@ -21,7 +21,7 @@ export async function sendDraft(
   files.value = sent;
   // Text also arrives without a paste: by a drop, or from the clipboard of a phone's keyboard.
   const overflow = text.length > MAX_PROMPT_LENGTH ? attach([textFile(text, "message", sent)]) : [];
-  const written = overflow[0] === undefined ? text : excerptOf(text, overflow[0].name);
+  const written = overflow[0] === undefined ? text : overflowPrompt(text, overflow[0].name);
   const prompt = written === "" && !hasContent ? promptForFiles(sent.map(({ name }) => name)) : written;
   sending.value = text;
   problem.value = null;

@@ -42,7 +42,7 @@ export function SettingFields({ agentType, values, defaults, onLoad }: SettingFi
     return body;
   }, [agentType]);
   const [chosen, usuals] = [byFieldName(values), byFieldName(defaults)];
-  const known = offered === null ? [] : fieldsOf(offered);
+  const known = offered === null ? [] : settingFields(offered);
   const others = [...chosen.keys()].filter((name) => !known.some((field) => field.name === name));
   const fields = [...known, ...others.map((name): SettingField => ({ name, label: optionIdOf(name) ?? "Mode", choices: [] }))];
   return (
@@ -81,7 +81,7 @@ export function settingsIn(form: Readonly<Record<string, string>>): SettingValue
   return { ...(modeId ? { modeId } : {}), ...(options.length === 0 ? {} : { options: Object.fromEntries(options) }) };
 }
 
-function fieldsOf(settings: AgentSettings): SettingField[] {
+function settingFields(settings: AgentSettings): SettingField[] {
   const { modes } = settings;
   const options = distinctOptions(settings).map(({ optionId, name, value, choices }) => ({
     name: fieldNameOf(optionId, value),

@@ -10,32 +10,32 @@ export interface FileMatches {
   readonly hasFailed?: boolean;
 }
 
-const NONE: FileMatches = { query: null, paths: [], note: null };
+const NO_FILE_MATCHES: FileMatches = { query: null, paths: [], note: null };
 /** Time without a key after which the search begins, in ms. */
-const PAUSE_MS = 50;
+const FILE_SEARCH_DELAY_MS = 50;
 
 /** Returns the files for a query. Until they are known, it returns those of the query before. */
 export function useFileMatches(find: FindFiles | undefined, query: string | null): FileMatches {
-  const [matches, setMatches] = useState(NONE);
+  const [matches, setMatches] = useState(NO_FILE_MATCHES);
   useLayoutEffect(() => {
-    if (find === undefined || query === null) return setMatches(NONE);
+    if (find === undefined || query === null) return setMatches(NO_FILE_MATCHES);
     const search = new AbortController();
     const timer = setTimeout(async () => {
-      const found = await matchesOf(find, query, search.signal);
+      const found = await findFileMatches(find, query, search.signal);
       if (!search.signal.aborted) setMatches(found);
-    }, PAUSE_MS);
+    }, FILE_SEARCH_DELAY_MS);
     return () => {
       clearTimeout(timer);
       search.abort();
     };
   }, [query]);
-  return query === null ? NONE : matches;
+  return query === null ? NO_FILE_MATCHES : matches;
 }
 
-async function matchesOf(find: FindFiles, query: string, signal: AbortSignal): Promise<FileMatches> {
+async function findFileMatches(find: FindFiles, query: string, signal: AbortSignal): Promise<FileMatches> {
   try {
     const found = await find(query, signal);
-    if (found === null) return { ...NONE, query };
+    if (found === null) return { ...NO_FILE_MATCHES, query };
     // A folder that was chosen lists its content.
     const paths = found.paths.filter((path) => path !== query || !path.endsWith("/"));
     return {

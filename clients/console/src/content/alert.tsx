@@ -7,17 +7,17 @@ import type { ComponentChildren, JSX } from "preact";
 import { Drawing } from "../ui/icon.tsx";
 import type { AlertToken } from "./markdown-lexer.ts";
 
-const ALERTS = { note: "Note", tip: "Tip", important: "Important", warning: "Warning", caution: "Caution" };
+const ALERT_TITLES = { note: "Note", tip: "Tip", important: "Important", warning: "Warning", caution: "Caution" };
 
-const ICONS = { note: Info, tip: Lightbulb, important: Megaphone, warning: TriangleAlert, caution: OctagonAlert };
+const ALERT_ICONS = { note: Info, tip: Lightbulb, important: Megaphone, warning: TriangleAlert, caution: OctagonAlert };
 
 /** A note or a warning within a text. */
 export function Alert({ kind, children }: { kind: AlertToken["kind"]; children: ComponentChildren }): JSX.Element {
   return (
     <div class={`prose-alert prose-${kind}`} role="note">
       <strong>
-        <Drawing node={ICONS[kind]} size={16} />
-        {ALERTS[kind]}
+        <Drawing node={ALERT_ICONS[kind]} size={16} />
+        {ALERT_TITLES[kind]}
       </strong>
       {children}
     </div>

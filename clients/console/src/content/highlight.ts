@@ -36,12 +36,12 @@ lowlight.registerAlias({ bash: ["console", "shell"], typescript: ["javascript", 
 /** Returns code with classes for its colours; null for an unknown language. Pure. */
 export function highlight(code: string, language: string): readonly CodeNode[] | null {
   const name = language.toLowerCase();
-  return lowlight.registered(name) ? lowlight.highlight(name, code).children.map(nodeOf) : null;
+  return lowlight.registered(name) ? lowlight.highlight(name, code).children.map(codeNode) : null;
 }
 
-function nodeOf(node: TreeNode): CodeNode {
+function codeNode(node: TreeNode): CodeNode {
   if (node.type === "text") return node.value;
   if (node.type !== "element") return "";
   const { className } = node.properties;
-  return { className: Array.isArray(className) ? className.join(" ") : "", children: node.children.map(nodeOf) };
+  return { className: Array.isArray(className) ? className.join(" ") : "", children: node.children.map(codeNode) };
 }

@@ -1,4 +1,4 @@
-import { later } from "../ui/later.tsx";
+import { lazy } from "../ui/later.tsx";
 
 /** `FileDiff` for the first page, which does not wait for its code. */
-export const LaterFileDiff = later(async () => (await import("./diff.tsx")).FileDiff);
+export const LazyFileDiff = lazy(async () => (await import("./diff.tsx")).FileDiff);

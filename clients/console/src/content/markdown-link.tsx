@@ -3,7 +3,7 @@ import { useContext, useState } from "preact/hooks";
 import { connection } from "../gateway/client.ts";
 import { mayChange } from "../gateway/may-change.ts";
 import { sessions } from "../gateway/sessions.ts";
-import { placeOfUrl, queryOf } from "../page/preview-place.ts";
+import { placeOfUrl, previewQuery } from "../page/preview-place.ts";
 import { route } from "../page/router.ts";
 import type { Route } from "../page/routes.ts";
 import { Link } from "../ui/link.tsx";
@@ -43,7 +43,7 @@ function previewOf(url: string, sessionId = ""): Route | null {
   const place = placeOfUrl(url);
   const session = sessions.peek()?.get(sessionId)?.session;
   if (place === null || session === undefined || !mayChange(session) || new URL(url).origin === location.origin) return null;
-  return { page: "preview", sessionId, query: queryOf(place) };
+  return { page: "preview", sessionId, query: previewQuery(place) };
 }
 
 /** A link to the web, to a preview, to a heading of the text or to a file of the workspace. With any other address it is text. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sourceOf } from "./media-source.ts";
+import { mediaSource } from "./media-source.ts";
 
 test.each([
   [{ data: "AA==", url: "https://a.example/dot.png" }, "gateway"],
@@ -11,5 +11,5 @@ test.each([
   [{ url: "file:///etc/passwd" }, null],
   [{}, null],
 ])("the content of %j is at the %s", (media, source) => {
-  expect(sourceOf({ mimeType: "application/pdf", ...media })).toBe(source);
+  expect(mediaSource({ mimeType: "application/pdf", ...media })).toBe(source);
 });

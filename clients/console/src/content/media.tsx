@@ -8,7 +8,7 @@ import { saveFrom } from "../page/save-file.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
-import { sourceOf } from "./media-source.ts";
+import { mediaSource } from "./media-source.ts";
 
 /** An image, or the name of another file as a link to it. @param description text for those who cannot see the image */
 export function MediaView({ media, description }: { media: Media; description: string }): JSX.Element {
@@ -31,7 +31,7 @@ export function MediaView({ media, description }: { media: Media; description: s
       return null;
     }
   };
-  const source = sourceOf(media);
+  const source = mediaSource(media);
   const isOnline = connection.value === "open";
   useEffect(() => {
     // An image that could not be loaded is there when the connection is back.

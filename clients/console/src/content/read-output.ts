@@ -19,13 +19,13 @@ export async function readOutput({ sessionId, turnId, seq }: TurnStarted, termin
     else if (ENDS.has(event.type) && "turnId" in event && event.turnId === turnId) break;
     if (output.length < PART) continue;
     const end = output.lastIndexOf("\n") + 1;
-    parts.push(new Blob([linesOf(output.slice(0, end))]));
+    parts.push(new Blob([screenText(output.slice(0, end))]));
     output = output.slice(end);
   }
-  return new Blob([...parts, linesOf(output)], { type: "text/plain" });
+  return new Blob([...parts, screenText(output)], { type: "text/plain" });
 }
 
-function linesOf(output: string): string {
+function screenText(output: string): string {
   return screenLines(output)
     .map((line) => `${line}\n`)
     .join("");

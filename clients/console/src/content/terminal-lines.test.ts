@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { endOf, MAX_CHARACTERS, MAX_LINES, plainScreen, screenLines } from "./terminal-lines.ts";
+import { MAX_CHARACTERS, MAX_LINES, outputTail, plainScreen, screenLines } from "./terminal-lines.ts";
 
 test.each([
   ["plain\ntext\n", ["plain", "text"]],
@@ -17,14 +17,14 @@ test("of a long output, only the last lines and characters are read", () => {
   const lines = Array.from({ length: MAX_LINES }, (_, index) => `line ${index}`);
   for (const end of ["", "\n"]) {
     const output = lines.join("\n") + end;
-    expect(endOf(output)).toBe(output);
-    expect(endOf(`earlier\n${output}`)).toBe(output);
-    expect(endOf(`\n${output}`)).toBe(output);
+    expect(outputTail(output)).toBe(output);
+    expect(outputTail(`earlier\n${output}`)).toBe(output);
+    expect(outputTail(`\n${output}`)).toBe(output);
   }
   const progress = "5 %\r".repeat(MAX_CHARACTERS / 4);
-  expect(endOf(progress)).toBe(progress);
-  expect(endOf(`x${progress}`)).toBe(progress);
-  for (const short of ["", "\n", "a", "\na", "a\n"]) expect(endOf(short)).toBe(short);
+  expect(outputTail(progress)).toBe(progress);
+  expect(outputTail(`x${progress}`)).toBe(progress);
+  for (const short of ["", "\n", "a", "\na", "a\n"]) expect(outputTail(short)).toBe(short);
 });
 
 test("the result of a command has neither colours nor movements", () => {

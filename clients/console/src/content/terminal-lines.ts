@@ -14,7 +14,7 @@ export const MAX_LINES = 2000;
 export const MAX_CHARACTERS = 200_000;
 
 /** Returns the end of an output that is shown. It takes the same time however long the output is. Pure. */
-export function endOf(output: string): string {
+export function outputTail(output: string): string {
   const end = output.slice(-MAX_CHARACTERS);
   // The last line end closes the last line.
   let start = end.endsWith("\n") ? end.length - 1 : end.length;

@@ -8,7 +8,7 @@ import { showProblem } from "../page/problems.ts";
 import { saveFile } from "../page/save-file.ts";
 import { Button } from "../ui/button.tsx";
 import { memo } from "../ui/memo.ts";
-import { endOf, screenLines } from "./terminal-lines.ts";
+import { outputTail, screenLines } from "./terminal-lines.ts";
 import { visibleText } from "./visible-text.tsx";
 
 interface TerminalProps {
@@ -20,7 +20,7 @@ interface TerminalProps {
 /** Output of a command in the colours that it chose. */
 export const Terminal = memo(({ terminal, start }: TerminalProps) => {
   const { text: output, omitted = 0, hasEnded, exitCode, signal } = terminal;
-  const end = endOf(output);
+  const end = outputTail(output);
   const lines = useMemo(() => screenLines(end), [end]);
   const hasFailed = hasEnded && (signal !== undefined || (exitCode !== undefined && exitCode !== 0));
   if (lines.length === 0 && !hasFailed) return null;

@@ -11,9 +11,9 @@ export function visibleText(text: string): ComponentChildren {
   if (!UNSEEN.test(text)) return text;
   return text
     .split(new RegExp(`(${UNSEEN.source})`, "v"))
-    .map((part, index) => (index % 2 === 1 ? <span class="unseen-character">{nameOf(part)}</span> : part));
+    .map((part, index) => (index % 2 === 1 ? <span class="unseen-character">{codePointLabel(part)}</span> : part));
 }
 
-function nameOf(character: string): string {
+function codePointLabel(character: string): string {
   return `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
 }

@@ -3,7 +3,7 @@ import type { ContextSize } from "#sdk";
 import { counted, number, percent } from "../page/format.ts";
 
 /** Share of the context from which on the meter draws attention. Agents compact the conversation soon after. */
-const NEARLY_FULL = 0.8;
+const CONTEXT_NEARLY_FULL = 0.8;
 
 /** A ring that fills with the agent's context. */
 export function ContextMeter({ context: { used, size } }: { context: ContextSize }): JSX.Element {
@@ -12,7 +12,7 @@ export function ContextMeter({ context: { used, size } }: { context: ContextSize
   return (
     // biome-ignore lint/a11y/useSemanticElements: a meter element cannot be drawn as a ring
     <span
-      class={`context-meter ${share >= NEARLY_FULL ? "nearly-full" : ""}`}
+      class={`context-meter ${share >= CONTEXT_NEARLY_FULL ? "nearly-full" : ""}`}
       role="meter"
       aria-label="Context"
       aria-valuenow={Math.round(share * 100)}

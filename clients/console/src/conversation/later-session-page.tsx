@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 import type { ComponentProps, FunctionComponent, JSX } from "preact";
-import { Later } from "../ui/later.tsx";
+import { Lazy } from "../ui/later.tsx";
 import type { SessionPage } from "./session-page.tsx";
 
 type SessionPageProps = ComponentProps<typeof SessionPage>;
@@ -15,7 +15,7 @@ export async function loadSessionPage(): Promise<FunctionComponent<SessionPagePr
 }
 
 /** The page of a session, or a placeholder while its code is loaded. */
-export function LaterSessionPage(properties: SessionPageProps): JSX.Element {
+export function LazySessionPage(properties: SessionPageProps): JSX.Element {
   const Page = loaded.value;
-  return Page === null ? <Later load={loadSessionPage} properties={properties} /> : <Page {...properties} />;
+  return Page === null ? <Lazy load={loadSessionPage} properties={properties} /> : <Page {...properties} />;
 }

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import type { NoteEvent } from "#sdk/view";
 import { visibleText } from "../content/visible-text.tsx";
-import { nameOf } from "../gateway/names.ts";
+import { nameInSentence } from "../gateway/names.ts";
 import { counted } from "../page/format.ts";
 import { Icon } from "../ui/icon.tsx";
 
@@ -10,12 +10,12 @@ export function Note({ event }: { event: NoteEvent }): JSX.Element | null {
   if (event.type === "steered") {
     return (
       <div class="guidance">
-        <span class="soft">Guidance by {nameOf(event.userId)}</span>
+        <span class="soft">Guidance by {nameInSentence(event.userId)}</span>
         <p dir="auto">{visibleText(event.content)}</p>
       </div>
     );
   }
-  const content = explanationOf(event);
+  const content = noteText(event);
   if (content === null) return null;
   const isError = event.type === "sandbox.limit_exceeded" || (event.type === "agent.notice" && event.severity === "error");
   return (
@@ -26,7 +26,7 @@ export function Note({ event }: { event: NoteEvent }): JSX.Element | null {
   );
 }
 
-function explanationOf(event: Exclude<NoteEvent, { type: "steered" }>): string | null {
+function noteText(event: Exclude<NoteEvent, { type: "steered" }>): string | null {
   switch (event.type) {
     case "agent.notice":
       return event.description === undefined ? event.title : `${event.title.replace(/\.$/, "")}: ${event.description}`;

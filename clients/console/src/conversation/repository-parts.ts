@@ -1,13 +1,13 @@
 import type { Session } from "#sdk";
-import { later } from "../ui/later.tsx";
+import { lazy } from "../ui/later.tsx";
 
 /* Parts of a session's page that are loaded only for sessions that have a repository. */
 
 const load = () => import("../review/session-parts.ts");
 
-export const RepositoryLine = later(async () => (await load()).RepositoryLine, true);
-export const RepositoryNotes = later(async () => (await load()).RepositoryNotes, true);
-export const WorkspaceLines = later(async () => (await load()).WorkspaceLines, true);
+export const RepositoryLine = lazy(async () => (await load()).RepositoryLine, true);
+export const RepositoryNotes = lazy(async () => (await load()).RepositoryNotes, true);
+export const WorkspaceLines = lazy(async () => (await load()).WorkspaceLines, true);
 
 /** Whether a session began with a repository, or works in the project of an editor. */
 export function hasRepository({ source, repository, inPlace }: Session): boolean {

@@ -3,11 +3,11 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import type { ApprovalResolved, QuestionAnswered } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { identity } from "../gateway/client.ts";
-import { nameLoaded, nameOf } from "../gateway/names.ts";
+import { nameInSentence, nameLoaded } from "../gateway/names.ts";
 import { announce } from "../page/announce.ts";
 import { counted } from "../page/format.ts";
 import { answerOfOthers } from "../requests/answer-of-others.ts";
-import { outcomeOf } from "../requests/outcome.ts";
+import { approvalText } from "../requests/outcome.ts";
 import { RequestCard } from "../requests/request-card.tsx";
 import { Icon } from "../ui/icon.tsx";
 
@@ -17,7 +17,7 @@ const SHOWN_MS = 4000;
 type Answer = ApprovalResolved | QuestionAnswered;
 
 function describe(answer: Answer): string | null {
-  return answer.type === "question_answered" ? `answered by ${nameOf(answer.userId)}` : outcomeOf(answer);
+  return answer.type === "question_answered" ? `answered by ${nameInSentence(answer.userId)}` : approvalText(answer);
 }
 
 /** The oldest open request above the text field. When somebody else has answered it, it says who. */

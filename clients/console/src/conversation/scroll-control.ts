@@ -37,7 +37,7 @@ export class ScrollControl {
   constructor(log: HTMLElement, place: ReadingPlace | null, listeners: ScrollListeners) {
     this.#log = log;
     this.#listeners = listeners;
-    this.#last = stateOf(log);
+    this.#last = scrollState(log);
     this.#setFollowing(true);
     if (place !== null) this.#sought = { place, firstTurns: new Set() };
     const options = { signal: this.#stop.signal, passive: true };
@@ -83,7 +83,7 @@ export class ScrollControl {
   }
 
   #scrolled(): void {
-    const [before, now] = [this.#last, stateOf(this.#log)];
+    const [before, now] = [this.#last, scrollState(this.#log)];
     if (now.clientWidth === 0 || now.clientWidth !== before.clientWidth) return;
     const isUp = isMovedUp(before, now, this.#isGesture);
     if (isUp) this.#sought = null;
@@ -98,7 +98,7 @@ export class ScrollControl {
     const log = this.#log;
     // While it is hidden, it has no position.
     if (log.clientWidth === 0) {
-      this.#last = stateOf(log);
+      this.#last = scrollState(log);
       return;
     }
     if (this.#sought !== null) this.#seek(this.#sought.place, this.#sought.firstTurns);
@@ -121,7 +121,7 @@ export class ScrollControl {
 
   /** Records the position, so that later moves can be detected. */
   #note(hasMoved: boolean): void {
-    this.#last = stateOf(this.#log);
+    this.#last = scrollState(this.#log);
     if (hasMoved && !this.#isFollowing) this.#place = placeIn(this.#log);
     this.#listeners.onBehind(!this.#isFollowing && distanceToEnd(this.#last) >= NEAR);
   }
@@ -191,6 +191,6 @@ export class ScrollControl {
   };
 }
 
-function stateOf({ scrollTop, scrollHeight, clientHeight, clientWidth }: HTMLElement): ScrollState {
+function scrollState({ scrollTop, scrollHeight, clientHeight, clientWidth }: HTMLElement): ScrollState {
   return { scrollTop, scrollHeight, clientHeight, clientWidth };
 }

@@ -6,7 +6,7 @@ import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { agents, agentTitle } from "../gateway/agents.ts";
 import { client, identity, may } from "../gateway/client.ts";
 import { usesMcp } from "../gateway/mcp-servers.ts";
-import { isWide, waysSlot } from "../page/layout.ts";
+import { deliverySlot, isWide } from "../page/layout.ts";
 import { attempt } from "../page/problems.ts";
 import { open } from "../page/router.ts";
 import type { Route } from "../page/routes.ts";
@@ -14,7 +14,7 @@ import type { PaneState } from "../pane/use-pane.ts";
 import { Button } from "../ui/button.tsx";
 import { EditField } from "../ui/edit-field.tsx";
 import { Icon } from "../ui/icon.tsx";
-import { Later } from "../ui/later.tsx";
+import { Lazy } from "../ui/later.tsx";
 import { Link } from "../ui/link.tsx";
 import { Menu, MenuItem } from "../ui/menu.tsx";
 import { saveExport } from "./export.ts";
@@ -33,7 +33,7 @@ interface HeaderProps {
 }
 
 function offerSlot(element: HTMLElement | null): void {
-  waysSlot.value = element;
+  deliverySlot.value = element;
 }
 
 /** Name and state of a session, its pages, and what can be done with it. */
@@ -108,9 +108,9 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
       >
         <Icon name="panel" size={18} />
       </Button>
-      {isShowingSkills && <Later load={loadSkills} properties={{ sessionId, onClose: () => setShowingSkills(false) }} />}
-      {isSharing && <Later load={loadSharing} properties={{ session, onClose: () => setSharing(false) }} />}
-      {isShowingMcp && <Later load={loadMcp} properties={{ owner: { sessionId }, onClose: () => setShowingMcp(false) }} />}
+      {isShowingSkills && <Lazy load={loadSkills} properties={{ sessionId, onClose: () => setShowingSkills(false) }} />}
+      {isSharing && <Lazy load={loadSharing} properties={{ session, onClose: () => setSharing(false) }} />}
+      {isShowingMcp && <Lazy load={loadMcp} properties={{ owner: { sessionId }, onClose: () => setShowingMcp(false) }} />}
     </header>
   );
 }

@@ -7,7 +7,7 @@ import { AgentControls } from "../composer/agent-controls.tsx";
 import { ArchivedNote } from "../composer/archived-note.tsx";
 import { Composer, type Message } from "../composer/composer.tsx";
 import { findInWorkspace } from "../composer/find-files.ts";
-import { changesOf } from "../files/changed-files.ts";
+import { fileChanges } from "../files/changed-files.ts";
 import { client, may } from "../gateway/client.ts";
 import { isForeign, mayChange } from "../gateway/may-change.ts";
 import { type OpenSession, openSession } from "../gateway/open-session.ts";
@@ -31,7 +31,7 @@ import { pendingComments, sendWithComments } from "../review/line-comments.ts";
 import { Button } from "../ui/button.tsx";
 import { CANNOT_BE_SHOWN, ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Failure } from "../ui/failure.tsx";
-import { later } from "../ui/later.tsx";
+import { lazy } from "../ui/later.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { ContextMeter } from "./context-meter.tsx";
@@ -43,10 +43,10 @@ import { SessionHeader } from "./session-header.tsx";
 import { Turn } from "./turn.tsx";
 import { useShownTurn } from "./use-shown-turn.ts";
 
-const PersonalNote = later(async () => (await import("../composer/personal-note.tsx")).PersonalNote);
-const CompareTurn = later(async () => (await import("../comparisons/compare-turn.tsx")).CompareTurn, true);
-const ComparisonLinks = later(async () => (await import("../comparisons/comparison-links.tsx")).ComparisonLinks, true);
-const RewindDialog = later(async () => (await import("../review/rewind-dialog.tsx")).RewindDialog, true);
+const PersonalNote = lazy(async () => (await import("../composer/personal-note.tsx")).PersonalNote);
+const CompareTurn = lazy(async () => (await import("../comparisons/compare-turn.tsx")).CompareTurn, true);
+const ComparisonLinks = lazy(async () => (await import("../comparisons/comparison-links.tsx")).ComparisonLinks, true);
+const RewindDialog = lazy(async () => (await import("../review/rewind-dialog.tsx")).RewindDialog, true);
 
 function rewind(turn: TurnView | null): void {
   rewinding.value = turn;
@@ -64,7 +64,7 @@ export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
   // A session that was missing is opened again once the person is invited.
   const opened = useMemo(() => openSession(sessionId), [sessionId, session === undefined]);
   const view = opened.view.value;
-  const versioned = useMemo(() => (view === null ? 0 : changesOf(view, false).length), [view?.files]);
+  const versioned = useMemo(() => (view === null ? 0 : fileChanges(view, false).length), [view?.files]);
   const changes = session?.changes?.files ?? versioned;
   const pane = usePane(route, changes > 0 || (session !== undefined && hasRepository(session)));
   useEffect(() => () => rewind(null), [route]);

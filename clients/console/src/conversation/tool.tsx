@@ -3,13 +3,13 @@ import { useState } from "preact/hooks";
 import type { DiffBlock, ToolContent, TurnStarted } from "#sdk";
 import { type ToolItem, titleOf } from "#sdk/view";
 import { withoutFence } from "../../../shared/turn-text.ts";
-import { LaterFileDiff } from "../content/later-diff.tsx";
+import { LazyFileDiff } from "../content/later-diff.tsx";
 import { MediaView } from "../content/media.tsx";
 import { Terminal } from "../content/terminal.tsx";
 import { plainScreen } from "../content/terminal-lines.ts";
 import { visibleText } from "../content/visible-text.tsx";
 import { duration } from "../page/format.ts";
-import { outcomeOf } from "../requests/outcome.ts";
+import { approvalText } from "../requests/outcome.ts";
 import { commandOf } from "../requests/subject.ts";
 import { Icon, type IconName } from "../ui/icon.tsx";
 import { memo } from "../ui/memo.ts";
@@ -49,7 +49,7 @@ export const Tool = memo(({ tool, permission, start }: ToolProps) => {
           <Icon name="permission" />
           <h3 class={isCommand ? "mono" : ""}>{title}</h3>
           <span class="push" />
-          <span class="soft outcome-of">{outcomeOf(permission) ?? "not allowed"}</span>
+          <span class="soft outcome-of">{approvalText(permission) ?? "not allowed"}</span>
         </header>
       </section>
     );
@@ -58,7 +58,7 @@ export const Tool = memo(({ tool, permission, start }: ToolProps) => {
     return (
       <>
         {diffs.map((diff) => (
-          <LaterFileDiff key={diff.path} path={diff.path} oldText={diff.oldText} newText={diff.newText} />
+          <LazyFileDiff key={diff.path} path={diff.path} oldText={diff.oldText} newText={diff.newText} />
         ))}
       </>
     );
@@ -121,7 +121,7 @@ function State({ tool, permission }: Omit<ToolProps, "start">): JSX.Element {
           <Dot state="needs-you" /> Waits for you
         </span>
       )}
-      {permission !== undefined && permission !== "waiting" && <span class="soft">{outcomeOf(permission)}</span>}
+      {permission !== undefined && permission !== "waiting" && <span class="soft">{approvalText(permission)}</span>}
       <span class="push" />
       {(status === "pending" || status === "in_progress") && permission !== "waiting" && (
         <>

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { DurableEvent } from "#sdk";
 import { advance, EMPTY_VIEW } from "#sdk/view";
-import { partsOf } from "./turn-parts.ts";
+import { turnParts } from "./turn-parts.ts";
 
 const sessionId = "11111111-1111-4111-8111-111111111111";
 const turnId = "22222222-2222-4222-8222-222222222222";
@@ -14,7 +14,7 @@ function partsAfter(...bodies: Body[]) {
   const events = [start, ...bodies].map(
     (body, index) => ({ sessionId, turnId, seq: index + 1, ts: index, ...body }) as unknown as DurableEvent,
   );
-  return partsOf(advance(EMPTY_VIEW, events).turns[0]?.items ?? []);
+  return turnParts(advance(EMPTY_VIEW, events).turns[0]?.items ?? []);
 }
 
 const tool = (toolCallId: string, kind: string): Body[] => [
@@ -59,7 +59,7 @@ test("an answered question is shown with its answer, an open one is not", () => 
 test("the work of a sub-agent follows its tool call, and does not split the text of the agent", () => {
   const call = (id: string, parent = {}) => ({ type: "tool", key: id, id, status: "completed", terminals: [], ...parent }) as const;
   const said = (text: string) => ({ type: "subagent", key: text, parentId: "task", kind: "message", text }) as const;
-  const parts = partsOf([
+  const parts = turnParts([
     call("task"),
     { type: "text", key: "1", text: "Wai" },
     call("inner", { parentId: "task" }),

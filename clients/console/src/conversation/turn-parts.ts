@@ -21,7 +21,7 @@ const LOOKS = new Set(["read", "search", "fetch"]);
  * Returns the parts of a turn: successful reads and searches are joined, permissions belong to their tool calls, and the work of
  * each sub-agent is nested. Open requests are left out, as they stand above the text field. Pure.
  */
-export function partsOf(items: readonly TurnItem[]): TurnPart[] {
+export function turnParts(items: readonly TurnItem[]): TurnPart[] {
   const permissions = new Map<string, Permission>();
   /** Tool calls whose change an open request shows. */
   const previewed = new Set<string>();
@@ -35,7 +35,7 @@ export function partsOf(items: readonly TurnItem[]): TurnPart[] {
     const content = item.request?.type === "permission_requested" && item.answer === undefined ? item.request.content : undefined;
     if (content?.some(({ type }) => type === "diff")) previewed.add(tool);
   }
-  const parents = new Set(items.map(parentOf));
+  const parents = new Set(items.map(parentToolCallId));
   const outermost: TurnPart[] = [];
   const nested = new Map<string, TurnPart[]>();
   const nest = (parentId: string, outer: TurnPart[]) => {
@@ -47,7 +47,7 @@ export function partsOf(items: readonly TurnItem[]): TurnPart[] {
     return parts;
   };
   for (const item of items) {
-    const parentId = parentOf(item);
+    const parentId = parentToolCallId(item);
     const parts = parentId === undefined ? outermost : nest(parentId, outermost);
     const last = parts.at(-1);
     if (item.type === "tool") {
@@ -78,6 +78,6 @@ function withoutDiffs(tool: ToolItem): ToolItem {
   return { ...tool, content: (tool.content ?? []).filter(({ type }) => type !== "diff") };
 }
 
-function parentOf(item: TurnItem): string | undefined {
+function parentToolCallId(item: TurnItem): string | undefined {
   return "parentId" in item ? item.parentId : undefined;
 }

@@ -9,11 +9,11 @@ import { MediaView } from "../content/media.tsx";
 import { Terminal } from "../content/terminal.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { identity } from "../gateway/client.ts";
-import { displayName, nameOf } from "../gateway/names.ts";
+import { displayName, nameInSentence } from "../gateway/names.ts";
 import { now } from "../page/clock.ts";
 import { clockTime, counted, duration, number } from "../page/format.ts";
-import { GATEWAY } from "../requests/answer-of-others.ts";
-import { outcomeOf } from "../requests/outcome.ts";
+import { GATEWAY_USER_ID } from "../requests/answer-of-others.ts";
+import { approvalText } from "../requests/outcome.ts";
 import { Button } from "../ui/button.tsx";
 import { ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Icon } from "../ui/icon.tsx";
@@ -27,7 +27,7 @@ import { isQuiet } from "./quiet-turn.ts";
 import { RetryNote } from "./retry-note.tsx";
 import { QuietTool, Tool } from "./tool.tsx";
 import { TurnActions } from "./turn-actions.tsx";
-import { partsOf, type TurnPart } from "./turn-parts.ts";
+import { type TurnPart, turnParts } from "./turn-parts.ts";
 import "../styles/turn.css";
 
 const ENDINGS = {
@@ -67,7 +67,7 @@ export const Turn = memo((properties: TurnProps) => {
 });
 
 function WholeTurn({ turn, onRepeat, onRewind }: TurnProps): JSX.Element {
-  const parts = useMemo(() => partsOf(turn.items), [turn.items]);
+  const parts = useMemo(() => turnParts(turn.items), [turn.items]);
   const { start, end, earlierText, starting, retry } = turn;
   const [more, setMore] = useState(0);
   // Drawing thousands of parts takes seconds. The first one changes rarely, so that nothing moves while the agent works.
@@ -125,7 +125,7 @@ function draw(part: TurnPart, start: TurnStarted | undefined): ComponentChildren
       return (
         <p class="note">
           <Icon name="permission" />
-          {visibleText(part.title)}: {outcomeOf(part.answer) ?? "No answer"}
+          {visibleText(part.title)}: {approvalText(part.answer) ?? "No answer"}
         </p>
       );
     case "item": {
@@ -219,7 +219,7 @@ function Answered({ question, answer }: { question: QuestionRequested; answer: Q
       <span>
         {visibleText(question.question)} <strong>{dismissed ? "No answer" : visibleText(chosen ?? given.join(", "))}</strong>
       </span>
-      {userId !== GATEWAY && <span>answered by {nameOf(userId)}</span>}
+      {userId !== GATEWAY_USER_ID && <span>answered by {nameInSentence(userId)}</span>}
     </p>
   );
 }

@@ -3,7 +3,7 @@ import type { Credential } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
-import { dateOf } from "../page/format.ts";
+import { formatDate } from "../page/format.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { containsWords } from "../ui/contains-words.ts";
@@ -51,7 +51,7 @@ function Credentials(): JSX.Element {
           <div key={credential.name} class="setting">
             <div>
               <code>{credential.name}</code>
-              <p class="soft">{factsOf(credential, displayName(credential.updatedBy)).join(" · ")}</p>
+              <p class="soft">{credentialFacts(credential, displayName(credential.updatedBy)).join(" · ")}</p>
             </div>
             {mayChange && (
               <Menu label={`Actions for ${credential.name}`} icon="more">
@@ -84,6 +84,6 @@ function Credentials(): JSX.Element {
   );
 }
 
-function factsOf(credential: Credential, changedBy: string): string[] {
-  return [...usageOf(credential), `changed ${dateOf(credential.updatedAt)} by ${changedBy}`];
+function credentialFacts(credential: Credential, changedBy: string): string[] {
+  return [...usageOf(credential), `changed ${formatDate(credential.updatedAt)} by ${changedBy}`];
 }

@@ -4,7 +4,7 @@ import { SignInDialog } from "../agents/sign-in-dialog.tsx";
 import { SignOutDialog } from "../agents/sign-out-dialog.tsx";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
-import { dateOf } from "../page/format.ts";
+import { formatDate } from "../page/format.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { ListSection } from "../ui/list-section.tsx";
@@ -113,7 +113,7 @@ function SignIns({ agents }: { agents: readonly Agent[] }): JSX.Element {
             <div key={agentType} class="setting wraps">
               <div>
                 <span dir="auto">{agent.title}</span> <code class="soft">{agentType}</code>
-                <p class="soft">{signedInAt === undefined ? "Not signed in" : `Signed in ${dateOf(signedInAt)}`}</p>
+                <p class="soft">{signedInAt === undefined ? "Not signed in" : `Signed in ${formatDate(signedInAt)}`}</p>
               </div>
               {(action === "out" || may("session:create")) && (
                 <Button aria-label={label} onClick={() => show({ action, agent })}>

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { DurableEvent } from "#sdk";
 import { advance, EMPTY_VIEW } from "#sdk/view";
-import { changesOf } from "./changed-files.ts";
+import { fileChanges } from "./changed-files.ts";
 
 type Change = [
   turn: number,
@@ -42,12 +42,12 @@ test("a session's changes go from what was there before it to the latest version
     [2, "short", "created", 1],
     [2, "short", "deleted", 1],
   );
-  expect(changesOf(view, false)).toEqual([
+  expect(fileChanges(view, false)).toEqual([
     { path: "new", from: null, to: 2, size: 1 },
     { path: "old", from: 3, to: 4, size: 1 },
     { path: "gone", from: 3, to: null, size: 0 },
   ]);
-  expect(changesOf(view, true)).toEqual([
+  expect(fileChanges(view, true)).toEqual([
     { path: "new", from: 1, to: 2, size: 1 },
     { path: "gone", from: 3, to: null, size: 0 },
   ]);
@@ -60,20 +60,20 @@ test("a new file with the content of a deleted one is the renamed file, once", (
     [2, "copy 1", "modified", 2],
     [2, "copy 2", "created", 1, "same"],
   );
-  expect(changesOf(view, false)).toEqual([
+  expect(fileChanges(view, false)).toEqual([
     { path: "copy 1", oldPath: "old", from: 3, to: 2, size: 1 },
     { path: "copy 2", from: null, to: 1, size: 1 },
   ]);
 });
 
 test("without changes there are none", () => {
-  expect(changesOf(EMPTY_VIEW, false)).toEqual([]);
-  expect(changesOf(EMPTY_VIEW, true)).toEqual([]);
+  expect(fileChanges(EMPTY_VIEW, false)).toEqual([]);
+  expect(fileChanges(EMPTY_VIEW, true)).toEqual([]);
 });
 
 test("a file that may have existed is not new", () => {
   const view = viewOf([1, "kept", "created", 1, "a", "unknown"], [1, "gone", "created", 1, "b", "unknown"], [2, "gone", "deleted", 1]);
-  expect(changesOf(view, false).sort((one, other) => one.path.localeCompare(other.path))).toEqual([
+  expect(fileChanges(view, false).sort((one, other) => one.path.localeCompare(other.path))).toEqual([
     { path: "gone", from: 1, to: null, size: 0, isEarlierUnknown: true },
     { path: "kept", from: null, to: 1, size: 1, isEarlierUnknown: true },
   ]);

@@ -17,7 +17,7 @@ export interface FileChange {
 }
 
 /** Returns what a session, or its last turn that changed files, made of its files. Pure. */
-export function changesOf({ files, turns }: SessionView, ofLastTurn: boolean): FileChange[] {
+export function fileChanges({ files, turns }: SessionView, ofLastTurn: boolean): FileChange[] {
   const changed = ofLastTurn ? (lastChanged(turns)?.files ?? []) : files;
   const renamed = renamedFiles(changed);
   const oldPaths = new Set([...renamed.values()].map(({ path }) => path));

@@ -14,7 +14,7 @@ import { open } from "../page/router.ts";
 import type { TabProps } from "../page/tab-props.ts";
 import { ChangesFrame } from "../review/changes-frame.tsx";
 import { OtherComments } from "../review/comment-card.tsx";
-import { linesOf } from "../review/diff-lines.ts";
+import { numberedLines } from "../review/diff-lines.ts";
 import { FileSection } from "../review/file-section.tsx";
 import { GitChanges } from "../review/git-changes.tsx";
 import { CloneNote } from "../review/repository-notes.tsx";
@@ -27,7 +27,7 @@ import { memo } from "../ui/memo.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { Switch } from "../ui/switch.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { changesOf, type FileChange, lastChanged } from "./changed-files.ts";
+import { type FileChange, fileChanges, lastChanged } from "./changed-files.ts";
 import "../styles/changes.css";
 
 /** Number of files whose changes are shown at once. */
@@ -56,7 +56,7 @@ function VersionChanges({ session, view, route, failure }: TabProps & { failure:
   const last = lastChanged(view.turns);
   const named = view.turns.find(({ id }) => "turnId" in route && id === route.turnId);
   const turn = named ?? (isOfLastTurn ? last : undefined);
-  const changes = changesOf(turn === undefined ? view : { ...view, turns: [turn] }, isOfLastTurn || turn !== undefined);
+  const changes = fileChanges(turn === undefined ? view : { ...view, turns: [turn] }, isOfLastTurn || turn !== undefined);
   const listed = changes.slice(0, limit);
   const choice = (
     <Switch
@@ -146,7 +146,7 @@ const Change = memo(({ sessionId, path, oldPath, from, to, size, isEarlierUnknow
   );
   const isLoading = value === null && problem === null;
   const lines = useMemo(
-    () => (isLoading ? null : diff === null || diff.added + diff.removed === 0 ? [] : linesOf(diff)),
+    () => (isLoading ? null : diff === null || diff.added + diff.removed === 0 ? [] : numberedLines(diff)),
     [diff, isLoading],
   );
   const origin = isEarlierUnknown ? ["earlier content unknown"] : from === null ? ["new"] : [];

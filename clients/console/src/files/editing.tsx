@@ -7,11 +7,11 @@ import { counted } from "../page/format.ts";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { useAction } from "../ui/form.tsx";
-import { later } from "../ui/later.tsx";
+import { lazy } from "../ui/later.tsx";
 import type { Content } from "./load-content.ts";
 import type { WorkspaceFile } from "./workspace-file.ts";
 
-const Editor = later(async () => (await import("./editor.tsx")).Editor);
+const Editor = lazy(async () => (await import("./editor.tsx")).Editor);
 
 interface EditingProps {
   readonly file: WorkspaceFile;

@@ -6,12 +6,12 @@ import { tagHighlighter, tags } from "@lezer/highlight";
 import { type CodeNode, highlight } from "../content/highlight.ts";
 
 /** Length from which a text without a parser stays without colours, as they would delay typing. */
-const MAX_LENGTH = 100_000;
+const MAX_HIGHLIGHTED_LENGTH = 100_000;
 /** Pause in typing after which such a text is coloured again, in ms. */
-const PAUSE_MS = 200;
+const HIGHLIGHT_DELAY_MS = 200;
 
 /** The classes of `highlight`, so that viewer and editor have the same colours. */
-const CLASSES = tagHighlighter([
+const HIGHLIGHT_CLASSES = tagHighlighter([
   { tag: tags.comment, class: "hljs-comment" },
   { tag: [tags.keyword, tags.bool, tags.null, tags.tagName], class: "hljs-keyword" },
   { tag: [tags.string, tags.regexp], class: "hljs-string" },
@@ -20,12 +20,12 @@ const CLASSES = tagHighlighter([
 ]);
 
 /** Returns the colours of a language for the editor. JavaScript and TypeScript have a parser, which also indents. */
-export function coloursOf(language: string): Extension {
+export function highlightExtension(language: string): Extension {
   if (!/^[cm]?[jt]sx?$/.test(language)) {
     return ViewPlugin.define((view) => new Highlighted(view, language), { decorations: ({ marks }) => marks });
   }
   const typescript = language.includes("t");
-  return [javascript({ typescript, jsx: !typescript || language.endsWith("x") }), syntaxHighlighting(CLASSES)];
+  return [javascript({ typescript, jsx: !typescript || language.endsWith("x") }), syntaxHighlighting(HIGHLIGHT_CLASSES)];
 }
 
 /** Colours the whole text with `highlight`. */
@@ -48,7 +48,7 @@ class Highlighted {
       if (view.composing) return;
       this.marks = this.#marksOf(view);
       view.dispatch();
-    }, PAUSE_MS);
+    }, HIGHLIGHT_DELAY_MS);
   }
 
   destroy(): void {
@@ -65,7 +65,7 @@ class Highlighted {
         at += node.length;
       }
     };
-    if (doc.length <= MAX_LENGTH) for (const node of highlight(doc.toString(), this.#language) ?? []) add(node, "");
+    if (doc.length <= MAX_HIGHLIGHTED_LENGTH) for (const node of highlight(doc.toString(), this.#language) ?? []) add(node, "");
     return Decoration.set(marks);
   }
 }

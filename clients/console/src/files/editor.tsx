@@ -4,7 +4,7 @@ import { EditorState, Transaction } from "@codemirror/state";
 import { EditorView, highlightActiveLineGutter, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { coloursOf } from "./editor-colours.ts";
+import { highlightExtension } from "./editor-colours.ts";
 import { languageOf } from "./language-of.ts";
 import type { WorkspaceFile } from "./workspace-file.ts";
 
@@ -30,7 +30,7 @@ export function Editor({ file, line }: { file: WorkspaceFile; line: number | und
   const editor = useRef<EditorView | null>(null);
   useLayoutEffect(() => {
     const [kept, content] = [states.get(file), file.edit.peek()?.text ?? ""];
-    const state = kept?.doc.toString() === content ? kept : stateOf(file, content);
+    const state = kept?.doc.toString() === content ? kept : createEditorState(file, content);
     const view = new EditorView({ state, parent: parent.current as HTMLElement });
     editor.current = view;
     view.dispatch({ effects: EditorView.scrollIntoView(state.selection.main, { y: "center" }) });
@@ -54,7 +54,7 @@ export function Editor({ file, line }: { file: WorkspaceFile; line: number | und
   return <div ref={parent} class="file-editor" />;
 }
 
-function stateOf(file: WorkspaceFile, content: string): EditorState {
+function createEditorState(file: WorkspaceFile, content: string): EditorState {
   return EditorState.create({
     doc: content,
     extensions: [
@@ -69,7 +69,7 @@ function stateOf(file: WorkspaceFile, content: string): EditorState {
       indentOnInput(),
       bracketMatching(),
       keymap.of([...defaultKeymap, ...historyKeymap, indentWithTab]),
-      coloursOf(languageOf(file.path)),
+      highlightExtension(languageOf(file.path)),
       THEME,
       EditorView.contentAttributes.of({
         "aria-label": `Text of ${file.path}`,

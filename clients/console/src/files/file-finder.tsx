@@ -5,7 +5,7 @@ import { rest } from "../gateway/rest.ts";
 import { open } from "../page/router.ts";
 import { Icon } from "../ui/icon.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { nameOf } from "./tree-rows.ts";
+import { baseName } from "./tree-rows.ts";
 
 /** A field that finds files by a part of their path. While it has a text, the results take the place of its children. */
 export function FileFinder({ sessionId, children }: { sessionId: string; children: ComponentChildren }): JSX.Element {
@@ -74,8 +74,8 @@ export function FileFinder({ sessionId, children }: { sessionId: string; childre
               title={path}
               onClick={() => choose(path)}
             >
-              <span class="cut">{visibleText(nameOf(path))}</span>
-              <span class="soft cut">{path.slice(0, -nameOf(path).length)}</span>
+              <span class="cut">{visibleText(baseName(path))}</span>
+              <span class="soft cut">{path.slice(0, -baseName(path).length)}</span>
             </div>
           ))}
         </div>

@@ -12,7 +12,7 @@ import { open } from "../page/router.ts";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { memo } from "../ui/memo.ts";
 import { Skeleton } from "../ui/status.tsx";
-import { actionOf, foldersOf, type Row, rowStartingWith } from "./tree-rows.ts";
+import { foldersOf, type Row, rowStartingWith, treeAction } from "./tree-rows.ts";
 import type { WorkspaceTree } from "./workspace-tree.ts";
 
 const MARKS = {
@@ -61,7 +61,7 @@ export function FileTree({ sessionId, tree, selected, changes, unsaved }: FileTr
     const { key, timeStamp } = event;
     const index = rows.indexOf(rowOf(event) as Row);
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const action = actionOf(rows, index, key);
+    const action = treeAction(rows, index, key);
     if (action === null && !/^[\p{L}\p{N}._-]$/u.test(key)) return;
     event.preventDefault();
     const letters = action === null ? (timeStamp - typed.current.at < TYPING_MS ? typed.current.letters : "") + key : "";

@@ -16,7 +16,7 @@ import { Skeleton } from "../ui/status.tsx";
 import { Switch } from "../ui/switch.tsx";
 import { Editing } from "./editing.tsx";
 import { FileContent, isHtml, isMarkdown } from "./file-content.tsx";
-import { nameOf } from "./tree-rows.ts";
+import { baseName } from "./tree-rows.ts";
 import { Versions } from "./versions.tsx";
 import type { WorkspaceFile } from "./workspace-file.ts";
 
@@ -106,7 +106,7 @@ export function FileView({ file, view, query, isChangeable }: FileViewProps): JS
 }
 
 function Title({ sessionId, path }: { sessionId: string; path: string }): JSX.Element {
-  const name = nameOf(path);
+  const name = baseName(path);
   return (
     <div class="file-title">
       <Link to={{ page: "file", sessionId }} class="icon-button to-tree" aria-label="All files" title="All files">

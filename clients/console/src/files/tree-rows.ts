@@ -22,7 +22,7 @@ export interface TreeAction {
 
 const BY_NAME = new Intl.Collator(undefined, { numeric: true });
 
-export function nameOf(path: string): string {
+export function baseName(path: string): string {
   return path.slice(path.lastIndexOf("/") + 1);
 }
 
@@ -34,21 +34,21 @@ export function foldersOf(path: string): string[] {
 /** Returns the entries of a folder as the tree shows them: folders first, and without `.git`. Pure. */
 export function sorted(entries: readonly FileEntry[]): FileEntry[] {
   const rank = ({ type }: FileEntry) => (type === "directory" ? 0 : 1);
-  const shown = entries.filter(({ path }) => nameOf(path) !== ".git");
+  const shown = entries.filter(({ path }) => baseName(path) !== ".git");
   return shown.sort((one, other) => rank(one) - rank(other) || BY_NAME.compare(one.path, other.path));
 }
 
 /** Returns the visible rows below a folder. Pure. */
-export function rowsOf(listings: ReadonlyMap<string, readonly FileEntry[]>, open: ReadonlySet<string>, folder = "", level = 1): Row[] {
+export function treeRows(listings: ReadonlyMap<string, readonly FileEntry[]>, open: ReadonlySet<string>, folder = "", level = 1): Row[] {
   return (listings.get(folder) ?? []).flatMap(({ path, type: listed }, index, { length: siblings }) => {
     const type = listed === "link" && listings.has(path) ? "directory" : listed;
-    const row = { path, name: nameOf(path), level, position: index + 1, siblings, type, isOpen: type === "directory" && open.has(path) };
-    return row.isOpen ? [row, ...rowsOf(listings, open, path, level + 1)] : [row];
+    const row = { path, name: baseName(path), level, position: index + 1, siblings, type, isOpen: type === "directory" && open.has(path) };
+    return row.isOpen ? [row, ...treeRows(listings, open, path, level + 1)] : [row];
   });
 }
 
 /** Returns the effect of a key on the row at an index, as in the tree pattern of WAI-ARIA; null if it has none. Pure. */
-export function actionOf(rows: readonly Row[], index: number, key: string): TreeAction | null {
+export function treeAction(rows: readonly Row[], index: number, key: string): TreeAction | null {
   const [row, next] = [rows[index], rows[index + 1]];
   if (row === undefined) return null;
   const focus = (target: Row | undefined) => ({ kind: "focus", row: target ?? row }) as const;

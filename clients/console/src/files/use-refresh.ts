@@ -4,7 +4,7 @@ import { useEffect, useRef } from "preact/hooks";
 /** Time after which changes are found that no event reports, such as those from a terminal, in ms. */
 const POLL_MS = 5000;
 /** Pause after a refresh for each of its requests, in ms. It keeps a busy agent from using up the person's rate limit. */
-const PAUSE_MS = 300;
+const PAUSE_PER_REQUEST_MS = 300;
 
 /**
  * Refreshes a part of the page while it is visible: when it appears, when one of the values changes, and from time to time.
@@ -22,7 +22,7 @@ export function useRefresh(element: RefObject<HTMLElement | null>, refresh: () =
       if (isRunning || !isVisible || document.hidden) return;
       [isRunning, isRequested] = [true, false];
       clearTimeout(timer);
-      const pause = PAUSE_MS * (await latest.current.refresh());
+      const pause = PAUSE_PER_REQUEST_MS * (await latest.current.refresh());
       await new Promise((resolve) => setTimeout(resolve, pause));
       isRunning = false;
       timer = setTimeout(request, isRequested ? 0 : POLL_MS + pause);

@@ -2,7 +2,7 @@ import { computed, signal } from "@preact/signals";
 import { type FileEntry, GatewayError } from "#sdk";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { rest } from "../gateway/rest.ts";
-import { foldersOf, rowsOf, sorted } from "./tree-rows.ts";
+import { foldersOf, sorted, treeRows } from "./tree-rows.ts";
 
 const PAGE_SIZE = 200;
 
@@ -13,7 +13,7 @@ export class WorkspaceTree {
   readonly #open = signal<ReadonlySet<string>>(new Set());
   /** The latest request for each folder. Answers to earlier ones are dropped. */
   readonly #requests = new Map<string, object>();
-  readonly rows = computed(() => rowsOf(this.#listings.value, this.#open.value));
+  readonly rows = computed(() => treeRows(this.#listings.value, this.#open.value));
   readonly isLoaded = computed(() => this.#listings.value.has(""));
   /** Folders with more entries than the gateway lists. */
   readonly cut = signal<ReadonlySet<string>>(new Set());

@@ -24,7 +24,7 @@ export function displayName(userId: string): string {
 }
 
 /** Returns the name of a person in a sentence. */
-export function nameOf(userId: string): string {
+export function nameInSentence(userId: string): string {
   return userId === identity.value?.userId ? "you" : displayName(userId);
 }
 

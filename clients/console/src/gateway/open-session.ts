@@ -133,7 +133,7 @@ export class OpenSession {
     const history = await client.getHistory({ sessionId: this.id, limit: MESSAGES });
     const { lastSeq = 0, epoch } = history;
     const log = epoch === undefined ? {} : { epoch };
-    const first = startOf(history);
+    const first = firstWholeTurnSeq(history);
     if (lastSeq - first < FEW) return { ...log, afterSeq: first - 1 };
     const { events, start } = await this.#readBefore(lastSeq + 1, history);
     this.#earlier.value = { start, requests: [] };
@@ -193,7 +193,7 @@ export class OpenSession {
   /** Reads the turns before an event, or the end of a long one, and then the start of that turn, too. */
   async #readBefore(seq: number, known?: History): Promise<{ events: DurableEvent[]; start: TurnStarted | null }> {
     const history = known ?? (await client.getHistory({ sessionId: this.id, beforeSeq: seq, limit: MESSAGES }));
-    const first = startOf(history);
+    const first = firstWholeTurnSeq(history);
     let events: DurableEvent[] = [];
     let from = seq;
     while (from > first) {
@@ -256,7 +256,7 @@ export function openSession(id: string): OpenSession {
 }
 
 /** Returns the `seq` at which the first whole turn of a page begins. */
-function startOf({ messages, nextBeforeSeq }: History): number {
+function firstWholeTurnSeq({ messages, nextBeforeSeq }: History): number {
   return nextBeforeSeq === null ? 1 : (messages.find(({ role }) => role === "user")?.seq ?? messages[0]?.seq ?? 1);
 }
 

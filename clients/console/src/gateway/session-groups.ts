@@ -32,22 +32,22 @@ export function groupSessions(entries: readonly SessionActivity[]): SessionGroup
   const isWorking = (entry: SessionActivity) => !isWaiting(entry) && entry.activeTurn !== null;
   const working = shown.filter(isWorking).sort((one, other) => startedAt(other) - startedAt(one) || byId(one, other));
   const recent = shown.filter((entry) => !isWaiting(entry) && !isWorking(entry)).sort(byChange);
-  const listed = Map.groupBy([...working, ...recent], keyOf);
+  const listed = Map.groupBy([...working, ...recent], groupKey);
   const newestFirst = shown.toSorted((one, other) => descending(one.session.createdAt, other.session.createdAt) || byId(one, other));
   return {
     needsYou: shown.filter(isWaiting).sort((one, other) => askedAt(one) - askedAt(other) || byId(one, other)),
     working,
     recent,
-    byRepository: [...Map.groupBy(newestFirst, keyOf)].flatMap(([key, [newest]]) => {
+    byRepository: [...Map.groupBy(newestFirst, groupKey)].flatMap(([key, [newest]]) => {
       const members = listed.get(key);
-      return members === undefined || newest === undefined ? [] : [{ place: placeOf(newest.session), entries: members }];
+      return members === undefined || newest === undefined ? [] : [{ place: sessionPlace(newest.session), entries: members }];
     }),
     archived: entries.filter(({ session }) => session.archived).sort(byChange),
   };
 }
 
 /** Returns the repository of a session, or the folder of the editor that has opened it; null if it has neither. Pure. */
-export function placeOf({ source, repository, cwd }: Session): SessionPlace | null {
+export function sessionPlace({ source, repository, cwd }: Session): SessionPlace | null {
   if (source !== undefined) return { key: source.repositoryId, name: source.name, isFolder: source.kind === "folder" };
   if (repository !== undefined) {
     const name = `${repository.owner}/${repository.name}`;
@@ -61,8 +61,8 @@ export function isUnread({ session, activeTurn }: SessionActivity, seenAt: numbe
   return activeTurn === null && !session.archived && session.lastSeq > 0 && Date.parse(session.updatedAt) > seenAt;
 }
 
-function keyOf({ session }: SessionActivity): string {
-  return placeOf(session)?.key ?? "";
+function groupKey({ session }: SessionActivity): string {
+  return sessionPlace(session)?.key ?? "";
 }
 
 function byChange(one: SessionActivity, other: SessionActivity): number {

@@ -7,13 +7,13 @@ import { ClaimName, MoreRow } from "./claim-parts.tsx";
 import { useWatched } from "./use-watched.ts";
 
 /** Number of claims that are shown at first. */
-const CLAIMS = 20;
+const SHOWN_CLAIMS = 20;
 
 /** The sessions and other things that the gateways own. */
 export function ClaimsSection({ gateways }: { gateways: readonly GatewayStatus[] }): JSX.Element {
   const [chosen, choose] = useState("");
   const gatewayId = gateways.some(({ id }) => id === chosen) ? chosen : "";
-  const claims = useWatched((page) => rest.gateways.listClaims({ ...page, ...(gatewayId === "" ? {} : { gatewayId }) }), CLAIMS, [
+  const claims = useWatched((page) => rest.gateways.listClaims({ ...page, ...(gatewayId === "" ? {} : { gatewayId }) }), SHOWN_CLAIMS, [
     gatewayId,
   ]);
   const filter = (

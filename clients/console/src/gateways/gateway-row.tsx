@@ -8,7 +8,7 @@ import { CLAIM_NAMES } from "./claim-parts.tsx";
 /** Names of the states of a gateway. */
 export const STATE_NAMES: Record<GatewayState, string> = { serving: "Serving", draining: "Draining", silent: "Silent" };
 
-const DOTS = { serving: "done", draining: "working", silent: "failed" } as const;
+const STATE_DOTS = { serving: "done", draining: "working", silent: "failed" } as const;
 
 interface GatewayRowProps {
   readonly gateway: GatewayStatus;
@@ -31,7 +31,7 @@ export function GatewayRow({ gateway, latestHeartbeat, onDrain }: GatewayRowProp
     <div class="setting job">
       <div class="job-body">
         <p class="job-name">
-          <Dot state={isMute ? "failed" : DOTS[state]} />
+          <Dot state={isMute ? "failed" : STATE_DOTS[state]} />
           <span class="breakable">{name}</span>
           <span class={isMute ? "bad" : "soft"}>{isMute && state !== "silent" ? "Does not answer" : STATE_NAMES[state]}</span>
         </p>

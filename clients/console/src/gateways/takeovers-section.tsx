@@ -9,15 +9,15 @@ import { Dot } from "../ui/status.tsx";
 import { ClaimName, MoreRow } from "./claim-parts.tsx";
 import { useWatched } from "./use-watched.ts";
 
-const CAUSES: Record<TakeoverCause, string> = { lost: "Lost", left: "Shut down" };
+const TAKEOVER_CAUSES: Record<TakeoverCause, string> = { lost: "Lost", left: "Shut down" };
 
 /** Numbers of takeovers, and of the moves of one, that are shown at first. */
-const TAKEOVERS = 5;
-const MOVES = 10;
+const SHOWN_TAKEOVERS = 5;
+const SHOWN_MOVES = 10;
 
 /** The gateways that have ended, and where their sessions went. The moves of the latest one are open. */
 export function TakeoversSection(): JSX.Element {
-  const takeovers = useWatched((page) => rest.gateways.listTakeovers(page), TAKEOVERS);
+  const takeovers = useWatched((page) => rest.gateways.listTakeovers(page), SHOWN_TAKEOVERS);
   return (
     <ListSection
       title="Takeovers"
@@ -47,7 +47,7 @@ function TakeoverRow({ takeover, isLatest }: { takeover: Takeover; isLatest: boo
           <Dot state={cause === "lost" ? "failed" : "idle"} />
           <span class="breakable">{gateway.name}</span>
           <span class="soft">
-            {CAUSES[cause]}, {clockTime(Date.parse(endedAt))}
+            {TAKEOVER_CAUSES[cause]}, {clockTime(Date.parse(endedAt))}
           </span>
         </p>
         <p class="soft facts">{facts.join(" · ")}</p>
@@ -63,7 +63,7 @@ function TakeoverRow({ takeover, isLatest }: { takeover: Takeover; isLatest: boo
 }
 
 function Moves({ gatewayId }: { gatewayId: string }): JSX.Element {
-  const moves = useWatched((page) => rest.gateways.listMoves({ gatewayId, ...page }), MOVES);
+  const moves = useWatched((page) => rest.gateways.listMoves({ gatewayId, ...page }), SHOWN_MOVES);
   if (moves.problem !== null) return <Failure message={moves.problem.message} onRetry={moves.reload} />;
   return (
     <>

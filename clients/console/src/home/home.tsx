@@ -25,7 +25,7 @@ import { Brand, ConnectionState, PageLinks, SearchField, SettingsLink } from "..
 import { Button } from "../ui/button.tsx";
 import { ChipSelect } from "../ui/chip-select.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
-import { Later, later } from "../ui/later.tsx";
+import { Lazy, lazy } from "../ui/later.tsx";
 import { McpChoice } from "./mcp-choice.tsx";
 import { SandboxNotice } from "./sandbox-notice.tsx";
 import { TaskSettings, TaskSettingsControls } from "./task-settings.tsx";
@@ -43,11 +43,11 @@ const DRAFT = "new";
 
 const loadMcp = async () => (await import("../mcp/mcp-dialog.tsx")).McpDialog;
 const loadSources = () => import("../repositories/source-bar.tsx");
-const SourceBar = later(async () => (await loadSources()).SourceBar, true);
-const WorkplaceNote = later(async () => (await loadSources()).WorkplaceNote, true);
-const CompareTask = later(async () => (await import("../comparisons/compare-task.tsx")).CompareTask, true);
-const OpenComparisons = later(async () => (await import("../comparisons/open-comparisons.tsx")).OpenComparisons, true);
-const SetupOffer = later(async () => (await import("../setup/setup-offer.tsx")).SetupOffer, true);
+const SourceBar = lazy(async () => (await loadSources()).SourceBar, true);
+const WorkplaceNote = lazy(async () => (await loadSources()).WorkplaceNote, true);
+const CompareTask = lazy(async () => (await import("../comparisons/compare-task.tsx")).CompareTask, true);
+const OpenComparisons = lazy(async () => (await import("../comparisons/open-comparisons.tsx")).OpenComparisons, true);
+const SetupOffer = lazy(async () => (await import("../setup/setup-offer.tsx")).SetupOffer, true);
 
 /** What needs the person, and the field for a new task. On a phone it is also the list of sessions. */
 export function Home(): JSX.Element {
@@ -191,7 +191,7 @@ function NewTask(): JSX.Element {
       {chosen !== undefined && <TaskSettings agent={chosen} />}
       {chosen?.sandbox?.cause !== undefined && <SandboxNotice agent={chosen} />}
       {isChoosingMcp && chosen !== undefined && (
-        <Later
+        <Lazy
           load={loadMcp}
           properties={{ owner: { agentType: chosen.agentType, isNewSession: true }, onClose: () => setChoosingMcp(false) }}
         />

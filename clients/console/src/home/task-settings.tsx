@@ -5,7 +5,7 @@ import { mainSettings, summaryOfOthers } from "../composer/main-settings.ts";
 import { offers, taskSettings } from "../composer/task-choices.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
-import { Later } from "../ui/later.tsx";
+import { Lazy } from "../ui/later.tsx";
 import { SettingChip } from "./setting-chip.tsx";
 
 const loadDialog = async () => (await import("./task-settings-dialog.tsx")).TaskSettingsDialog;
@@ -42,5 +42,5 @@ export function TaskSettings({ agent }: { agent: Agent }): JSX.Element | null {
   const onClose = () => {
     isChoosing.value = false;
   };
-  return isChoosing.value ? <Later load={loadDialog} properties={{ agent, onClose }} isQuiet /> : null;
+  return isChoosing.value ? <Lazy load={loadDialog} properties={{ agent, onClose }} isQuiet /> : null;
 }

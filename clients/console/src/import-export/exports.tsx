@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import type { Export, ExportExtent } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
-import { bytes, clockTime, dateOf } from "../page/format.ts";
+import { bytes, clockTime, formatDate } from "../page/format.ts";
 import { Row, Section } from "../settings/row.tsx";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
@@ -60,6 +60,6 @@ function ExportRow({ exported, onChanged }: { exported: Export; onChanged: () =>
   if (file === undefined) return <TransferRow transfer={exported} name={name} onChanged={onChanged} />;
   const isExpired = Date.parse(expiresAt) <= Date.now();
   const action = { text: "Download", label: `Download: ${name}, ${clockTime(Date.parse(createdAt))}`, run: () => download(file) };
-  const facts = [bytes(file.size), isExpired ? "expired" : `available until ${dateOf(expiresAt)}`];
+  const facts = [bytes(file.size), isExpired ? "expired" : `available until ${formatDate(expiresAt)}`];
   return <TransferRow transfer={exported} name={name} facts={facts} action={isExpired ? undefined : action} onChanged={onChanged} />;
 }

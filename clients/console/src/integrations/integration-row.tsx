@@ -4,7 +4,7 @@ import { Button } from "../ui/button.tsx";
 import { Menu, MenuItem } from "../ui/menu.tsx";
 import { serviceName } from "./service-dialog.tsx";
 
-const PURPOSES: Readonly<Record<string, string>> = {
+const SERVICE_PURPOSES: Readonly<Record<string, string>> = {
   github: "Sessions that begin with a repository, issues and pull requests.",
   linear: "Issues that agents work on.",
   slack: "Talk to agents in channels and direct messages.",
@@ -25,7 +25,7 @@ export function IntegrationRow({ integration, canManage, onConnect, onDisconnect
     <div class="setting">
       <div>
         <strong>{title}</strong>
-        <p class="soft">{connected ? `Connected as ${account ?? ""}` : PURPOSES[name]}</p>
+        <p class="soft">{connected ? `Connected as ${account ?? ""}` : SERVICE_PURPOSES[name]}</p>
         {failure !== undefined && <p class="bad">{failure.message}</p>}
       </div>
       {canManage && !connected && (

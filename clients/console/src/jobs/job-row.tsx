@@ -24,7 +24,7 @@ interface JobRowProps {
 }
 
 /** Icons of the states that matter. */
-const DOTS = { running: "working", failed: "needs-you", dead: "failed" } as const satisfies Partial<Record<JobState, string>>;
+const STATE_DOTS = { running: "working", failed: "needs-you", dead: "failed" } as const satisfies Partial<Record<JobState, string>>;
 
 /** A job with its progress or failure, and what can be done about it. */
 export function JobRow({ job, owner, onRun, onCancel }: JobRowProps): JSX.Element {
@@ -36,7 +36,7 @@ export function JobRow({ job, owner, onRun, onCancel }: JobRowProps): JSX.Elemen
     <div class="setting job">
       <div class="job-body">
         <p class="job-name">
-          {state in DOTS && <Dot state={DOTS[state as keyof typeof DOTS]} />}
+          {state in STATE_DOTS && <Dot state={STATE_DOTS[state as keyof typeof STATE_DOTS]} />}
           <span>{name}</span>
           <span class={state === "dead" ? "bad" : "soft"}>{STATE_NAMES[state]}</span>
         </p>
@@ -47,7 +47,7 @@ export function JobRow({ job, owner, onRun, onCancel }: JobRowProps): JSX.Elemen
             {error}
           </p>
         )}
-        <p class="soft facts">{factsOf(job, owner).join(" · ")}</p>
+        <p class="soft facts">{jobFacts(job, owner).join(" · ")}</p>
       </div>
       {may("automation:write") && (canRun || canCancel) && (
         <Menu label={`Actions for ${name}`} icon="more">
@@ -59,7 +59,7 @@ export function JobRow({ job, owner, onRun, onCancel }: JobRowProps): JSX.Elemen
   );
 }
 
-function factsOf({ state, attempts, createdAt, runAt, endedAt }: Job, owner: string | null): string[] {
+function jobFacts({ state, attempts, createdAt, runAt, endedAt }: Job, owner: string | null): string[] {
   const time = (instant: string) => clockTime(Date.parse(instant));
   return [
     ...(owner === null ? [] : [`for ${owner}`]),

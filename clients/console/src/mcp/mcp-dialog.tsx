@@ -50,7 +50,7 @@ export function McpDialog({ owner, onClose }: { owner: McpOwner; onClose: () => 
             <div key={server.name} class="setting">
               <div>
                 <code>{server.name}</code>
-                <p class="soft">{factsOf(server).join(" · ")}</p>
+                <p class="soft">{serverFacts(server).join(" · ")}</p>
               </div>
               {server.source === changeable && (
                 <Button
@@ -82,6 +82,6 @@ export function McpDialog({ owner, onClose }: { owner: McpOwner; onClose: () => 
   );
 }
 
-function factsOf({ command, origin, secretNames, source }: McpServer): string[] {
+function serverFacts({ command, origin, secretNames, source }: McpServer): string[] {
   return [command ?? origin ?? "", ...secretNames, SOURCES[source]];
 }

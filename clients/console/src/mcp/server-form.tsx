@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import type { McpServerConfig, McpTransport, TenantMcpServer } from "#sdk";
 import { Choice, entriesOf } from "../ui/fields.tsx";
 import { Field, Form } from "../ui/form.tsx";
-import { LinesField, linesOf, pairsOf } from "../ui/lines-field.tsx";
+import { LinesField, nonEmptyLines, pairsOf } from "../ui/lines-field.tsx";
 
 const TRANSPORTS = { http: "HTTP", stdio: "Program (stdio)", sse: "Server-sent events (SSE)" };
 
@@ -21,7 +21,7 @@ export function ServerForm({ stored, onSave }: ServerFormProps): JSX.Element {
   const submit = async ({ name = "", command = "", args = "", env = "", url = "", headers = "" }: Readonly<Record<string, string>>) => {
     const config =
       type === "stdio"
-        ? { type, command: command.trim(), args: linesOf(args), env: pairsOf(env, "=", "Environment variables") }
+        ? { type, command: command.trim(), args: nonEmptyLines(args), env: pairsOf(env, "=", "Environment variables") }
         : { type, url, headers: pairsOf(headers, ":", "Headers") };
     const values = config.env ?? config.headers;
     const missing = stored?.secretNames.find((secret) => values[secret] === "");

@@ -47,7 +47,7 @@ function chosenList(loadOfAgent: ServerList["load"]): ServerList {
     load: async () => {
       const chosen = chosenMcpServers.value;
       const inherited = (await loadOfAgent()).filter(({ name }) => !Object.hasOwn(chosen, name));
-      return [...inherited, ...Object.entries(chosen).map(([name, config]) => viewOf(name, config))];
+      return [...inherited, ...Object.entries(chosen).map(([name, config]) => chosenServer(name, config))];
     },
     write: async (name, body) => {
       chosenMcpServers.value = { ...chosenMcpServers.value, [name]: body };
@@ -59,7 +59,7 @@ function chosenList(loadOfAgent: ServerList["load"]): ServerList {
   };
 }
 
-function viewOf(name: string, { type = "stdio", command = "", url, env, headers }: McpServerConfig): McpServer {
+function chosenServer(name: string, { type = "stdio", command = "", url, env, headers }: McpServerConfig): McpServer {
   const place = url === undefined ? { command } : { origin: new URL(url).origin };
   return { name, type, source: "session", ...place, secretNames: Object.keys(env ?? headers ?? {}) };
 }

@@ -5,7 +5,7 @@ import { prefer, preferences } from "../page/preferences.ts";
 import { Row } from "../settings/row.tsx";
 import { Toggle } from "../ui/toggle.tsx";
 
-const LABEL = "Notify me when an agent needs me";
+const HIDDEN_PAGE_LABEL = "Notify me when an agent needs me";
 
 /** Notifications of the page itself, while it is open but hidden. The browser asks for its permission when the person switches them on. */
 export function HiddenPageRow(): JSX.Element {
@@ -20,8 +20,11 @@ export function HiddenPageRow(): JSX.Element {
       ? "This browser blocks notifications of this page. Allow them in its settings."
       : "While this page is open but hidden.";
   return (
-    <Row name={LABEL} description={canNotify ? why : "This browser shows notifications only of pages that are loaded with HTTPS."}>
-      <Toggle label={LABEL} isOn={isOn} isDisabled={permission === "denied"} onChange={(next) => void change(next)} />
+    <Row
+      name={HIDDEN_PAGE_LABEL}
+      description={canNotify ? why : "This browser shows notifications only of pages that are loaded with HTTPS."}
+    >
+      <Toggle label={HIDDEN_PAGE_LABEL} isOn={isOn} isDisabled={permission === "denied"} onChange={(next) => void change(next)} />
     </Row>
   );
 }

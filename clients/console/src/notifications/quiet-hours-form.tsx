@@ -8,7 +8,7 @@ import { SelectField } from "../ui/select-field.tsx";
 import { Toggle } from "../ui/toggle.tsx";
 import type { ChangeSettings } from "./channel-list.tsx";
 
-const NIGHT = { from: "22:00", to: "07:00", exceptRequests: true };
+const DEFAULT_QUIET_HOURS = { from: "22:00", to: "07:00", exceptRequests: true };
 
 /** Time zone of this browser, which is that of the person until they choose another one. */
 const OWN_ZONE = new Intl.DateTimeFormat().resolvedOptions().timeZone;
@@ -16,7 +16,7 @@ const OWN_ZONE = new Intl.DateTimeFormat().resolvedOptions().timeZone;
 /** Hours in which the person is left alone. */
 export function QuietHoursForm({ settings, onChange }: { settings: NotificationSettings; onChange: ChangeSettings }): JSX.Element {
   const [isOn, setOn] = useState(settings.quietHours !== undefined);
-  const { from, to, exceptRequests } = settings.quietHours ?? NIGHT;
+  const { from, to, exceptRequests } = settings.quietHours ?? DEFAULT_QUIET_HOURS;
   const zone = settings.quietHours === undefined ? OWN_ZONE : (settings.timeZone ?? OWN_ZONE);
   const toggle = async (next: boolean) => {
     setOn(next);

@@ -4,7 +4,7 @@ import { changes } from "../gateway/inbox.ts";
 import { rest } from "../gateway/rest.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 
-const STEP = 50;
+const PAGE_SIZE = 50;
 
 interface Inbox {
   /** Null until they are loaded. */
@@ -17,13 +17,13 @@ interface Inbox {
 
 /** Loads the newest notifications, again whenever the inbox changes. */
 export function useInbox(archived: boolean): Inbox {
-  const [count, setCount] = useState(STEP);
+  const [count, setCount] = useState(PAGE_SIZE);
   const [tries, setTries] = useState(0);
   const { value, problem } = useLoaded(async () => {
     const items: InboxEntry[] = [];
     let cursor: string | undefined;
     do {
-      const { body } = await rest.inbox.list({ archived, limit: STEP, ...(cursor === undefined ? {} : { cursor }) });
+      const { body } = await rest.inbox.list({ archived, limit: PAGE_SIZE, ...(cursor === undefined ? {} : { cursor }) });
       items.push(...body.items);
       cursor = body.nextCursor ?? undefined;
     } while (cursor !== undefined && items.length < count);
@@ -34,7 +34,7 @@ export function useInbox(archived: boolean): Inbox {
     items: shown?.items ?? null,
     problem,
     hasMore: shown?.hasMore ?? false,
-    loadMore: () => setCount(count + STEP),
+    loadMore: () => setCount(count + PAGE_SIZE),
     reload: () => setTries(tries + 1),
   };
 }

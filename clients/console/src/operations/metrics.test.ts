@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { answerTime, courseOf, eventRate, periodOf, readMetrics, type Sample } from "./metrics.ts";
+import { answerTime, eventRate, metricSeries, periodOf, readMetrics, type Sample } from "./metrics.ts";
 
 function at(seconds: number, events: number, fast: number, slow: number): Sample {
   const sample = readMetrics(
@@ -22,7 +22,7 @@ diminuendo_message_duration_seconds_bucket{le="+Inf",type="run_turn"} 0
 
 test("rates and times are those between two samples", () => {
   const samples = [at(0, 100, 10, 0), at(5, 600, 110, 0), at(10, 600, 110, 5)];
-  expect(courseOf(samples, ({ connections }) => connections)).toMatchObject({ current: 3, points: [{}, {}, {}] });
+  expect(metricSeries(samples, ({ connections }) => connections)).toMatchObject({ current: 3, points: [{}, {}, {}] });
   expect(eventRate(samples).points.map(({ value }) => value)).toEqual([100, 0]);
   expect(answerTime(samples).points).toEqual([
     { at: 5000, value: 1 },

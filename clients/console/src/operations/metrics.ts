@@ -53,7 +53,7 @@ export function periodOf(samples: readonly Sample[]): Period {
 }
 
 /** Returns the course of a value that each sample has. Pure. */
-export function courseOf(samples: readonly Sample[], value: (sample: Sample) => number): MetricSeries {
+export function metricSeries(samples: readonly Sample[], value: (sample: Sample) => number): MetricSeries {
   const points = samples.map((sample) => ({ at: sample.at, value: value(sample) }));
   return { current: points.at(-1)?.value ?? null, points };
 }

@@ -8,7 +8,7 @@ import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { Chart } from "./chart.tsx";
-import { answerTime, courseOf, eventRate, periodOf } from "./metrics.ts";
+import { answerTime, eventRate, metricSeries, periodOf } from "./metrics.ts";
 import { metricsProblem, readiness, readinessProblem, samples, startSampling } from "./sampling.ts";
 
 /** Page of the documentation that describes the metrics. */
@@ -32,8 +32,8 @@ export function OperationsPage(): JSX.Element {
           {metricsProblem.value !== null && <p class="bad">{metricsProblem}</p>}
           {(metricsProblem.value === null || value.length > 0) && (
             <div class="charts">
-              <Chart name="Connections" course={courseOf(value, ({ connections }) => connections)} period={period} format={whole} />
-              <Chart name="Running turns" course={courseOf(value, ({ runningTurns }) => runningTurns)} period={period} format={whole} />
+              <Chart name="Connections" course={metricSeries(value, ({ connections }) => connections)} period={period} format={whole} />
+              <Chart name="Running turns" course={metricSeries(value, ({ runningTurns }) => runningTurns)} period={period} format={whole} />
               <Chart name="Events a second" course={eventRate(value)} period={period} format={whole} />
               <Chart name="Time to answer, 95 %" course={answerTime(value)} period={period} format={duration} />
             </div>

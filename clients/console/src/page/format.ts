@@ -53,7 +53,7 @@ export function bytes(size: number): string {
 }
 
 /** Formats the date of a time as the gateway writes it. */
-export function dateOf(time: string): string {
+export function formatDate(time: string): string {
   return years.format(Date.parse(time));
 }
 

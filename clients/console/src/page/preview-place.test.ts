@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { placeOfInput, placeOfQuery, placeOfUrl, queryOf } from "./preview-place.ts";
+import { placeOfInput, placeOfQuery, placeOfUrl, previewQuery } from "./preview-place.ts";
 
 test("only HTTP on a port of the loopback is a place", () => {
   expect(placeOfUrl("http://0.0.0.0:3000//cart?a=1#b")).toEqual({ port: 3000, page: "/cart?a=1#b" });
@@ -22,6 +22,6 @@ test.each([
 
 test("a query keeps its place", () => {
   const place = { port: 3000, page: "/cart?a=1&port=2#b" };
-  expect(placeOfQuery(queryOf(place))).toEqual(place);
+  expect(placeOfQuery(previewQuery(place))).toEqual(place);
   for (const query of ["", "?port=x", "?port=1.5"]) expect(placeOfQuery(query)).toBeNull();
 });

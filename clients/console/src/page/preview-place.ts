@@ -25,11 +25,11 @@ export function placeOfInput(input: string, port: number | undefined): PreviewPl
 }
 
 /** Returns the query of the tab Preview for a place. Pure. */
-export function queryOf({ port, page }: PreviewPlace): string {
+export function previewQuery({ port, page }: PreviewPlace): string {
   return `?${new URLSearchParams({ port: String(port), ...(page === "/" ? {} : { page }) })}`;
 }
 
-/** Reverses `queryOf`. Returns null if the query names no place. Pure. */
+/** Reverses `previewQuery`. Returns null if the query names no place. Pure. */
 export function placeOfQuery(query: string): PreviewPlace | null {
   const values = new URLSearchParams(query);
   return placeOfUrl(`http://localhost:${Number(values.get("port"))}/${values.get("page") ?? ""}`);

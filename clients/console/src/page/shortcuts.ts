@@ -22,7 +22,7 @@ export function useShortcuts(shortcuts: Shortcuts): void {
   // A key may come as soon as the component is visible.
   useLayoutEffect(() => {
     const press = (event: KeyboardEvent) => {
-      const name = nameOf(event);
+      const name = shortcutName(event);
       const handle = current.current[name];
       if (handle === undefined || event.defaultPrevented || event.isComposing) return;
       // Keys belong to what is open over the page.
@@ -44,7 +44,7 @@ function isInComposer({ target }: KeyboardEvent): boolean {
   return target instanceof Element && target.closest(".composer") !== null;
 }
 
-function nameOf({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): string {
+function shortcutName({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): string {
   const name = key.length === 1 ? key.toUpperCase() : key;
   if (ctrlKey || metaKey) return `Ctrl ${name}`;
   return altKey ? `Alt ${name}` : name;

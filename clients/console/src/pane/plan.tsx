@@ -12,7 +12,7 @@ export function Plan({ entries }: { entries: readonly PlanEntry[] }): JSX.Elemen
       <header>
         <h2>Plan</h2>
         <span>
-          {doneOf(entries)} of {entries.length}
+          {countCompleted(entries)} of {entries.length}
         </span>
       </header>
       <ol class="plan">
@@ -36,7 +36,7 @@ export function Plan({ entries }: { entries: readonly PlanEntry[] }): JSX.Elemen
 export function PlanStrip({ entries, onOpen }: { entries: readonly PlanEntry[]; onOpen: () => void }): JSX.Element | null {
   const running = entries.find(({ status }) => status === "in_progress");
   if (running === undefined) return null;
-  const done = doneOf(entries);
+  const done = countCompleted(entries);
   return (
     <Button variant="plain" class="plan-strip" onClick={onOpen}>
       <Icon name="plan" />
@@ -50,6 +50,6 @@ export function PlanStrip({ entries, onOpen }: { entries: readonly PlanEntry[]; 
   );
 }
 
-function doneOf(entries: readonly PlanEntry[]): number {
+function countCompleted(entries: readonly PlanEntry[]): number {
   return entries.filter(({ status }) => status === "completed").length;
 }

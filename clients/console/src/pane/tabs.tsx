@@ -8,7 +8,7 @@ import type { FunctionComponent } from "preact";
 import type { Session } from "#sdk";
 import { mayChange } from "../gateway/may-change.ts";
 import type { PaneRoute, TabProps } from "../page/tab-props.ts";
-import { later } from "../ui/later.tsx";
+import { lazy } from "../ui/later.tsx";
 import { PlanTab } from "./plan-tab.tsx";
 
 export interface PaneTab {
@@ -27,13 +27,13 @@ export interface PaneTab {
 
 /** The tabs of the pane, in their order. */
 export const TABS: readonly PaneTab[] = [
-  { page: "changes", name: "Changes", icon: FileDiff, Content: later(async () => (await import("../files/changes.tsx")).Changes) },
-  { page: "file", name: "Files", icon: FolderTree, Content: later(async () => (await import("../files/files-tab.tsx")).FilesTab) },
+  { page: "changes", name: "Changes", icon: FileDiff, Content: lazy(async () => (await import("../files/changes.tsx")).Changes) },
+  { page: "file", name: "Files", icon: FolderTree, Content: lazy(async () => (await import("../files/files-tab.tsx")).FilesTab) },
   {
     page: "terminal",
     name: "Terminal",
     icon: SquareTerminal,
-    Content: later(async () => (await import("../terminal/terminal-tab.tsx")).TerminalTab),
+    Content: lazy(async () => (await import("../terminal/terminal-tab.tsx")).TerminalTab),
     canDock: true,
     isOffered: mayChange,
   },
@@ -41,8 +41,8 @@ export const TABS: readonly PaneTab[] = [
     page: "preview",
     name: "Preview",
     icon: AppWindow,
-    Content: later(async () => (await import("../preview/preview-tab.tsx")).PreviewTab),
-    Mark: later(async () => (await import("../preview/listening-mark.tsx")).ListeningMark, true),
+    Content: lazy(async () => (await import("../preview/preview-tab.tsx")).PreviewTab),
+    Mark: lazy(async () => (await import("../preview/listening-mark.tsx")).ListeningMark, true),
     canDock: true,
     isOffered: mayChange,
   },

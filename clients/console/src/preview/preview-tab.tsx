@@ -1,7 +1,7 @@
 import RotateCw from "lucide/dist/esm/icons/rotate-cw.mjs";
 import type { JSX } from "preact";
 import { useMemo, useRef, useState } from "preact/hooks";
-import { type PreviewPlace, placeOfInput, placeOfQuery, queryOf } from "../page/preview-place.ts";
+import { type PreviewPlace, placeOfInput, placeOfQuery, previewQuery } from "../page/preview-place.ts";
 import { addressOf, open } from "../page/router.ts";
 import type { TabProps } from "../page/tab-props.ts";
 import { ProcessNotices } from "../terminal/process-notices.tsx";
@@ -23,7 +23,7 @@ export function PreviewTab({ session, view, route }: TabProps): JSX.Element {
   const first = useFirstPort(ports);
   const place = placeOfQuery(query) ?? (first === undefined ? null : { port: first, page: "/" });
   const go = (next: PreviewPlace) => {
-    open({ page: "preview", sessionId, query: queryOf(next) }, true);
+    open({ page: "preview", sessionId, query: previewQuery(next) }, true);
     setReloads(reloads + 1);
   };
   const offer = processes !== null && (

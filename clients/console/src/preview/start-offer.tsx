@@ -12,7 +12,7 @@ import { useLoaded } from "../ui/use-loaded.ts";
 import { startCommand } from "./start-command.ts";
 
 /** Number of entries of the workspace's folder that are searched for a package. */
-const ENTRIES = 200;
+const MAX_SEARCHED_ENTRIES = 200;
 
 interface StartOfferProps {
   readonly sessionId: string;
@@ -67,7 +67,7 @@ export function StartOffer({ sessionId, processes, revision }: StartOfferProps):
 }
 
 async function findCommand(sessionId: string): Promise<string | null> {
-  const names = (await rest.sessionFiles.list({ sessionId, limit: ENTRIES })).body.items.map(({ path }) => path);
+  const names = (await rest.sessionFiles.list({ sessionId, limit: MAX_SEARCHED_ENTRIES })).body.items.map(({ path }) => path);
   return names.includes("package.json") ? startCommand(await (await readWorkspaceFile(sessionId, "package.json")).text(), names) : null;
 }
 

@@ -8,7 +8,7 @@ import { rest } from "../gateway/rest.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice } from "../ui/fields.tsx";
 import { Field, Form } from "../ui/form.tsx";
-import { LinesField, linesOf } from "../ui/lines-field.tsx";
+import { LinesField, nonEmptyLines } from "../ui/lines-field.tsx";
 import { Link } from "../ui/link.tsx";
 import { requested } from "../ui/requested.ts";
 import { useCredentials } from "../ui/use-lists.ts";
@@ -51,7 +51,7 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
     const setupCommand = setup.trim();
     const copyFiles = patterns.split(/\r?\n/).filter((line) => line.trim() !== "");
     const testCommand = form["testCommand"]?.trim() || null;
-    const testPaths = linesOf(form["testPaths"] ?? "");
+    const testPaths = nonEmptyLines(form["testPaths"] ?? "");
     const testTimeLimitMs = form["testSeconds"] ? Math.round(Number(form["testSeconds"]) * 1000) : null;
     const { body } = await requested(
       () => {

@@ -13,7 +13,7 @@ import { counted } from "../page/format.ts";
 import { Button } from "../ui/button.tsx";
 import { ChipSelect } from "../ui/chip-select.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
-import { later } from "../ui/later.tsx";
+import { lazy } from "../ui/later.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
 import { all, PAGE } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -23,8 +23,8 @@ import { useMirroring } from "./use-mirroring.ts";
 
 export { sourceOfTask } from "./source-choice.ts";
 
-const GithubDialog = later(async () => (await import("./github-dialog.tsx")).GithubDialog, true);
-const RegistrationDialog = later(async () => (await import("./registration-dialog.tsx")).RegistrationDialog, true);
+const GithubDialog = lazy(async () => (await import("./github-dialog.tsx")).GithubDialog, true);
+const RegistrationDialog = lazy(async () => (await import("./registration-dialog.tsx")).RegistrationDialog, true);
 
 /** Maximum number of uncommitted files that are named below the choice. */
 const MAX_NAMED = 10;

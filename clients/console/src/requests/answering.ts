@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { type Answer, GatewayError, type PendingRequest } from "#sdk";
 import { client } from "../gateway/client.ts";
 import { untilAnswered } from "../gateway/patience.ts";
-import { placeOf, RestingPlace } from "./resting-place.ts";
+import { elementPlace, RestingPlace } from "./resting-place.ts";
 
 /** Interval at which the place of a card is checked, in ms. */
 const CHECK_MS = 100;
@@ -24,7 +24,7 @@ export function useAnswering({ sessionId, requestId }: Pick<PendingRequest, "ses
   const place = useRef(new RestingPlace());
   const [isSending, setSending] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
-  const isSettled = () => card.current !== null && place.current.isAt(`${requestId} ${placeOf(card.current)}`, performance.now());
+  const isSettled = () => card.current !== null && place.current.isAt(`${requestId} ${elementPlace(card.current)}`, performance.now());
   useEffect(() => {
     setSending(false);
     setProblem(null);

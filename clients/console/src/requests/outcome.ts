@@ -1,9 +1,9 @@
 import type { ApprovalResolved } from "#sdk";
-import { nameOf } from "../gateway/names.ts";
-import { GATEWAY } from "./answer-of-others.ts";
+import { nameInSentence } from "../gateway/names.ts";
+import { GATEWAY_USER_ID } from "./answer-of-others.ts";
 
 /** Returns who answered a permission request, and how; null if nobody did before the turn ended. */
-export function outcomeOf({ approved, userId }: ApprovalResolved): string | null {
-  if (userId === GATEWAY) return null;
-  return approved ? `allowed by ${nameOf(userId)}` : `rejected by ${nameOf(userId)}`;
+export function approvalText({ approved, userId }: ApprovalResolved): string | null {
+  if (userId === GATEWAY_USER_ID) return null;
+  return approved ? `allowed by ${nameInSentence(userId)}` : `rejected by ${nameInSentence(userId)}`;
 }

@@ -8,13 +8,13 @@ import { isStepping } from "../page/router.ts";
 import { useShortcuts } from "../page/shortcuts.ts";
 import { ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Icon } from "../ui/icon.tsx";
-import { later } from "../ui/later.tsx";
+import { lazy } from "../ui/later.tsx";
 import { useAnswering } from "./answering.ts";
 import { Options } from "./options.tsx";
 import { subjectOf } from "./subject.ts";
 import { SubjectView } from "./subject-view.tsx";
 
-const QuestionForm = later(async () => (await import("./question-form.tsx")).QuestionForm);
+const QuestionForm = lazy(async () => (await import("./question-form.tsx")).QuestionForm);
 
 /** A question or permission request with everything that is needed to answer it. Number keys choose its options. */
 export function RequestCard({ request }: { request: PendingRequest }): JSX.Element {

@@ -17,7 +17,7 @@ export class RestingPlace {
 }
 
 /** Returns the place and size of an element within the page. Scrolling does not change it, since people then move the card themselves. */
-export function placeOf(element: HTMLElement): string {
+export function elementPlace(element: HTMLElement): string {
   let top = 0;
   for (let part: HTMLElement | null = element; part !== null; part = part.offsetParent as HTMLElement | null) top += part.offsetTop;
   return `${top} ${element.offsetWidth} ${element.offsetHeight}`;

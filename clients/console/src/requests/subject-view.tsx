@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { PermissionRequested, ToolContent } from "#sdk";
-import { LaterFileDiff } from "../content/later-diff.tsx";
+import { LazyFileDiff } from "../content/later-diff.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { counted } from "../page/format.ts";
 import { Button } from "../ui/button.tsx";
@@ -37,7 +37,7 @@ export function SubjectView({ request, hasPreview = true }: { request: Permissio
 }
 
 function Preview({ block }: { block: ToolContent }): ComponentChildren {
-  if (block.type === "diff") return <LaterFileDiff path={block.path} oldText={block.oldText} newText={block.newText} />;
+  if (block.type === "diff") return <LazyFileDiff path={block.path} oldText={block.oldText} newText={block.newText} />;
   return block.type === "text" ? <LongText content={block.text} /> : null;
 }
 

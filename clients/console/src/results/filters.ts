@@ -19,13 +19,13 @@ export function readFilters(query: string): SearchFilters {
 }
 
 /** Returns the filters as the query of an address. Pure. */
-export function queryOf(filters: Partial<SearchFilters>): string {
+export function filterQuery(filters: Partial<SearchFilters>): string {
   const query = new URLSearchParams(Object.entries(filters).filter(([, value]) => value !== "")).toString();
   return query === "" ? "" : `?${query}`;
 }
 
 /** Returns the request for some filters; null if there are no words. Pure. */
-export function requestOf({ q = "", month = "", ...others }: Partial<SearchFilters>, limit: number): SearchRequest | null {
+export function searchRequest({ q = "", month = "", ...others }: Partial<SearchFilters>, limit: number): SearchRequest | null {
   if (q.trim() === "") return null;
   const filters = Object.fromEntries(Object.entries(others).filter(([, value]) => value !== ""));
   const request = { ...filters, q: q.trim().slice(0, MAX_QUERY_LENGTH), limit };

@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import type { MarkedText, SearchHit, SearchType } from "#sdk";
 import { may } from "../gateway/client.ts";
-import { nameOf } from "../gateway/names.ts";
-import { clockTime, dateOf } from "../page/format.ts";
+import { nameInSentence } from "../gateway/names.ts";
+import { clockTime, formatDate } from "../page/format.ts";
 import type { Route } from "../page/routes.ts";
 import type { IconName } from "../ui/icon.tsx";
 
@@ -33,12 +33,12 @@ export const ICONS: Readonly<Record<SearchType, IconName>> = {
 const OLD_MS = 300 * 24 * 60 * 60 * 1000;
 
 /** Returns a text that identifies a result. A prompt and its attachments have the same `seq`. */
-export function keyOf({ type, subject, seq, snippet }: SearchHit): string {
+export function hitKey({ type, subject, seq, snippet }: SearchHit): string {
   return `${type} ${subject} ${seq} ${snippet.map(({ text }) => text).join("")}`;
 }
 
 /** Returns the page that shows a result. */
-export function routeOf({ type, subject, title, turnId, activity }: SearchHit): Route {
+export function hitRoute({ type, subject, title, turnId, activity }: SearchHit): Route {
   const query = `?${new URLSearchParams({ find: title.map((piece) => piece.text).join("") })}`;
   const [, id = ""] = subject.split("/");
   if (type === "entry" && may("audit:read")) return { page: "audit", query: `?${new URLSearchParams({ subject })}` };
@@ -55,8 +55,8 @@ export function routeOf({ type, subject, title, turnId, activity }: SearchHit): 
 export function Hit({ hit }: { hit: SearchHit }): JSX.Element {
   const { type, title, snippet, role, activity, userId = "", time, matchedBy } = hit;
   const kind =
-    role === undefined ? TYPE_NAMES[type] : `${ORIGINS[activity ?? "message"]} ${role === "agent" ? "the agent" : nameOf(userId)}`;
-  const when = Date.now() - Date.parse(time) < OLD_MS ? clockTime(Date.parse(time)) : dateOf(time);
+    role === undefined ? TYPE_NAMES[type] : `${ORIGINS[activity ?? "message"]} ${role === "agent" ? "the agent" : nameInSentence(userId)}`;
+  const when = Date.now() - Date.parse(time) < OLD_MS ? clockTime(Date.parse(time)) : formatDate(time);
   return (
     <span class="hit">
       <span class="hit-title cut" dir="auto">

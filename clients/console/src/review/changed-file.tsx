@@ -9,7 +9,7 @@ import { memo } from "../ui/memo.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { ChangedImage } from "./changed-image.tsx";
-import { linesOf } from "./diff-lines.ts";
+import { numberedLines } from "./diff-lines.ts";
 import { remarksOn } from "./file-remarks.ts";
 import { FileSection } from "./file-section.tsx";
 import { diffOfHunks } from "./hunk-parts.ts";
@@ -51,7 +51,8 @@ export const ChangedFileCard = memo(({ sessionId, file, from, to, mayChange, com
   }, [range?.from, range?.to, binary, attempt]);
   // Changes of other files leave its rows and colours as they are.
   const lines = useMemo(
-    () => (binary || isHeldBack ? [] : diff && linesOf(diffOfHunks(diff.hunks, diff.hunks.length === 0 ? "" : (diff.newContent ?? "")))),
+    () =>
+      binary || isHeldBack ? [] : diff && numberedLines(diffOfHunks(diff.hunks, diff.hunks.length === 0 ? "" : (diff.newContent ?? ""))),
     [binary, isHeldBack, diff === null, diff?.oldContent, diff?.newContent],
   );
   const reason = diff?.tooLarge

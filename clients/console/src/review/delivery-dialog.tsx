@@ -9,7 +9,7 @@ import { Dialog } from "../ui/dialog.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { AlsoPublished } from "./also-published.tsx";
 import { askAgent } from "./ask-agent.ts";
-import { switchCommand, WAY_NAMES } from "./offered-ways.ts";
+import { ACTION_NAMES, switchCommand } from "./offered-ways.ts";
 import { useReplacement } from "./replacement.ts";
 import { originOf } from "./session-origin.ts";
 import { withDetails } from "./with-details.ts";
@@ -84,7 +84,7 @@ export function DeliveryDialog({ session, how, reviewed, branch, onCommit, onClo
     );
   };
   return (
-    <Dialog title={WAY_NAMES[how]} class="review-dialog" onClose={onClose}>
+    <Dialog title={ACTION_NAMES[how]} class="review-dialog" onClose={onClose}>
       <div role="status">
         {outcome === null ? (
           visibleText(EFFECTS[how](origin?.branch ?? reviewed.branch ?? ""))
@@ -107,7 +107,7 @@ export function DeliveryDialog({ session, how, reviewed, branch, onCommit, onClo
         )}
         {outcome === null && !needsMerge && (
           <Button variant={replacement.isNeeded ? "danger" : "primary"} disabled={isBusy} onClick={() => run(deliver)}>
-            {replacement.isNeeded ? "Replace the branch" : WAY_NAMES[how]}
+            {replacement.isNeeded ? "Replace the branch" : ACTION_NAMES[how]}
           </Button>
         )}
       </div>

@@ -2,14 +2,14 @@ import { expect, test } from "vitest";
 import { diffOf } from "../content/diff-parts.ts";
 import { highlight } from "../content/highlight.ts";
 import { partsOfPrompt, promptWith } from "./comment-prompt.ts";
-import { anchorOf, type DiffLine, fingerprintOf, lineOf, linesOf, rowsOf } from "./diff-lines.ts";
+import { anchorOf, type DiffLine, diffRows, findCommentedLine, fingerprintOf, numberedLines } from "./diff-lines.ts";
 import { diffOfHunks } from "./hunk-parts.ts";
 import { tokensByLine, tokensIn } from "./line-tokens.ts";
 import { marksOf } from "./word-marks.ts";
 
-const compare = (before: string, after: string) => linesOf(diffOf(before, after));
+const compare = (before: string, after: string) => numberedLines(diffOf(before, after));
 const split = (lines: readonly DiffLine[], revealed = 0) =>
-  rowsOf(lines, true, (line) => line.new === revealed).map((row) =>
+  diffRows(lines, true, (line) => line.new === revealed).map((row) =>
     "hidden" in row ? row.hidden.length : [row.line?.old, row.right?.new],
   );
 const added = (lines: readonly DiffLine[]) => lines.find(({ kind }) => kind === "added") as DiffLine;
@@ -31,7 +31,7 @@ test("a revealed line divides its gap", () => {
 
 test("a missing line feed takes no number, and does not separate a line from its replacement", () => {
   const hunk = { oldStart: 1, oldLines: 1, newStart: 1, newLines: 1, lines: ["-a", "\\ No newline at end of file", "+a"] };
-  const lines = linesOf(diffOfHunks([hunk], "a\n"));
+  const lines = numberedLines(diffOfHunks([hunk], "a\n"));
   expect(split(lines)).toEqual([[1, 1]]);
   expect(lines.map(({ lacksLineFeed }) => lacksLineFeed)).toEqual([true, undefined]);
 });
@@ -58,9 +58,9 @@ test("a line within a comment has its colour, also in part", () => {
 
 test("a comment follows its line, and never moves to another one", () => {
   const anchor = anchorOf("a.js", added(compare("a\n", "a\nb\n")));
-  expect(lineOf(anchor, compare("a\n", "top\na\nb\n"))?.new).toBe(3);
-  expect(lineOf(anchor, compare("a\n", "a\nc\n"))).toBeUndefined();
-  expect(lineOf(anchor, compare("a\n", "b\na\nb\n"))).toBeUndefined();
+  expect(findCommentedLine(anchor, compare("a\n", "top\na\nb\n"))?.new).toBe(3);
+  expect(findCommentedLine(anchor, compare("a\n", "a\nc\n"))).toBeUndefined();
+  expect(findCommentedLine(anchor, compare("a\n", "b\na\nb\n"))).toBeUndefined();
 });
 
 test("a file stays viewed when its changes move, but not when they change", () => {

@@ -32,7 +32,7 @@ export interface Gap {
 export type DiffRow = LineRow | Gap;
 
 /** Returns all lines of a diff with their numbers on both sides. Pure. */
-export function linesOf({ parts }: Diff): DiffLine[] {
+export function numberedLines({ parts }: Diff): DiffLine[] {
   const lines: DiffLine[] = [];
   let [before, after] = [0, 0];
   for (const { isHidden, lines: part } of parts) {
@@ -52,7 +52,7 @@ export function linesOf({ parts }: Diff): DiffLine[] {
 }
 
 /** Lays out a diff. Pure. @param isRevealed whether a line that is far from every change is shown */
-export function rowsOf(lines: readonly DiffLine[], isSplit: boolean, isRevealed: (line: DiffLine) => boolean): DiffRow[] {
+export function diffRows(lines: readonly DiffLine[], isSplit: boolean, isRevealed: (line: DiffLine) => boolean): DiffRow[] {
   const rows: DiffRow[] = [];
   let block: DiffLine[] = [];
   const endBlock = () => {
@@ -92,7 +92,7 @@ export function anchorOf(path: string, line: DiffLine): LineAnchor {
 }
 
 /** Finds the line of a comment, also after it has moved. Returns undefined if it has changed, or if several lines could be it. Pure. */
-export function lineOf({ side, line: number, quote }: LineAnchor, lines: readonly DiffLine[]): DiffLine | undefined {
+export function findCommentedLine({ side, line: number, quote }: LineAnchor, lines: readonly DiffLine[]): DiffLine | undefined {
   const onSide = lines.filter(({ kind }) => (kind === "removed") === (side === "old"));
   const unmoved = onSide.find((line) => line[side] === number);
   if (unmoved !== undefined && quoteOf(unmoved.text) === quote) return unmoved;

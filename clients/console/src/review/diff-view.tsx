@@ -2,7 +2,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useCallback, useMemo, useRef, useState } from "preact/hooks";
 import { DetachedComments } from "./comment-card.tsx";
 import type { LineComment } from "./comment-prompt.ts";
-import { anchorOf, type DiffLine, type DiffRow, lineOf, rowsOf } from "./diff-lines.ts";
+import { anchorOf, type DiffLine, type DiffRow, diffRows, findCommentedLine } from "./diff-lines.ts";
 import { GapRow, Row } from "./diff-row.tsx";
 import { beginComment, editedComment, pendingComments } from "./line-comments.ts";
 import { useColours } from "./use-colours.ts";
@@ -25,14 +25,14 @@ interface DiffViewProps {
 export function DiffView({ sessionId, path, lines, isSplit, mayComment, comments }: DiffViewProps): JSX.Element {
   const colours = useColours(path, lines);
   const [revealed, setRevealed] = useState<ReadonlySet<number>>(new Set());
-  const placed = Map.groupBy(comments, (comment) => lineOf(comment, lines));
+  const placed = Map.groupBy(comments, (comment) => findCommentedLine(comment, lines));
   const chunks = useMemo(() => {
-    const rows = rowsOf(lines, isSplit, (line) => revealed.has(line.new) || placed.has(line));
+    const rows = diffRows(lines, isSplit, (line) => revealed.has(line.new) || placed.has(line));
     return chunksOf(rows);
   }, [lines, isSplit, revealed, [...placed.keys()].map((line) => line?.index).join()]);
   const comment = useCallback(
     (line: DiffLine) => {
-      const existing = pendingComments(sessionId).find((each) => each.path === path && lineOf(each, lines) === line);
+      const existing = pendingComments(sessionId).find((each) => each.path === path && findCommentedLine(each, lines) === line);
       if (existing === undefined) beginComment(sessionId, anchorOf(path, line));
       else editedComment.value = existing.id;
     },
@@ -49,7 +49,7 @@ export function DiffView({ sessionId, path, lines, isSplit, mayComment, comments
       />
     ) : (
       <Row
-        key={indexOf(row)}
+        key={firstLineIndex(row)}
         {...row}
         sessionId={sessionId}
         isSplit={isSplit}
@@ -75,7 +75,7 @@ export function DiffView({ sessionId, path, lines, isSplit, mayComment, comments
   );
 }
 
-function indexOf(row: DiffRow): number {
+function firstLineIndex(row: DiffRow): number {
   return ("hidden" in row ? row.hidden[0] : (row.line ?? row.right))?.index ?? 0;
 }
 
@@ -96,7 +96,7 @@ function Chunk({ rows, isNeeded, draw }: ChunkProps): JSX.Element {
   const isDrawn = useRef(false);
   const isInSight = useIsInSight(element);
   isDrawn.current ||= isNeeded || isInSight;
-  const plain = useMemo(() => (isDrawn.current ? "" : rows.map(textOf).join("\n")), [rows]);
+  const plain = useMemo(() => (isDrawn.current ? "" : rows.map(rowText).join("\n")), [rows]);
   return (
     <div ref={element} class={isDrawn.current ? undefined : "undrawn"} style={{ "--rows": rows.length }}>
       {isDrawn.current ? rows.map(draw) : plain}
@@ -104,7 +104,7 @@ function Chunk({ rows, isNeeded, draw }: ChunkProps): JSX.Element {
   );
 }
 
-function textOf(row: DiffRow): string {
+function rowText(row: DiffRow): string {
   return "hidden" in row ? "" : [...new Set([row.line, row.right])].map((line) => line?.text ?? "").join(" ");
 }
 

@@ -22,7 +22,7 @@ import { GitIcon } from "./git-icons.tsx";
 import { PullRequestCard } from "./pull-request.tsx";
 import { originOf } from "./session-origin.ts";
 import { type Scope, useChanges } from "./use-changes.ts";
-import { WayBack } from "./way-back.tsx";
+import { DeliveryActions } from "./way-back.tsx";
 
 const SKIP_REASONS = { size: "too large", repository: "nested repository", submodule: "uncommitted changes in a submodule" };
 
@@ -90,7 +90,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
             <Drawing node={RotateCw} size={14} />
           </Button>
           {value !== null && (
-            <WayBack
+            <DeliveryActions
               session={session}
               view={view}
               shown={value.shown}

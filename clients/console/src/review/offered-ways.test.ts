@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { offeredWays, switchCommand } from "./offered-ways.ts";
+import { offeredActions, switchCommand } from "./offered-ways.ts";
 
 const changes = {
   head: "b",
@@ -27,7 +27,7 @@ test.each([
   ["a session without a repository", { kind: undefined }, undefined, ["patch"]],
   ["a viewer", { mayChange: false }, undefined, ["patch"]],
 ] as const)("the actions fit %s", (_, situation, next, others) => {
-  expect(offeredWays({ ...COMMITTED, ...situation })).toEqual({ next, others });
+  expect(offeredActions({ ...COMMITTED, ...situation })).toEqual({ next, others });
 });
 
 test("a branch name cannot add to the command that people copy", () => {

@@ -1,7 +1,7 @@
 import type { ChangedFilePage, SessionPullRequest } from "#sdk";
 
 /** Names of the ways, for buttons and titles. */
-export const WAY_NAMES = {
+export const ACTION_NAMES = {
   commit: "Commit",
   branch: "Bring branch to my folder",
   merge: "Merge into my folder",
@@ -12,7 +12,7 @@ export const WAY_NAMES = {
 };
 
 /** An action on the changes of a session. */
-export type Way = "commit" | "branch" | "merge" | "apply" | "push" | "pullRequest" | "patch";
+export type DeliveryAction = "commit" | "branch" | "merge" | "apply" | "push" | "pullRequest" | "patch";
 
 interface Situation {
   /** Kind of the session's repository; undefined if it has none. */
@@ -27,7 +27,7 @@ interface Situation {
   readonly isDelivered: boolean;
 }
 
-const WAYS_OF_COMMITS: Readonly<Record<string, readonly Way[]>> = {
+const ACTIONS_ON_COMMITS: Readonly<Record<string, readonly DeliveryAction[]>> = {
   folder: ["branch", "merge"],
   git: ["push"],
   github: ["pullRequest", "push"],
@@ -36,20 +36,20 @@ const WAYS_OF_COMMITS: Readonly<Record<string, readonly Way[]>> = {
 };
 
 /** Returns the next step for the changes, undefined if none is left, and the other possible actions. Pure. */
-export function offeredWays({ kind, mayChange, isDevMode, changes, pullRequest, isDelivered }: Situation): {
-  next: Way | undefined;
-  others: Way[];
+export function offeredActions({ kind, mayChange, isDevMode, changes, pullRequest, isDelivered }: Situation): {
+  next: DeliveryAction | undefined;
+  others: DeliveryAction[];
 } {
   const { head, hasUncommitted, onlyPersonalUncommitted, commits, totals } = changes;
-  const patch: Way[] = totals.files > 0 || hasUncommitted ? ["patch"] : [];
+  const patch: DeliveryAction[] = totals.files > 0 || hasUncommitted ? ["patch"] : [];
   if (!mayChange) return { next: undefined, others: patch };
-  const ofCommits = commits.length > 0 ? (WAYS_OF_COMMITS[kind ?? ""] ?? []) : [];
-  const byRemote: Way[] = commits.length > 0 && kind === "folder" && isDevMode ? ["push", "pullRequest"] : [];
+  const ofCommits = commits.length > 0 ? (ACTIONS_ON_COMMITS[kind ?? ""] ?? []) : [];
+  const byRemote: DeliveryAction[] = commits.length > 0 && kind === "folder" && isDevMode ? ["push", "pullRequest"] : [];
   const first = pullRequest?.state === "open" && byRemote.length > 0 ? "pullRequest" : ofCommits[0];
   const isDone = first === "pullRequest" ? pullRequest?.commit === head && pullRequest.state !== "closed" : isDelivered;
   const next = hasUncommitted && !onlyPersonalUncommitted ? "commit" : isDone ? undefined : first;
-  const apply: Way[] = kind === "folder" && patch.length > 0 ? ["apply"] : [];
-  const commit: Way[] = hasUncommitted ? ["commit"] : [];
+  const apply: DeliveryAction[] = kind === "folder" && patch.length > 0 ? ["apply"] : [];
+  const commit: DeliveryAction[] = hasUncommitted ? ["commit"] : [];
   return { next, others: [...commit, ...ofCommits, ...apply, ...byRemote, ...patch].filter((way) => way !== next) };
 }
 

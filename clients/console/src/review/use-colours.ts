@@ -3,7 +3,7 @@ import type { DiffLine } from "./diff-lines.ts";
 import { type Token, tokensByLine } from "./line-tokens.ts";
 
 /** Maximum length of a file that is coloured. Longer ones would block the page. */
-const MAX_LENGTH = 400_000;
+const MAX_FILE_LENGTH = 400_000;
 /** Maximum length of a line of such a file. Longer lines are generated, and some grammars take quadratic time for them. */
 const MAX_LINE_LENGTH = 5000;
 
@@ -21,7 +21,7 @@ export function useColours(path: string, lines: readonly DiffLine[]): Colours | 
     const colour = async (without: DiffLine["kind"]) => {
       const texts = lines.filter(({ kind }) => kind !== without).map(({ text }) => text);
       const code = texts.join("\n");
-      if (code.length > MAX_LENGTH || texts.some(({ length }) => length > MAX_LINE_LENGTH)) return [];
+      if (code.length > MAX_FILE_LENGTH || texts.some(({ length }) => length > MAX_LINE_LENGTH)) return [];
       // The page handles input between the two versions.
       await new Promise((resolve) => setTimeout(resolve));
       return tokensByLine(highlight(code, language) ?? []);

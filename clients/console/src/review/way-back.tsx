@@ -5,7 +5,7 @@ import type { SessionView } from "#sdk/view";
 import { mayChange } from "../gateway/may-change.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
-import { waysSlot } from "../page/layout.ts";
+import { deliverySlot } from "../page/layout.ts";
 import { attempt } from "../page/problems.ts";
 import { SIGN_IN } from "../page/root.ts";
 import { open } from "../page/router.ts";
@@ -16,11 +16,11 @@ import { useDialog } from "../ui/use-dialog.ts";
 import { CommitDialog, HookDialog } from "./commit-dialog.tsx";
 import { DeliveryDialog, DeliveryOutcome } from "./delivery-dialog.tsx";
 import { GitIcon } from "./git-icons.tsx";
-import { offeredWays, WAY_NAMES, type Way } from "./offered-ways.ts";
+import { ACTION_NAMES, type DeliveryAction, offeredActions } from "./offered-ways.ts";
 import { PullRequestDialog } from "./pull-request-dialog.tsx";
 import { originOf, shortHash } from "./session-origin.ts";
 
-interface WayBackProps {
+interface DeliveryActionsProps {
   readonly session: Session;
   readonly view: SessionView;
   /** The changes that the person sees. */
@@ -39,11 +39,20 @@ interface WayBackProps {
 
 /** An open dialog. It keeps the changes that were reviewed, even if the page loads newer ones behind it. */
 type Task =
-  | { readonly way: Exclude<Way, "patch">; readonly reviewed: ChangedFilePage }
+  | { readonly way: Exclude<DeliveryAction, "patch">; readonly reviewed: ChangedFilePage }
   | { readonly way: "hook"; readonly from: string; readonly to: string };
 
 /** The next step for the changes of a session as a button, and the other ones in a menu. */
-export function WayBack({ session, view, shown, reviewed, branch, isBehind, isInHeader, onChange }: WayBackProps): JSX.Element {
+export function DeliveryActions({
+  session,
+  view,
+  shown,
+  reviewed,
+  branch,
+  isBehind,
+  isInHeader,
+  onChange,
+}: DeliveryActionsProps): JSX.Element {
   const { task, show, close } = useDialog<Task>();
   const [isOutdated, setOutdated] = useState(false);
   const { id: sessionId, pullRequest } = session;
@@ -57,9 +66,10 @@ export function WayBack({ session, view, shown, reviewed, branch, isBehind, isIn
     changes: branch,
     pullRequest,
   };
-  const { next, others } = offeredWays({ ...situation, isDelivered: delivery !== undefined });
-  const nameOf = (way: Way) => (way === "pullRequest" && pullRequest?.state === "open" ? "Update pull request" : WAY_NAMES[way]);
-  const begin = (way: Way) => {
+  const { next, others } = offeredActions({ ...situation, isDelivered: delivery !== undefined });
+  const nameOf = (way: DeliveryAction) =>
+    way === "pullRequest" && pullRequest?.state === "open" ? "Update pull request" : ACTION_NAMES[way];
+  const begin = (way: DeliveryAction) => {
     setOutdated(false);
     if (way === "patch") attempt(savePatch(session, shown));
     else show({ way, reviewed });
@@ -78,7 +88,7 @@ export function WayBack({ session, view, shown, reviewed, branch, isBehind, isIn
   };
   const mustWait = next === "commit" && view.activeTurn !== null;
   const common = { session, branch, onClose: close, onCommit: () => begin("commit") };
-  const slot = isInHeader ? waysSlot.value : null;
+  const slot = isInHeader ? deliverySlot.value : null;
   const actions = (
     <>
       <span class="ways">

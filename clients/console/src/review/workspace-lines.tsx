@@ -4,7 +4,7 @@ import type { ProcessStarted } from "#sdk";
 import { processOf, type TurnView, type WorkspaceEvent } from "#sdk/view";
 import { Terminal } from "../content/terminal.tsx";
 import { visibleText } from "../content/visible-text.tsx";
-import { nameOf } from "../gateway/names.ts";
+import { nameInSentence } from "../gateway/names.ts";
 import { duration } from "../page/format.ts";
 import { Icon } from "../ui/icon.tsx";
 import { memo } from "../ui/memo.ts";
@@ -45,7 +45,7 @@ function Line({ event }: { event: Exclude<ShownEvent, ProcessStarted> }): JSX.El
         <p class="note">
           <GitIcon name="commit" />
           <span>
-            {sentence(`${nameOf(event.userId)} committed`)} <code>{shortHash(event.commit)}</code> {visibleText(event.subject)}
+            {sentence(`${nameInSentence(event.userId)} committed`)} <code>{shortHash(event.commit)}</code> {visibleText(event.subject)}
           </span>
         </p>
       );
@@ -53,7 +53,7 @@ function Line({ event }: { event: Exclude<ShownEvent, ProcessStarted> }): JSX.El
       return (
         <p class="note">
           <GitIcon name="branch" />
-          <span>{visibleText(deliveryText(nameOf(event.userId), event.how, event.branch))}</span>
+          <span>{visibleText(deliveryText(nameInSentence(event.userId), event.how, event.branch))}</span>
         </p>
       );
     case "pull_request.updated": {

@@ -50,12 +50,12 @@ export const NEW_ROOM: Draft = {
 const ID_LENGTH = 64;
 
 /** Suggests the ID of a room. Pure. */
-export function idOf(name: string): string {
+export function suggestedRoomId(name: string): string {
   const plain = name.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase();
   return (plain.match(/[a-z0-9]+/g) ?? []).join("-").slice(0, ID_LENGTH);
 }
 
-export function draftOf(room: Room): Draft {
+export function roomDraft(room: Room): Draft {
   const { id, name, description = "", visibility, maxSize = "", members } = room;
   return {
     ...{ id, name, description, visibility, members },
@@ -73,7 +73,7 @@ export function draftOf(room: Room): Draft {
 }
 
 /** Returns the fields of a room. Pure. @throws Error if a schema is no JSON object */
-export function settingsOf(draft: Draft): Omit<NewRoom, "id"> {
+export function roomSettings(draft: Draft): Omit<NewRoom, "id"> {
   return {
     name: draft.name.trim(),
     ...(draft.description.trim() === "" ? {} : { description: draft.description.trim() }),
@@ -81,15 +81,15 @@ export function settingsOf(draft: Draft): Omit<NewRoom, "id"> {
     visibility: draft.visibility,
     members: [...draft.members],
     events: draft.events.map(eventOf),
-    agents: draft.agents.map(agentOf),
-    defaultSubscriptions: namesOf(draft.subscriptions),
+    agents: draft.agents.map(roomAgent),
+    defaultSubscriptions: splitNames(draft.subscriptions),
     syncHistoryOnJoin: Number(draft.joinHistory),
   };
 }
 
 /** Returns only the fields that were changed: sending `agents` would make them work for the person who saves. Pure. */
-export function changesOf(draft: Draft, room: Room): RoomPatch {
-  const [before, after] = [draftOf(room), draft].map((each): RoomPatch => ({ description: null, maxSize: null, ...settingsOf(each) }));
+export function roomPatch(draft: Draft, room: Room): RoomPatch {
+  const [before, after] = [roomDraft(room), draft].map((each): RoomPatch => ({ description: null, maxSize: null, ...roomSettings(each) }));
   const isChanged = ([name, value]: [string, unknown]) => JSON.stringify(value) !== JSON.stringify(before?.[name as keyof RoomPatch]);
   return Object.fromEntries(Object.entries(after ?? {}).filter(isChanged));
 }
@@ -103,8 +103,13 @@ function eventOf({ name, description, history, schema }: EventDraft): RoomEventD
   };
 }
 
-function agentOf({ agentType, events, answerEvent, instructions }: AgentDraft): RoomAgent {
-  return { agentType, events: namesOf(events), answerEvent: answerEvent.trim(), ...(instructions.trim() === "" ? {} : { instructions }) };
+function roomAgent({ agentType, events, answerEvent, instructions }: AgentDraft): RoomAgent {
+  return {
+    agentType,
+    events: splitNames(events),
+    answerEvent: answerEvent.trim(),
+    ...(instructions.trim() === "" ? {} : { instructions }),
+  };
 }
 
 function schemaOf(json: string, name: string): Record<string, unknown> {
@@ -116,6 +121,6 @@ function schemaOf(json: string, name: string): Record<string, unknown> {
   throw new Error(`The schema of ${name} must be a JSON object.`);
 }
 
-function namesOf(list: string): string[] {
+function splitNames(list: string): string[] {
   return list.split(/[\s,]+/).filter((name) => name !== "");
 }

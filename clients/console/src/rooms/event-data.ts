@@ -1,5 +1,5 @@
 /** Returns the data that somebody has typed: JSON as it is, and other text as `{ text }`. Pure. @throws Error for broken JSON */
-export function dataOf(typed: string): unknown {
+export function readEventData(typed: string): unknown {
   const trimmed = typed.trim();
   if (trimmed === "") return null;
   try {
@@ -11,7 +11,7 @@ export function dataOf(typed: string): unknown {
 }
 
 /** Returns the text of data that consists of nothing else; otherwise null. Pure. */
-export function textOf(data: unknown): string | null {
+export function plainText(data: unknown): string | null {
   if (typeof data !== "object" || data === null || !("text" in data) || Object.keys(data).length > 1) return null;
   return typeof data.text === "string" ? data.text : null;
 }

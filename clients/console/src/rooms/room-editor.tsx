@@ -14,7 +14,7 @@ import { requested } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { memberLabel, useMembers } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { changesOf, type Draft, draftOf, idOf, NEW_ROOM, settingsOf } from "./draft.ts";
+import { type Draft, NEW_ROOM, roomDraft, roomPatch, roomSettings, suggestedRoomId } from "./draft.ts";
 import { AgentsField, EventsField, NAMES_HINT } from "./part-fields.tsx";
 
 const VISIBILITIES = { public: "All members", private: "Only those who are invited" };
@@ -37,7 +37,7 @@ interface FieldsProps {
 }
 
 function Editor({ room }: { room: Room | null }): JSX.Element {
-  const [draft, setDraft] = useState(() => (room === null ? NEW_ROOM : draftOf(room)));
+  const [draft, setDraft] = useState(() => (room === null ? NEW_ROOM : roomDraft(room)));
   // A new room exists even if one of its invitations fails.
   const [stored, setStored] = useState(room);
   const { run, isBusy, problem } = useAction();
@@ -80,22 +80,22 @@ async function save(draft: Draft, room: Room | null, onCreated: (room: Room) => 
   const { id: roomId } = draft;
   const known = room?.members ?? [];
   const withoutInvitations = { ...draft, members: known };
-  if (room === null) onCreated((await rest.rooms.create({ body: { id: roomId, ...settingsOf(withoutInvitations) } })).body);
+  if (room === null) onCreated((await rest.rooms.create({ body: { id: roomId, ...roomSettings(withoutInvitations) } })).body);
   for (const userId of draft.members) if (!known.includes(userId)) await rest.rooms.invite({ roomId, userId });
   if (room === null) return;
-  const body = changesOf(withoutInvitations, room);
+  const body = roomPatch(withoutInvitations, room);
   if (Object.keys(body).length > 0) await rest.rooms.update({ roomId, body });
   for (const userId of known) if (!draft.members.includes(userId)) await rest.rooms.uninvite({ roomId, userId });
 }
 
 function NameFields({ draft, onChange, isNew }: FieldsProps & { isNew: boolean }): JSX.Element {
-  const suggests = isNew && draft.id === idOf(draft.name);
+  const suggests = isNew && draft.id === suggestedRoomId(draft.name);
   return (
     <section>
       <TextField
         label="Name"
         value={draft.name}
-        onChange={(name) => onChange(suggests ? { name, id: idOf(name) } : { name })}
+        onChange={(name) => onChange(suggests ? { name, id: suggestedRoomId(name) } : { name })}
         input={{ maxLength: 200, dir: "auto" }}
       />
       {isNew && (

@@ -4,7 +4,7 @@ import type { JoinedRoom, RoomAgentState, RoomEvent, RoomParticipant, RoomSummar
 import { Markdown } from "../content/markdown.tsx";
 import { Scroller } from "../conversation/scroller.tsx";
 import { identity, may } from "../gateway/client.ts";
-import { nameOf } from "../gateway/names.ts";
+import { nameInSentence } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { clockTime, number } from "../page/format.ts";
 import { open } from "../page/router.ts";
@@ -17,7 +17,7 @@ import { Menu, MenuItem } from "../ui/menu.tsx";
 import { requested } from "../ui/requested.ts";
 import { Dot, Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { textOf } from "./event-data.ts";
+import { plainText } from "./event-data.ts";
 import { peopleCount } from "./room-list.tsx";
 import { SendForm } from "./send-form.tsx";
 import { SHOWN_EVENTS, useAgentStates, useRoom } from "./use-room.ts";
@@ -86,7 +86,7 @@ function Participants({ room, agents }: { room: JoinedRoom; agents: readonly Roo
           <li key={userId}>
             <Dot state={working ? "working" : error === undefined ? "done" : "failed"} />
             {sessionId === undefined || !may("session:read") ? (
-              <span class="cut">{nameOf(userId)}</span>
+              <span class="cut">{nameInSentence(userId)}</span>
             ) : (
               <Link to={{ page: "conversation", sessionId }} title={`Session of ${agentType}`}>
                 {userId}
@@ -114,12 +114,12 @@ function Events({ events }: { events: readonly RoomEvent[] }): JSX.Element {
 }
 
 const EventRow = memo(({ event: { ts, from, event, data } }: { event: RoomEvent }) => {
-  const written = textOf(data);
+  const written = plainText(data);
   const json = JSON.stringify(data);
   return (
     <article class="room-event">
       <header>
-        <strong class="cut">{nameOf(from)}</strong>
+        <strong class="cut">{nameInSentence(from)}</strong>
         <code>{event}</code>
         <time class="soft" dateTime={new Date(ts).toISOString()}>
           {clockTime(ts)}

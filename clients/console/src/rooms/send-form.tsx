@@ -5,7 +5,7 @@ import { Button } from "../ui/button.tsx";
 import { TextField } from "../ui/fields.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
-import { dataOf } from "./event-data.ts";
+import { readEventData } from "./event-data.ts";
 
 /** Sends an event to a room. */
 export function SendForm({ room }: { room: JoinedRoom }): JSX.Element {
@@ -18,7 +18,7 @@ export function SendForm({ room }: { room: JoinedRoom }): JSX.Element {
     event.preventDefault();
     if (isBusy) return;
     run(async () => {
-      await requested(() => room.trigger(name.trim(), dataOf(typed)));
+      await requested(() => room.trigger(name.trim(), readEventData(typed)));
       // The person may have begun the next one.
       setTyped((now) => (now.startsWith(typed) ? now.slice(typed.length) : now));
     });

@@ -8,8 +8,8 @@ import { rest } from "../gateway/rest.ts";
 import { number } from "../page/format.ts";
 import { attempt } from "../page/problems.ts";
 import { route } from "../page/router.ts";
-import { FACETS, type Facet, MAX_QUERY_LENGTH, queryOf, readFilters, requestOf, type SearchFilters } from "../results/filters.ts";
-import { Hit, ICONS, keyOf, routeOf, TYPE_NAMES } from "../results/hit.tsx";
+import { FACETS, type Facet, filterQuery, MAX_QUERY_LENGTH, readFilters, type SearchFilters, searchRequest } from "../results/filters.ts";
+import { Hit, hitKey, hitRoute, ICONS, TYPE_NAMES } from "../results/hit.tsx";
 import { type Search, useSearch } from "../results/use-search.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
 import { Button } from "../ui/button.tsx";
@@ -43,10 +43,10 @@ function Searching(): JSX.Element {
   }, [route.value]);
   const change = (changed: Partial<SearchFilters>) => {
     const next = { ...filters, ...changed };
-    history.replaceState(null, "", location.pathname + queryOf(next));
+    history.replaceState(null, "", location.pathname + filterQuery(next));
     setFilters(next);
   };
-  const search = useSearch(requestOf(filters, PAGE));
+  const search = useSearch(searchRequest(filters, PAGE));
   const isFiltered = FACETS.some((facet) => filters[facet] !== "");
   return (
     <section class="search-page">
@@ -135,8 +135,8 @@ function Results({ search: { page, problem, isOutdated, retry, loadMore } }: { s
       {page.items.length > 0 && (
         <ul class="card hits" aria-label="Found" aria-busy={isOutdated}>
           {page.items.map((hit) => (
-            <li key={keyOf(hit)}>
-              <Link to={routeOf(hit)}>
+            <li key={hitKey(hit)}>
+              <Link to={hitRoute(hit)}>
                 <Icon name={ICONS[hit.type]} />
                 <Hit hit={hit} />
               </Link>

@@ -4,7 +4,7 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
-import { reasonOf } from "../ui/requested.ts";
+import { rejectionText } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { type Rejection, RowProblem } from "./row.tsx";
@@ -31,7 +31,7 @@ export function Configuration(): JSX.Element {
       setLast({ key, before: settings[key] ?? null });
       return true;
     } catch (error) {
-      setRejection({ row, reason: reasonOf(error) });
+      setRejection({ row, reason: rejectionText(error) });
       return false;
     }
   };

@@ -7,7 +7,7 @@ import { now } from "../page/clock.ts";
 import { ago } from "../page/format.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
-import { reasonOf } from "../ui/requested.ts";
+import { rejectionText } from "../ui/requested.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { type Rejection, RowProblem, Section } from "./row.tsx";
 
@@ -24,7 +24,7 @@ export function Devices(): JSX.Element | null {
       await rest.me.deleteDevice({ deviceId });
       setRemoved(new Set([...removed, deviceId]));
     } catch (error) {
-      setRejection({ row: deviceId, reason: reasonOf(error) });
+      setRejection({ row: deviceId, reason: rejectionText(error) });
     }
   };
   return (

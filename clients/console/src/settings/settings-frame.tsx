@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { identity } from "../gateway/client.ts";
 import { stepUp } from "../gateway/step-up.ts";
-import { Later } from "../ui/later.tsx";
+import { Lazy } from "../ui/later.tsx";
 import { PageHeader } from "../ui/page-header.tsx";
 import { roleName } from "../ui/role-name.ts";
 import { SettingsMenu } from "./settings-menu.tsx";
@@ -27,7 +27,7 @@ export function SettingsFrame({ children }: { children: ComponentChildren }): JS
           <div class="column settings">{children}</div>
         </div>
       </div>
-      {stepUp.value !== null && <Later load={loadStepUp} properties={stepUp.value} />}
+      {stepUp.value !== null && <Lazy load={loadStepUp} properties={stepUp.value} />}
     </div>
   );
 }

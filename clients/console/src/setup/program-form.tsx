@@ -4,7 +4,7 @@ import type { AgentProgram, NewAgent } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { Choice } from "../ui/fields.tsx";
 import { Field } from "../ui/form.tsx";
-import { LinesField, linesOf, pairsOf } from "../ui/lines-field.tsx";
+import { LinesField, nonEmptyLines, pairsOf } from "../ui/lines-field.tsx";
 import { useCredentials } from "../ui/use-lists.ts";
 import { AgentForm, KeyField, PLAIN_INPUT, type Target } from "./agent-form.tsx";
 
@@ -64,7 +64,7 @@ export function CommandForm({ target }: { target: Target }): JSX.Element {
       ...stored,
       title: field("title"),
       command: field("command"),
-      args: linesOf(field("args")),
+      args: nonEmptyLines(field("args")),
       ...(Object.keys(keys).length === 0 ? {} : { keys }),
     };
   };

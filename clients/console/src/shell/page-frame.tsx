@@ -2,7 +2,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { stepUp } from "../gateway/step-up.ts";
 import type { Route } from "../page/routes.ts";
 import { Icon } from "../ui/icon.tsx";
-import { Later } from "../ui/later.tsx";
+import { Lazy } from "../ui/later.tsx";
 import { Link } from "../ui/link.tsx";
 
 interface PageFrameProps {
@@ -45,7 +45,7 @@ export function PageFrame({ title, subtitle, back, actions, isFilled = false, ch
           <div class="column settings">{children}</div>
         </div>
       )}
-      {stepUp.value !== null && <Later load={loadStepUp} properties={stepUp.value} />}
+      {stepUp.value !== null && <Lazy load={loadStepUp} properties={stepUp.value} />}
     </div>
   );
 }

@@ -5,8 +5,8 @@ import { client } from "../gateway/client.ts";
 import { useMaySee } from "../gateway/use-may-see.ts";
 import { prefer } from "../page/preferences.ts";
 import { type MenuPage, menuPages, open, route } from "../page/router.ts";
-import { queryOf, requestOf } from "../results/filters.ts";
-import { Hit, ICONS, keyOf, routeOf } from "../results/hit.tsx";
+import { filterQuery, searchRequest } from "../results/filters.ts";
+import { Hit, hitKey, hitRoute, ICONS } from "../results/hit.tsx";
 import { useSearch } from "../results/use-search.ts";
 import { containsWords } from "../ui/contains-words.ts";
 import { Dialog } from "../ui/dialog.tsx";
@@ -105,7 +105,7 @@ function useEntries(search: string, onShortcuts: () => void): Omit<FoundSessions
     [sessionId],
   );
   const { found: sessions, ...state } = useFoundSessions(search);
-  const others = useSearch(requestOf({ q: search }, 3 * MAX_PER_KIND));
+  const others = useSearch(searchRequest({ q: search }, 3 * MAX_PER_KIND));
   const isEmpty = search.trim() === "";
   const maySee = useMaySee();
   // Pages without an icon are listed only for a search.
@@ -136,8 +136,8 @@ function resultEntries(hits: readonly SearchHit[], search: string): Entry[] {
   if (hits.length === 0) return [];
   const best = hits.filter(({ type }) => type !== "session" && type !== "entry").slice(0, MAX_PER_KIND);
   return [
-    ...best.map((hit): Entry => ({ key: keyOf(hit), icon: ICONS[hit.type], name: hit, run: () => open(routeOf(hit)) })),
-    { key: "all", icon: "search", name: "All results and filters", run: () => open({ page: "search", query: queryOf({ q: search }) }) },
+    ...best.map((hit): Entry => ({ key: hitKey(hit), icon: ICONS[hit.type], name: hit, run: () => open(hitRoute(hit)) })),
+    { key: "all", icon: "search", name: "All results and filters", run: () => open({ page: "search", query: filterQuery({ q: search }) }) },
   ];
 }
 

@@ -8,7 +8,7 @@ import type { Comparison, SessionActivity, SessionPullRequest } from "#sdk";
 import { Counts } from "../content/counts.tsx";
 import { agentTitle } from "../gateway/agents.ts";
 import { hasFailed, isActive } from "../gateway/open-comparisons.ts";
-import { placeOf } from "../gateway/session-groups.ts";
+import { sessionPlace } from "../gateway/session-groups.ts";
 import { now } from "../page/clock.ts";
 import { ago } from "../page/format.ts";
 import { Drawing } from "../ui/icon.tsx";
@@ -31,7 +31,7 @@ interface SessionRowProps {
 /** A session in the list: its state, name and age, and below them its agent, the size of its changes and its pull request. */
 export const SessionRow = memo(({ entry, isCurrent, isUnread, hasPlace, comparison }: SessionRowProps) => {
   const { session, pendingRequests, activeTurn } = entry;
-  const [state, word] = stateOf(entry, isUnread);
+  const [state, word] = rowState(entry, isUnread);
   const isWaiting = state === "needs-you";
   const shown = state === "idle" || state === "unread" ? comparison : undefined;
   return (
@@ -55,7 +55,7 @@ export const SessionRow = memo(({ entry, isCurrent, isUnread, hasPlace, comparis
           <span class="cut">
             {shown
               ? `${shown.attempts.length} attempts · ${hasFailed(shown) ? "failed" : shown.state === "ready" ? "ready to compare" : shown.state}`
-              : ((hasPlace ? placeOf(session)?.name : undefined) ?? agentTitle(session.agentType))}
+              : ((hasPlace ? sessionPlace(session)?.name : undefined) ?? agentTitle(session.agentType))}
             {word !== "" && <span class={state === "failed" ? "bad" : state === "working" ? "unseen" : ""}> · {word}</span>}
             {isUnread && <span class="unseen"> · Unread</span>}
           </span>
@@ -69,7 +69,7 @@ export const SessionRow = memo(({ entry, isCurrent, isUnread, hasPlace, comparis
   );
 });
 
-function stateOf({ session, pendingRequests, pendingCount, activeTurn, failure }: SessionActivity, isUnread: boolean) {
+function rowState({ session, pendingRequests, pendingCount, activeTurn, failure }: SessionActivity, isUnread: boolean) {
   const asks = pendingRequests[0]?.type === "question_requested" ? "asks a question" : "asks for permission";
   if (pendingCount > 0) return ["needs-you", asks] as const;
   if (activeTurn !== null) return ["working", "Working"] as const;

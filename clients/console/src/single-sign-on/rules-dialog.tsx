@@ -27,7 +27,7 @@ export function RulesDialog({ provider, person, members, roles, onClose }: Rules
   const [successor, setSuccessor] = useState(directory.successor ?? "");
   const [groups, setGroups] = useState<readonly GroupRole[]>(directory.groupRoles ?? []);
   const emergencyOwner = chosenOwner || (required ? person.userId : "");
-  const owners = choicesOf(members.filter(isOwner));
+  const owners = memberChoices(members.filter(isOwner));
   const save = async ({ maxAgeMinutes, groupsClaim, groupsScope }: Readonly<Record<string, string>>) => {
     const body: DirectoryRules = {
       ...(required && { required }),
@@ -95,7 +95,7 @@ export function RulesDialog({ provider, person, members, roles, onClose }: Rules
           <Choice
             label={FIELD_NAMES.successor}
             value={successor}
-            choices={[["", "The owner who joined first"], ...choicesOf(successorsOf(null, members, roles))]}
+            choices={[["", "The owner who joined first"], ...memberChoices(successorsOf(null, members, roles))]}
             onChange={setSuccessor}
           />
           <p class="soft">{SUCCESSOR_HINT}</p>
@@ -105,6 +105,6 @@ export function RulesDialog({ provider, person, members, roles, onClose }: Rules
   );
 }
 
-function choicesOf(members: readonly Member[]): (readonly [userId: string, name: string])[] {
+function memberChoices(members: readonly Member[]): (readonly [userId: string, name: string])[] {
   return members.map((member) => [member.userId, memberLabel(member)] as const).sort(([, one], [, other]) => one.localeCompare(other));
 }

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useRef } from "preact/hooks";
 import { Button, type ButtonLook } from "../ui/button.tsx";
-import { formOf } from "./skill-form.ts";
+import { skillForm } from "./skill-form.ts";
 
 interface FolderButtonProps extends ButtonLook {
   readonly label: string;
@@ -15,7 +15,7 @@ export function FolderButton({ label, isArchive = false, onChosen, ...look }: Fo
   const input = useRef<HTMLInputElement>(null);
   const choose = ({ currentTarget }: { currentTarget: HTMLInputElement }) => {
     const { files } = currentTarget;
-    if (files !== null && files.length > 0) onChosen(formOf(files));
+    if (files !== null && files.length > 0) onChosen(skillForm(files));
     // So that the same files can be chosen again after a change.
     currentTarget.value = "";
   };

@@ -1,5 +1,5 @@
 /** Files of a person as the form that the gateway takes. Files of a folder have their paths as names. */
-export function formOf(files: Iterable<File>): FormData {
+export function skillForm(files: Iterable<File>): FormData {
   const form = new FormData();
   for (const file of files) form.append("file", file, file.webkitRelativePath || file.name);
   return form;

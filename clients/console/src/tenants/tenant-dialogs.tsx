@@ -4,7 +4,7 @@ import type { OwnerInvitation, Tenant } from "#sdk";
 import { OneTimeDialog, OneTimeText } from "../content/one-time-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
-import { dateOf } from "../page/format.ts";
+import { formatDate } from "../page/format.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
@@ -108,7 +108,7 @@ export function PurgeDialog({ tenant, onDone, onClose }: TenantDialogProps): JSX
 export function LinkDialog({ invitation, onClose }: { invitation: OwnerInvitation; onClose: () => void }): JSX.Element {
   return (
     <OneTimeDialog title="Invite the first owner" onClose={onClose}>
-      <p>Whoever opens this link first becomes the owner of the tenant. It works until {dateOf(invitation.expiresAt)}.</p>
+      <p>Whoever opens this link first becomes the owner of the tenant. It works until {formatDate(invitation.expiresAt)}.</p>
       <OneTimeText label="Link for the first owner" content={invitation.link} copy="Copy the link" />
     </OneTimeDialog>
   );

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import type { Tenant, TenantState, TenantTotals } from "#sdk";
-import { bytes, counted, dateOf } from "../page/format.ts";
+import { bytes, counted, formatDate } from "../page/format.ts";
 import { Menu, MenuItem } from "../ui/menu.tsx";
 import { Dot } from "../ui/status.tsx";
 
@@ -53,7 +53,7 @@ export function TenantRow({ tenant, onAction }: { tenant: Tenant; onAction: (act
           <span class="breakable" dir="auto">
             {name}
           </span>
-          <span class="soft">{state === "active" ? STATE_NAMES[state] : `${STATE_NAMES[state]} since ${dateOf(stateChangedAt)}`}</span>
+          <span class="soft">{state === "active" ? STATE_NAMES[state] : `${STATE_NAMES[state]} since ${formatDate(stateChangedAt)}`}</span>
         </p>
         {note !== "" && <p dir="auto">{note}</p>}
         {purge?.error !== undefined && (

@@ -4,7 +4,7 @@ import { Button } from "./button.tsx";
 import { Skeleton } from "./status.tsx";
 import { useLoaded } from "./use-loaded.ts";
 
-interface LaterProps<Properties extends object> {
+interface LazyProps<Properties extends object> {
   readonly load: () => Promise<FunctionComponent<Properties>>;
   readonly properties: Properties;
   /** Whether nothing is shown while it loads, as befits a dialog or a small part of a page. */
@@ -12,7 +12,7 @@ interface LaterProps<Properties extends object> {
 }
 
 /** A page that is loaded when it is first needed. */
-export function Later<Properties extends object>({ load, properties, isQuiet }: LaterProps<Properties>): JSX.Element | null {
+export function Lazy<Properties extends object>({ load, properties, isQuiet }: LazyProps<Properties>): JSX.Element | null {
   // A function would be called by the state that it is stored in.
   const { value, problem } = useLoaded(async () => ({ Page: await load() }), []);
   if (value !== null) return <value.Page {...properties} />;
@@ -28,7 +28,7 @@ export function Later<Properties extends object>({ load, properties, isQuiet }: 
 }
 
 /** Returns a component whose code is loaded when it is first shown. Only its first instances show a placeholder. */
-export function later<Properties extends object>(
+export function lazy<Properties extends object>(
   load: () => Promise<FunctionComponent<Properties>>,
   isQuiet = false,
 ): FunctionComponent<Properties> {
@@ -39,6 +39,6 @@ export function later<Properties extends object>(
   };
   return function Loaded(properties) {
     const [Component] = useState(() => loaded);
-    return Component === undefined ? <Later load={loadAndKeep} properties={properties} isQuiet={isQuiet} /> : <Component {...properties} />;
+    return Component === undefined ? <Lazy load={loadAndKeep} properties={properties} isQuiet={isQuiet} /> : <Component {...properties} />;
   };
 }

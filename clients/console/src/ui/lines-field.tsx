@@ -33,14 +33,14 @@ export function LinesField({ label, hint, name, lines }: LinesFieldProps): JSX.E
   );
 }
 
-export function linesOf(lines: string): string[] {
+export function nonEmptyLines(lines: string): string[] {
   return lines.split("\n").flatMap((line) => line.trim() || []);
 }
 
 /** Reads lines of names and values. @throws Error with a message for the person */
 export function pairsOf(lines: string, separator: string, label: string): Record<string, string> {
   return Object.fromEntries(
-    linesOf(lines).map((line, index) => {
+    nonEmptyLines(lines).map((line, index) => {
       const at = line.indexOf(separator);
       if (at < 1) throw new Error(`${label}: Line ${index + 1} needs “${separator}” after the name.`);
       return [line.slice(0, at).trim(), line.slice(at + 1).trim()];

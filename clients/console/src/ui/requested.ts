@@ -9,12 +9,12 @@ export async function requested<Result>(change: () => Promise<Result>, names?: F
   try {
     return await withRecentSignIn(change);
   } catch (error) {
-    throw new Error(reasonOf(error, names), { cause: error });
+    throw new Error(rejectionText(error, names), { cause: error });
   }
 }
 
 /** Returns the reason for which the gateway rejected a change, with the message about the field if there is one. */
-export function reasonOf(error: unknown, names: FieldNames = {}): string {
+export function rejectionText(error: unknown, names: FieldNames = {}): string {
   const [detail] = error instanceof GatewayError ? error.details : [];
   if (detail === undefined) return (error as Error).message;
   // Items of lists have no name of their own.

@@ -6,7 +6,7 @@ import { identity, may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
-import { dateOf } from "../page/format.ts";
+import { formatDate } from "../page/format.ts";
 import { attempt } from "../page/problems.ts";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
@@ -80,7 +80,7 @@ function FileRow({ file, creator, onTask }: FileRowProps): JSX.Element {
   const expiry =
     expiresAt === undefined
       ? []
-      : [deletedAt === undefined ? `Deleted on ${dateOf(expiresAt)} unless a task uses it` : `Removed on ${dateOf(expiresAt)}`];
+      : [deletedAt === undefined ? `Deleted on ${formatDate(expiresAt)} unless a task uses it` : `Removed on ${formatDate(expiresAt)}`];
   const actions: readonly (readonly [label: string, run: () => void] | false)[] =
     deletedAt === undefined
       ? [
@@ -96,7 +96,7 @@ function FileRow({ file, creator, onTask }: FileRowProps): JSX.Element {
     <div class="setting upload">
       <div>
         <span dir="auto">{name}</span>
-        <p class="soft">{[sizeText(size), creator, dateOf(createdAt), ...expiry].join(" · ")}</p>
+        <p class="soft">{[sizeText(size), creator, formatDate(createdAt), ...expiry].join(" · ")}</p>
       </div>
       <Menu label={`Actions for ${name}`} icon="more">
         {actions.map(

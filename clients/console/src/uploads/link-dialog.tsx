@@ -8,7 +8,7 @@ import { Dialog } from "../ui/dialog.tsx";
 import { Form } from "../ui/form.tsx";
 import { SelectField } from "../ui/select-field.tsx";
 
-const DURATIONS = [
+const LINK_LIFETIMES = [
   ["300", "5 minutes"],
   ["900", "15 minutes"],
   ["3600", "1 hour"],
@@ -27,7 +27,7 @@ export function LinkDialog({ file, onClose }: { file: UploadedFile; onClose: () 
       </p>
       {link === null ? (
         <Form action="Create a link" onSubmit={sign}>
-          <SelectField label="Valid for" name="seconds" value="900" choices={DURATIONS} />
+          <SelectField label="Valid for" name="seconds" value="900" choices={LINK_LIFETIMES} />
         </Form>
       ) : (
         <OneTimeText label="Link" content={link.url} copy="Copy the link" />

@@ -15,7 +15,7 @@ import { fileChanges } from "./transfers.ts";
 
 const GIB = 1024 ** 3;
 /** Share of the quota from which the bar warns. */
-const NEARLY_FULL = 0.9;
+const QUOTA_NEARLY_FULL = 0.9;
 
 /** The quota of the tenant, and how much of it is used. */
 export function StorageCard(): JSX.Element {
@@ -51,7 +51,7 @@ export function StorageCard(): JSX.Element {
               {sizeText(totalBytes)} of {sizeText(quotaBytes)} used
             </span>
             <progress
-              class={totalBytes >= NEARLY_FULL * quotaBytes ? "full" : ""}
+              class={totalBytes >= QUOTA_NEARLY_FULL * quotaBytes ? "full" : ""}
               aria-label="Storage"
               value={quotaBytes === 0 ? 1 : totalBytes / quotaBytes}
             />

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import type { UsageItem } from "#sdk";
 import { number, percent } from "../page/format.ts";
-import { tokensOf } from "./days.ts";
+import { totalTokens } from "./days.ts";
 
 const HEIGHT = 120;
 /** Part of its place that a bar fills. */
@@ -16,7 +16,7 @@ interface DayChartProps {
 /** A bar for each day, and the same as a table. */
 export function DayChart({ days, isCharged }: DayChartProps): JSX.Element {
   const isByCredits = isCharged && days.some(({ credits }) => credits !== "0");
-  const amountOf = (item: UsageItem) => (isByCredits ? Number(item.credits) : tokensOf(item));
+  const amountOf = (item: UsageItem) => (isByCredits ? Number(item.credits) : totalTokens(item));
   const values = days.map(amountOf);
   const most = Math.max(...values);
   const total = values.reduce((sum, value) => sum + value, 0);
@@ -87,7 +87,7 @@ export function UsageTable({ items, heading, nameless, isCharged, names }: Usage
             <th scope="row">{item.key === "" ? nameless : (names?.get(item.key) ?? item.name ?? item.key)}</th>
             <td>{number(item.turns)}</td>
             <td title={item.inputTokens === 0 ? undefined : `${percent(item.cachedInputTokens / item.inputTokens)} cached`}>
-              {number(tokensOf(item))}
+              {number(totalTokens(item))}
             </td>
             {hasWrites && <td>{number(item.cacheWriteTokens ?? 0)}</td>}
             {isCharged && <td>{item.credits}</td>}

@@ -3,13 +3,13 @@ import type { UsageItem } from "#sdk";
 const DAY_MS = 86_400_000;
 
 /** Returns a day in UTC, as the gateway writes it. Pure. */
-export function dayOf(time: number): string {
+export function utcDay(time: number): string {
   return new Date(time).toISOString().slice(0, 10);
 }
 
 /** Returns the last days until now, the oldest first. Pure. */
 export function lastDays(count: number, now: number): string[] {
-  return Array.from({ length: count }, (_, index) => dayOf(now - (count - 1 - index) * DAY_MS));
+  return Array.from({ length: count }, (_, index) => utcDay(now - (count - 1 - index) * DAY_MS));
 }
 
 /** Returns the usage of each day, also of those without turns. Pure. */
@@ -18,6 +18,6 @@ export function fillDays(days: readonly string[], items: readonly UsageItem[]): 
   return days.map((key) => found.get(key) ?? { key, turns: 0, inputTokens: 0, cachedInputTokens: 0, outputTokens: 0, credits: "0" });
 }
 
-export function tokensOf({ inputTokens, outputTokens }: UsageItem): number {
+export function totalTokens({ inputTokens, outputTokens }: UsageItem): number {
   return inputTokens + outputTokens;
 }

@@ -78,7 +78,7 @@ function Delivery({ webhookId, delivery, onSent }: DeliveryProps): JSX.Element {
       <Dot state={DOTS[state]} />
       <div>
         <code>{type}</code> <span class="soft">{time}</span>
-        <p class={state === "failed" ? "bad" : "soft"}>{factsOf(delivery).join(" · ")}</p>
+        <p class={state === "failed" ? "bad" : "soft"}>{deliveryFacts(delivery).join(" · ")}</p>
         {state !== "succeeded" && response !== undefined && (
           <pre class="response" dir="auto">
             {response}
@@ -93,7 +93,7 @@ function Delivery({ webhookId, delivery, onSent }: DeliveryProps): JSX.Element {
   );
 }
 
-function factsOf({ state, attempts, nextAttemptAt }: WebhookDelivery): string[] {
+function deliveryFacts({ state, attempts, nextAttemptAt }: WebhookDelivery): string[] {
   const last = attempts.at(-1);
   return [
     STATES[state],

@@ -64,9 +64,9 @@ function StateLine({ webhook }: { webhook: Webhook }): JSX.Element {
   const { enabled, disabledReason, failingSince, types } = webhook;
   if (disabledReason !== undefined) return <span class="bad facts">{DISABLED_REASONS[disabledReason]}</span>;
   if (enabled && failingSince !== undefined) return <span class="bad facts">Failing since {clockTime(Date.parse(failingSince))}</span>;
-  return <span class="soft facts">{enabled ? types.map(nameOf).join(" · ") : "Disabled"}</span>;
+  return <span class="soft facts">{enabled ? types.map(eventTypeName).join(" · ") : "Disabled"}</span>;
 }
 
-function nameOf(type: string): string {
+function eventTypeName(type: string): string {
   return KIND_NAMES.find(([known]) => known === type)?.[1] ?? type;
 }
