@@ -4,14 +4,17 @@ import type { ApiKey, ApiKeyWithSecret, Identity } from "#sdk";
 import { OneTimeDialog, OneTimeText } from "../content/one-time-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
+import { now } from "../page/clock.ts";
+import { clockTime, counted, formatDate } from "../page/format.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
+import { Menu, MenuItem } from "../ui/menu.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
 import { useApiKeys } from "../ui/use-lists.ts";
 import { DeleteKeyDialog, KeyDialog, RotateKeyDialog } from "./key-dialogs.tsx";
-import { KeyRow } from "./key-row.tsx";
+import { PermissionList } from "./permission-choice.tsx";
 
 /** What the person does with a key. Without a key, they create one. */
 type Task = { readonly name: "edit"; readonly apiKey?: ApiKey } | { readonly name: "rotate" | "delete"; readonly apiKey: ApiKey };
@@ -68,4 +71,52 @@ function Keys({ person }: { person: Identity }): JSX.Element {
       )}
     </>
   );
+}
+
+interface KeyRowProps {
+  readonly apiKey: ApiKey;
+  /** Name of the member for whom the key acts; null for the person's own keys. */
+  readonly owner: string | null;
+  readonly onEdit: () => void;
+  readonly onRotate: () => void;
+  readonly onDelete: () => void;
+}
+
+/** An API key, and what can be done with it. Only its owner can change it. */
+function KeyRow({ apiKey, owner, onEdit, onRotate, onDelete }: KeyRowProps): JSX.Element {
+  const { id, name, permissions, allowedAddresses, previousExpiresAt } = apiKey;
+  const previousWorks = previousExpiresAt !== undefined && Date.parse(previousExpiresAt) > now.value;
+  return (
+    <div class="setting">
+      <details class="access-details">
+        <summary>
+          <span dir="auto">{name}</span>
+          <code class="soft">dim_{id}…</code>
+          <span class="soft facts">{keyFacts(apiKey, owner).join(" · ")}</span>
+        </summary>
+        <PermissionList permissions={permissions} />
+        {allowedAddresses !== undefined && <p class="soft">Only from {allowedAddresses.join(", ")}</p>}
+        {previousWorks && <p class="soft">The previous secret works until {clockTime(Date.parse(previousExpiresAt))}.</p>}
+      </details>
+      <Menu label={`Actions for ${name}`} icon="more">
+        {owner === null && (
+          <>
+            <MenuItem onClick={onEdit}>Edit</MenuItem>
+            <MenuItem onClick={onRotate}>Replace the secret</MenuItem>
+          </>
+        )}
+        <MenuItem onClick={onDelete}>Delete</MenuItem>
+      </Menu>
+    </div>
+  );
+}
+
+function keyFacts({ lastUsedAt, expiresAt, permissions }: ApiKey, owner: string | null): string[] {
+  const isExpired = expiresAt !== undefined && Date.parse(expiresAt) <= now.value;
+  return [
+    ...(owner === null ? [] : [`of ${owner}`]),
+    lastUsedAt === undefined ? "not used yet" : `last used ${clockTime(Date.parse(lastUsedAt))}`,
+    expiresAt === undefined ? "does not expire" : `${isExpired ? "expired" : "expires"} ${formatDate(expiresAt)}`,
+    counted(permissions.length, "permission"),
+  ];
 }

@@ -3,6 +3,8 @@ import { useState } from "preact/hooks";
 import type { Agent, AgentCheck, AgentPricing, TokenPricing } from "#sdk";
 import { accountText } from "../../../shared/account-text.ts";
 import { isFree } from "../../../shared/price-amounts.ts";
+import { sandboxNotes } from "../../../shared/sandbox-notes.ts";
+import { loadAgents } from "../gateway/agents.ts";
 import { may } from "../gateway/client.ts";
 import { usesMcp } from "../gateway/mcp-servers.ts";
 import { rest } from "../gateway/rest.ts";
@@ -11,15 +13,14 @@ import { McpDialog } from "../mcp/mcp-dialog.tsx";
 import { formatDate } from "../page/format.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
+import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { Link } from "../ui/link.tsx";
 import { ListSection } from "../ui/list-section.tsx";
+import { requested } from "../ui/requested.ts";
 import { all, PAGE, useAgents, useListed } from "../ui/use-lists.ts";
 import { creditAmount } from "../usage/usage-cost.ts";
-import { DeleteAgentDialog } from "./delete-dialog.tsx";
-import { SandboxNotes } from "./sandbox-notes.tsx";
-import { SignInDialog } from "./sign-in-dialog.tsx";
-import { SignOutDialog } from "./sign-out-dialog.tsx";
+import { SignInDialog, SignOutDialog } from "./sign-in-dialogs.tsx";
 
 const KINDS: Readonly<Record<string, string>> = { demo: "Demo", acp: "Program", ensemble: "Language model", podium: "Podium" };
 
@@ -208,4 +209,37 @@ function priceText(
     ...(cacheWriteTokens === undefined ? [] : [`${cacheWriteTokens} for cache writes`]),
   ];
   return parts.length === 0 ? "charged by use" : parts.join(", ");
+}
+
+/** The reasons why an agent's sessions are not fully isolated. Each has its remedy. */
+function SandboxNotes({ agent }: { agent: Agent }): JSX.Element {
+  return (
+    <>
+      {sandboxNotes(agent.sandbox).map(({ title, cause, remedy }) => (
+        <p key={cause} class="soft">
+          <span class={agent.sandbox?.state === "active" ? "caution" : "bad"}>{title}.</span> {cause} {remedy}
+        </p>
+      ))}
+    </>
+  );
+}
+
+interface DeleteAgentDialogProps {
+  readonly agent: Agent;
+  readonly onDone: () => void;
+  readonly onClose: () => void;
+}
+
+/** Deletes an agent of the tenant, after a confirmation. */
+function DeleteAgentDialog({ agent: { agentType, title }, onDone, onClose }: DeleteAgentDialogProps): JSX.Element {
+  const remove = async () => {
+    await requested(() => rest.agents.delete({ agentType }));
+    onDone();
+    await loadAgents();
+  };
+  return (
+    <ConfirmDialog title={`Delete “${title}”?`} action="Delete" isDangerous onConfirm={remove} onClose={onClose}>
+      <p>Its sessions stay, but cannot start the agent again. Its key stays in Credentials until you delete it there.</p>
+    </ConfirmDialog>
+  );
 }

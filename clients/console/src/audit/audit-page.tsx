@@ -1,22 +1,35 @@
 import type { JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
-import type { AuditEntry } from "#sdk";
+import type { ApiKey, AuditEntry } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
+import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { saveFile } from "../page/save-file.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
+import { Icon } from "../ui/icon.tsx";
 import { Skeleton } from "../ui/status.tsx";
+import { memberLabel, useApiKeys, useMembers } from "../ui/use-lists.ts";
 import { EntryRow } from "./entry-row.tsx";
-import { FilterBar } from "./filter-bar.tsx";
-import { type AuditFilters, type AuditRequest, auditRequest, filterQuery, NO_FILTERS, readFilters } from "./filters.ts";
+import { type AuditFilters, type AuditRequest, auditRequest, filterQuery, KINDS, type Kind, NO_FILTERS, readFilters } from "./filters.ts";
 import { dayName } from "./times.ts";
 import { useEntries } from "./use-entries.ts";
 
 /** Time after the last key press at which a search begins, in ms. */
 const TYPING_MS = 250;
+
+const KIND_NAMES = {
+  members: "Members and roles",
+  "sign-ins": "Sign-ins",
+  keys: "API keys",
+  sessions: "Sessions",
+  files: "Files",
+  settings: "Settings and projects",
+  billing: "Credits and budget",
+  denied: "Denied requests",
+};
 
 /** Who changed what in the tenant. */
 export function AuditPage(): JSX.Element {
@@ -133,4 +146,77 @@ function groupByDay(entries: readonly AuditEntry[]): { day: string; entries: Aud
     else days.push({ day, entries: [entry] });
   }
   return days;
+}
+
+interface FilterBarProps {
+  readonly filters: AuditFilters;
+  readonly onChange: (filters: Partial<AuditFilters>) => void;
+}
+
+/** The search field and the filters. */
+function FilterBar({ filters, onChange }: FilterBarProps): JSX.Element {
+  const { search, actor, kind, subject, from, to } = filters;
+  const members = useMembers().value ?? [];
+  const keys = useApiKeys().value ?? [];
+  const people = members.map((member) => [`user:${member.userId}`, memberLabel(member)] as const);
+  const isKnown = actor === "" || actor === "system" || people.some(([value]) => value === actor);
+  return (
+    <search class="audit-filters">
+      <label class="field wide">
+        <span>Search</span>
+        <input
+          class="input"
+          type="search"
+          value={search}
+          maxLength={200}
+          placeholder="Names, IDs, actions"
+          onInput={({ currentTarget }) => onChange({ search: currentTarget.value })}
+        />
+      </label>
+      <label class="field">
+        <span>Who</span>
+        <select class="input" value={actor} onChange={({ currentTarget }) => onChange({ actor: currentTarget.value })}>
+          <option value="">Everybody</option>
+          {!isKnown && <option value={actor}>{nameOfActor(actor, keys)}</option>}
+          {people.map(([value, name]) => (
+            <option key={value} value={value}>
+              {name}
+            </option>
+          ))}
+          <option value="system">The gateway</option>
+        </select>
+      </label>
+      <label class="field">
+        <span>What</span>
+        <select class="input" value={kind} onChange={({ currentTarget }) => onChange({ kind: currentTarget.value })}>
+          <option value="">Everything</option>
+          {(Object.keys(KINDS) as Kind[]).map((name) => (
+            <option key={name} value={name}>
+              {KIND_NAMES[name]}
+            </option>
+          ))}
+        </select>
+      </label>
+      <label class="field">
+        <span>From</span>
+        <input class="input" type="date" value={from} max={to} onInput={({ currentTarget }) => onChange({ from: currentTarget.value })} />
+      </label>
+      <label class="field">
+        <span>To</span>
+        <input class="input" type="date" value={to} min={from} onInput={({ currentTarget }) => onChange({ to: currentTarget.value })} />
+      </label>
+      {subject !== "" && (
+        <Button size="small" class="chip" onClick={() => onChange({ subject: "" })}>
+          <span class="cut">Only {subject}</span>
+          <Icon name="close" size={14} />
+        </Button>
+      )}
+    </search>
+  );
+}
+
+/** Names an originator who is no current member: a former one, an operator or an API key. */
+function nameOfActor(actor: string, keys: readonly ApiKey[]): string {
+  const userId = /^(?:user|operator):(.+)/s.exec(actor)?.[1];
+  return userId === undefined ? (keys.find(({ id }) => actor === `key:${id}`)?.name ?? actor) : displayName(userId);
 }

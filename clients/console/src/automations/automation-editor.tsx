@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Automation, AutomationReport, CatchUpPolicy, OverlapPolicy } from "#sdk";
+import type { Automation, AutomationReport, AutomationTrigger, CatchUpPolicy, GithubPostKind, OverlapPolicy } from "#sdk";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { rest } from "../gateway/rest.ts";
 import { open, route } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
@@ -13,13 +14,19 @@ import { requested } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { useAgents, useProjects } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { RunLimitFields } from "./brake-fields.tsx";
-import { automationDraft, automationPatch, type Draft, EMPTY, newAutomation } from "./draft.ts";
+import {
+  automationDraft,
+  automationPatch,
+  type Draft,
+  EMPTY,
+  enteredGithubField,
+  type GithubDraft,
+  newAutomation,
+  type PolicyDraft,
+  type RunLimitsDraft,
+} from "./draft.ts";
 import { chosenExample, EXAMPLES } from "./examples.ts";
-import { GithubFields } from "./github-fields.tsx";
-import { NextRuns } from "./next-runs.tsx";
-import { PolicyFields } from "./policy-fields.tsx";
-import { TriggersField } from "./trigger-fields.tsx";
+import { NextRuns, TriggersField } from "./trigger-fields.tsx";
 import { WorkFields } from "./work-fields.tsx";
 
 const REPORT_CHOICES: Record<AutomationReport, string> = {
@@ -38,6 +45,19 @@ const CATCH_UP_CHOICES: Record<CatchUpPolicy, string> = {
   one: "Make up for the last run",
   all: "Make up for up to ten runs",
   none: "Leave it out",
+};
+
+const PERMISSION_CHOICES = { allow: "Allow", reject: "Reject", ask: "Ask me" };
+
+const QUESTION_CHOICES = { dismiss: "Dismiss", ask: "Ask me" };
+
+const GIT_CHOICES = { read: "Fetch only", write: "Fetch and push" };
+
+const GITHUB_POST_CHOICES: Record<GithubPostKind | "", string> = {
+  "": "No",
+  comment: "As a comment",
+  review: "As a review of the pull request",
+  pullRequest: "As a pull request with the changes",
 };
 
 /** Creates an automation, or changes one. */
@@ -175,5 +195,117 @@ function Limits({ draft, isNew, onChange }: LimitsProps): JSX.Element {
       </FieldRow>
       <RunLimitFields brakes={draft.brakes} onChange={(brakes) => onChange({ brakes })} />
     </details>
+  );
+}
+
+/** The limits that stop an automation when nobody watches it. */
+function RunLimitFields({ brakes, onChange }: { brakes: RunLimitsDraft; onChange: (brakes: RunLimitsDraft) => void }): JSX.Element {
+  const field = (name: keyof RunLimitsDraft) => ({
+    value: brakes[name],
+    onChange: (value: string) => onChange({ ...brakes, [name]: value }),
+  });
+  return (
+    <>
+      <FieldRow>
+        <TextField label="Most runs per day (optional)" {...field("maxRunsPerDay")} input={{ type: "number", min: 1, required: false }} />
+        <TextField
+          label="Highest cost per day in credits (optional)"
+          {...field("maxCostPerDay")}
+          input={{ inputMode: "decimal", required: false }}
+        />
+      </FieldRow>
+      <FieldRow>
+        <TextField
+          label="Pause after this many failed runs in a row"
+          {...field("maxFailures")}
+          input={{ type: "number", min: 1, required: false, placeholder: String(LIMITS.automationFailures) }}
+        />
+      </FieldRow>
+    </>
+  );
+}
+
+interface PolicyFieldsProps {
+  readonly policy: PolicyDraft;
+  /** They decide on the defaults. */
+  readonly triggers: readonly AutomationTrigger[];
+  readonly onChange: (policy: PolicyDraft) => void;
+}
+
+/** What the agents of an automation may do. */
+function PolicyFields({ policy, triggers, onChange }: PolicyFieldsProps): JSX.Element {
+  const isExposed = triggers.some(({ type }) => type === "webhook" || type === "event");
+  return (
+    <section>
+      <h2>What may the agent do?</h2>
+      {isExposed && <p class="soft">Calls and events carry text of strangers, so the defaults are read-only.</p>}
+      <FieldRow>
+        <Choice
+          label="If it asks for permission"
+          value={policy.permissions}
+          choices={withDefault(PERMISSION_CHOICES, isExposed ? "reject" : "ask")}
+          onChange={(permissions) => onChange({ ...policy, permissions })}
+        />
+        <Choice
+          label="If it has a question"
+          value={policy.questions}
+          choices={withDefault(QUESTION_CHOICES, isExposed ? "dismiss" : "ask")}
+          onChange={(questions) => onChange({ ...policy, questions })}
+        />
+        <Choice
+          label="Git"
+          value={policy.git}
+          choices={withDefault(GIT_CHOICES, isExposed ? "read" : "write")}
+          onChange={(git) => onChange({ ...policy, git })}
+        />
+      </FieldRow>
+      <TextField
+        label="Only these hosts (optional)"
+        hint="Such as github.com, *.npmjs.org, or none. Needs a sandbox."
+        value={policy.hosts}
+        onChange={(hosts) => onChange({ ...policy, hosts })}
+        input={{ required: false, autocapitalize: "off", spellcheck: false }}
+      />
+    </section>
+  );
+}
+
+function withDefault<Value extends string>(names: Readonly<Record<Value, string>>, usual: NoInfer<Value>): [Value | "", string][] {
+  return [["", `Default (${names[usual]})`], ...entriesOf(names)];
+}
+
+/** Fields for the results at GitHub. */
+function GithubFields({ draft, onChange }: { draft: GithubDraft; onChange: (draft: GithubDraft) => void }): JSX.Element {
+  const field = (name: "labels" | "repository" | "number", label: string, hint: string, input: JSX.IntrinsicElements["input"] = {}) => (
+    <TextField
+      label={label}
+      hint={hint}
+      value={draft[name]}
+      onChange={(value) => onChange({ ...draft, [name]: value })}
+      input={{ required: false, ...input }}
+    />
+  );
+  const hasThread = draft.post !== "pullRequest";
+  return (
+    <>
+      <FieldRow>
+        <Choice
+          label="Post the answer at GitHub"
+          value={draft.post}
+          choices={entriesOf(GITHUB_POST_CHOICES)}
+          onChange={(post) => onChange({ ...draft, post })}
+        />
+        {hasThread && field("labels", "Labels that the agent may add (optional)", "Separated by commas, such as bug, question")}
+      </FieldRow>
+      {hasThread && enteredGithubField(draft).github !== undefined && (
+        <FieldRow>
+          {field("repository", "Only in this repository (optional)", "Such as acme/website")}
+          {field("number", "Issue or pull request (optional)", "Its number. By default the one that GitHub reports", {
+            type: "number",
+            min: 1,
+          })}
+        </FieldRow>
+      )}
+    </>
   );
 }

@@ -1,11 +1,13 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Automation } from "#sdk";
+import { CopyButton } from "../content/code-block.tsx";
 import { identity, may } from "../gateway/client.ts";
 import { nameInSentence } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { open, route } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
@@ -18,7 +20,6 @@ import { RunHistory } from "./run-history.tsx";
 import { RunNowButton } from "./run-now-button.tsx";
 import { triggerWords } from "./trigger-words.ts";
 import { useRunChanges } from "./use-run-changes.ts";
-import { WebhookAddress } from "./webhook-address.tsx";
 
 /** An automation with its next runs and its history. */
 export function AutomationPage(): JSX.Element {
@@ -127,6 +128,41 @@ function NextRuns({ automation: { id: automationId, nextRunAt } }: { automation:
         {value === null && problem === null && <Skeleton lines={2} />}
         {value !== null && (value.length === 0 ? <p class="soft">No run is planned.</p> : <PlannedTimes times={value} />)}
       </div>
+    </section>
+  );
+}
+
+interface WebhookAddressProps {
+  readonly automationId: string;
+  readonly url: string;
+  readonly onChanged: () => void;
+}
+
+/** The address that a service has to call. */
+function WebhookAddress({ automationId, url, onChanged }: WebhookAddressProps): JSX.Element {
+  const { run, isBusy, problem } = useAction();
+  const replace = async () => {
+    await requested(() => rest.automations.rotateUrl({ automationId }));
+    onChanged();
+  };
+  return (
+    <section>
+      <h2>Address for the service</h2>
+      <p class="soft">Enter it at the service that should start the automation. It contains a secret.</p>
+      <div class="webhook-address">
+        <input
+          class="input mono"
+          aria-label="Address for the service"
+          readOnly
+          value={url}
+          onFocus={({ currentTarget }) => currentTarget.select()}
+        />
+        <CopyButton content={url} label="Copy" variant="normal" />
+        <Button disabled={isBusy} onClick={() => run(replace)}>
+          Replace the address
+        </Button>
+      </div>
+      <Problem message={problem} />
     </section>
   );
 }

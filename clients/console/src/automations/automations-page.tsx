@@ -15,11 +15,12 @@ import { all, PAGE, useListed } from "../ui/use-lists.ts";
 import { chosenExample, EXAMPLES, type Example } from "./examples.ts";
 import { RunNowButton } from "./run-now-button.tsx";
 import { RunState } from "./run-state.tsx";
-import { formatUpcoming } from "./soon.ts";
 import { triggerWords } from "./trigger-words.ts";
 import { useRunChanges } from "./use-run-changes.ts";
 
 const DESCRIPTION = "Work that agents do by themselves: at a time, at an event, or when another service calls.";
+
+const MINUTE_MS = 60_000;
 
 /** All automations of the tenant. */
 export function AutomationsPage(): JSX.Element {
@@ -112,4 +113,22 @@ function AutomationRow({ automation, onStarted }: { automation: Automation; onSt
       <RunNowButton automation={automation} onStarted={onStarted} isSmall />
     </li>
   );
+}
+
+const upcomingDateFormat = new Intl.DateTimeFormat("en", {
+  weekday: "short",
+  day: "numeric",
+  month: "short",
+  hour: "2-digit",
+  minute: "2-digit",
+  hourCycle: "h23",
+});
+
+/** Formats a time that is to come: as a duration if it is within a day, otherwise as a date. @param now Unix milliseconds */
+function formatUpcoming(time: string, now = Date.now()): string {
+  const minutes = Math.round((Date.parse(time) - now) / MINUTE_MS);
+  if (minutes < 1) return "now";
+  if (minutes < 60) return `in ${minutes} min`;
+  if (minutes < 24 * 60) return `in ${Math.floor(minutes / 60)} h${minutes % 60 === 0 ? "" : ` ${minutes % 60} min`}`;
+  return `on ${upcomingDateFormat.format(Date.parse(time))}`;
 }

@@ -1,18 +1,21 @@
 import type {
   Automation,
   AutomationPatch,
+  AutomationPolicy,
   AutomationReport,
   AutomationSession,
   AutomationStep,
   AutomationTrigger,
   CatchUpPolicy,
+  GithubPostKind,
+  GithubResults,
   NewAutomation,
   OverlapPolicy,
   SettingValues,
 } from "#sdk";
-import { enteredRunLimits, NO_RUN_LIMITS, type RunLimitsDraft, runLimitsDraft } from "./brakes-draft.ts";
-import { enteredGithubField, type GithubDraft, githubDraft } from "./github-draft.ts";
-import { enteredPolicy, type PolicyDraft, policyDraft } from "./policy-draft.ts";
+
+/** The changes that remove all of them. */
+const NO_RUN_LIMITS = { maxFailures: null, maxRunsPerDay: null, maxCostPerDay: null } satisfies AutomationPatch;
 
 /** Start of a step: after all steps above, together with the step above, or after those that are named. */
 export type Start = "after" | "with" | readonly string[];
@@ -170,4 +173,81 @@ function stepDrafts(steps: readonly AutomationStep[]): StepDraft[] {
 
 function areSame(left: readonly string[], right: readonly string[]): boolean {
   return left.length === right.length && left.every((name) => right.includes(name));
+}
+
+type RunLimits = Pick<NewAutomation, "maxFailures" | "maxRunsPerDay" | "maxCostPerDay">;
+
+/** The limits that stop an automation, as the editor shows them. Empty where the automation has none. */
+export type RunLimitsDraft = Readonly<Record<keyof RunLimits, string>>;
+
+/** Returns the limits of an automation for the editor. Pure. */
+function runLimitsDraft({ maxFailures, maxRunsPerDay, maxCostPerDay = "" }: RunLimits): RunLimitsDraft {
+  return { maxFailures: String(maxFailures ?? ""), maxRunsPerDay: String(maxRunsPerDay ?? ""), maxCostPerDay };
+}
+
+/** Returns the limits that somebody has entered. Pure. */
+function enteredRunLimits({ maxFailures, maxRunsPerDay, maxCostPerDay }: RunLimitsDraft): RunLimits {
+  return {
+    ...(maxFailures === "" ? {} : { maxFailures: Number(maxFailures) }),
+    ...(maxRunsPerDay === "" ? {} : { maxRunsPerDay: Number(maxRunsPerDay) }),
+    ...(maxCostPerDay.trim() === "" ? {} : { maxCostPerDay: maxCostPerDay.trim() }),
+  };
+}
+
+/** A policy as the editor shows it. Texts are empty for the defaults. */
+export interface PolicyDraft {
+  readonly permissions: Required<AutomationPolicy>["permissions"] | "";
+  readonly questions: Required<AutomationPolicy>["questions"] | "";
+  readonly git: Required<AutomationPolicy>["git"] | "";
+  readonly hosts: string;
+}
+
+/** Returns a policy for the editor. Pure. */
+function policyDraft({ permissions, questions, git, hosts }: AutomationPolicy = {}): PolicyDraft {
+  return {
+    permissions: permissions ?? "",
+    questions: questions ?? "",
+    git: git ?? "",
+    hosts: hosts === undefined ? "" : hosts.join(", ") || "none",
+  };
+}
+
+/** Returns the policy for a request. Pure. */
+function enteredPolicy({ permissions, questions, git, hosts }: PolicyDraft): AutomationPolicy {
+  const entries = hosts.split(/[\s,]+/).filter((entry) => entry !== "");
+  return {
+    ...(permissions && { permissions }),
+    ...(questions && { questions }),
+    ...(git && { git }),
+    ...(entries.length > 0 && { hosts: entries }),
+  };
+}
+
+/** Results at GitHub, as the editor shows them. Texts are empty where it has nothing. */
+export interface GithubDraft {
+  readonly post: GithubPostKind | "";
+  /** Separated by commas. */
+  readonly labels: string;
+  readonly repository: string;
+  readonly number: string;
+}
+
+/** Pure. */
+function githubDraft({ post, labels = [], repository = "", number }: GithubResults = {}): GithubDraft {
+  return { post: post ?? "", labels: labels.join(", "), repository, number: String(number ?? "") };
+}
+
+/** Returns the field of a request; none if nothing is posted. Leaves out what the editor hides. Pure. */
+export function enteredGithubField({ post, repository, number, ...draft }: GithubDraft): { github?: GithubResults } {
+  if (post === "pullRequest") return { github: { post } };
+  const labels = draft.labels.split(",").flatMap((label) => label.trim() || []);
+  if (post === "" && labels.length === 0) return {};
+  return {
+    github: {
+      ...(post !== "" && { post }),
+      ...(labels.length > 0 && { labels }),
+      ...(repository.trim() !== "" && { repository: repository.trim() }),
+      ...(number !== "" && { number: Number(number) }),
+    },
+  };
 }

@@ -9,9 +9,8 @@ import { Failure } from "../ui/failure.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { CancelRunButton } from "./cancel-run-button.tsx";
 import { GithubOutcome } from "./github-outcome.tsx";
-import { RetryRunButton } from "./retry-run-button.tsx";
+import { CancelRunButton, RetryRunButton } from "./run-buttons.tsx";
 import { HOLD_REASONS, RunState } from "./run-state.tsx";
 import { isOpen } from "./use-run-changes.ts";
 

@@ -1,21 +1,23 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
+import { useId, useState } from "preact/hooks";
 import type { RecordedRun, RecordedStep, StepStatus } from "#sdk";
 import { Markdown } from "../content/markdown.tsx";
 import { may } from "../gateway/client.ts";
 import { nameInSentence } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
+import { announce } from "../page/announce.ts";
 import { clockTime, duration } from "../page/format.ts";
 import { open, route } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
+import { Problem, useAction } from "../ui/form.tsx";
 import { Link } from "../ui/link.tsx";
+import { requested } from "../ui/requested.ts";
 import { Dot, Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { CancelRunButton } from "./cancel-run-button.tsx";
-import { DecisionForm } from "./decision-form.tsx";
 import { GithubOutcome } from "./github-outcome.tsx";
-import { RetryRunButton } from "./retry-run-button.tsx";
+import { CancelRunButton, RetryRunButton } from "./run-buttons.tsx";
 import { HOLD_REASONS, RunState } from "./run-state.tsx";
 import { isOpen, useRunChanges } from "./use-run-changes.ts";
 
@@ -158,4 +160,50 @@ function stepStateText({ type, status, decidedBy }: RecordedStep): string {
   const state = type === "approval" && status === "succeeded" ? "Approved" : STEP_STATUSES[status];
   if (decidedBy !== undefined) return `${state} by ${nameInSentence(decidedBy)}`;
   return type === "approval" && status === "rejected" ? "Nobody decided in time" : state;
+}
+
+/** Lets a person decide whether a run continues. */
+function DecisionForm({ runId, step, onDecided }: { runId: string; step: RecordedStep; onDecided: () => void }): JSX.Element {
+  const id = useId();
+  const [comment, setComment] = useState("");
+  const { run, isBusy, problem } = useAction();
+  if (!may("automation:write")) return <p class="soft">You may not decide this.</p>;
+  const decide = (approved: boolean) =>
+    run(async () => {
+      await requested(() => rest.automationRunSteps.decide({ runId, step: step.name, body: { approved, comment } }));
+      announce(approved ? "Approved. The run continues." : "Rejected.");
+      onDecided();
+    });
+  return (
+    <form
+      class="decision"
+      onSubmit={(event) => {
+        event.preventDefault();
+        decide(true);
+      }}
+    >
+      <div class="field">
+        <label for={id}>Comment for the next steps (optional)</label>
+        <textarea
+          id={id}
+          class="input"
+          dir="auto"
+          rows={2}
+          maxLength={10_000}
+          value={comment}
+          onInput={({ currentTarget }) => setComment(currentTarget.value)}
+        />
+      </div>
+      <Problem message={problem} />
+      <div class="options">
+        <Button type="submit" variant="primary" disabled={isBusy}>
+          Approve
+        </Button>
+        <Button disabled={isBusy} onClick={() => decide(false)}>
+          Reject
+        </Button>
+        {step.decideUntil !== undefined && <span class="soft">Until {clockTime(Date.parse(step.decideUntil))}</span>}
+      </div>
+    </form>
+  );
 }

@@ -1,10 +1,13 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
-import type { ActiveHours, AutomationTrigger, EventTrigger, IntervalTrigger, WebhookTrigger } from "#sdk";
+import { useEffect, useState } from "preact/hooks";
+import type { ActiveHours, AutomationTrigger, EventTrigger, IntervalTrigger, WebhookCondition, WebhookTrigger } from "#sdk";
+import { rest } from "../gateway/rest.ts";
 import { Button } from "../ui/button.tsx";
 import { Choice, FieldRow, TextField } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";
-import { ConditionFields } from "./condition-fields.tsx";
+import { requested } from "../ui/requested.ts";
+import { useLoaded } from "../ui/use-loaded.ts";
+import { PlannedTimes } from "./planned-times.tsx";
 import { DaysField, ScheduleFields, TimeField, ZoneChoice } from "./schedule-fields.tsx";
 import { WEEKDAYS } from "./simple-schedule.ts";
 import { OWN_ZONE, SCHEME_NAMES, triggerWords } from "./trigger-words.ts";
@@ -28,6 +31,9 @@ const NEW: Readonly<Record<AutomationTrigger["type"], AutomationTrigger>> = {
   webhook: { type: "webhook", scheme: "none" },
 };
 const HOURS: ActiveHours = { from: "08:00", to: "18:00", timeZone: OWN_ZONE };
+
+/** Delay after the last change before the times are loaded, in ms. */
+const NEXT_RUNS_DELAY_MS = 250;
 
 interface TriggersFieldProps {
   readonly triggers: readonly AutomationTrigger[];
@@ -188,4 +194,97 @@ function WebhookFields({ trigger, onChange, secret, onSecret, hasSecret }: Webho
       <p class="soft hint">You get the address for the service when you have saved.</p>
     </>
   );
+}
+
+interface ConditionFieldsProps {
+  readonly trigger: WebhookTrigger;
+  readonly onChange: (trigger: WebhookTrigger) => void;
+}
+
+/** Conditions that the calls of a service have to meet. */
+function ConditionFields({ trigger, onChange }: ConditionFieldsProps): JSX.Element {
+  const { conditions = [], ...others } = trigger;
+  const set = (next: readonly WebhookCondition[]) => onChange(next.length === 0 ? others : { ...others, conditions: [...next] });
+  return (
+    <>
+      {conditions.map((condition, index) => (
+        <ConditionRow
+          key={index}
+          condition={condition}
+          onChange={(next) => set(conditions.with(index, next))}
+          onRemove={() => set(conditions.filter((_, other) => other !== index))}
+        />
+      ))}
+      <p class="list-actions">
+        <Button size="small" onClick={() => set([...conditions, { field: "body.action", values: [""] }])}>
+          <Icon name="plus" size={14} />
+          Only for some calls
+        </Button>
+      </p>
+    </>
+  );
+}
+
+interface ConditionRowProps {
+  readonly condition: WebhookCondition;
+  readonly onChange: (condition: WebhookCondition) => void;
+  readonly onRemove: () => void;
+}
+
+function ConditionRow({ condition, onChange, onRemove }: ConditionRowProps): JSX.Element {
+  const [typed, setTyped] = useState("");
+  const change = (value: string) => {
+    setTyped(value);
+    onChange({ ...condition, values: valuesIn(value) });
+  };
+  // The text as the person types it, with its spaces and commas, unless this row now shows another condition.
+  const isTyped = valuesIn(typed).join() === condition.values.join();
+  const plain = { autocapitalize: "off", spellcheck: false } as const;
+  return (
+    <FieldRow>
+      <TextField
+        label="If this field"
+        value={condition.field}
+        hint="Such as body.action"
+        onChange={(field) => onChange({ ...condition, field })}
+        input={plain}
+      />
+      <TextField label="is one of" value={isTyped ? typed : condition.values.join(", ")} onChange={change} input={plain} />
+      <Button variant="icon" aria-label={`Remove the condition for ${condition.field}`} onClick={onRemove}>
+        <Icon name="close" />
+      </Button>
+    </FieldRow>
+  );
+}
+
+function valuesIn(text: string): string[] {
+  return text.split(",").map((value) => value.trim());
+}
+
+/** The times at which triggers would start runs, or the reason why they cannot. They follow each change. */
+export function NextRuns({ triggers }: { triggers: readonly AutomationTrigger[] }): JSX.Element | null {
+  const timed = triggers.filter(({ type }) => type === "schedule" || type === "interval");
+  const wanted = useSettled(JSON.stringify(timed));
+  const { value, problem } = useLoaded(async () => {
+    const current = JSON.parse(wanted) as AutomationTrigger[];
+    return current.length === 0 ? [] : requested(async () => (await rest.automations.preview({ body: { triggers: current } })).body.items);
+  }, [wanted]);
+  if (timed.length === 0) return null;
+  return (
+    <div class="next-runs" role="status">
+      <h3>Next runs</h3>
+      {problem !== null && <p class="bad">{problem.message}</p>}
+      {problem === null && value !== null && (value.length === 0 ? <p class="soft">No run is planned.</p> : <PlannedTimes times={value} />)}
+    </div>
+  );
+}
+
+/** Returns a value once it has stopped changing. */
+function useSettled(value: string): string {
+  const [settled, setSettled] = useState(value);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(value), NEXT_RUNS_DELAY_MS);
+    return () => clearTimeout(timer);
+  }, [value]);
+  return settled;
 }

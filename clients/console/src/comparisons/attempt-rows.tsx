@@ -1,9 +1,10 @@
 import type { JSX } from "preact";
 import type { Attempt, Comparison, TestRun } from "#sdk";
-import { describeTestRun, describeVerdict } from "#sdk/view";
+import { describeTestChanges, describeTestRun, describeVerdict } from "#sdk/view";
 import { summaryOfOthers } from "../composer/main-settings.ts";
 import { offers } from "../composer/task-choices.ts";
 import { Counts } from "../content/counts.tsx";
+import { visibleText } from "../content/visible-text.tsx";
 import { may } from "../gateway/client.ts";
 import { isActive } from "../gateway/open-comparisons.ts";
 import { counted, duration } from "../page/format.ts";
@@ -12,7 +13,6 @@ import { entriesOf } from "../ui/fields.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { usageCost } from "../usage/usage-cost.ts";
-import { ChangedTests } from "./changed-tests.tsx";
 import { attemptName, isUnfinished, testsName } from "./comparison-state.ts";
 import { TestResult } from "./test-result.tsx";
 
@@ -27,6 +27,9 @@ const ATTEMPT_STATES = {
   failed: "Failed",
   stopped: "Stopped",
 };
+
+/** Number of tests and files that are named. The link opens all of them. */
+const MAX_CHANGED_TEST_NAMES = 5;
 
 /** A dialog that a row opens. */
 export type AttemptTask =
@@ -165,5 +168,28 @@ function Findings({ comparison, attempt, width, onTask }: AttemptRowsProps): JSX
         </p>
       )}
     </td>
+  );
+}
+
+/** The existing tests that an attempt has deleted, skipped or changed. */
+function ChangedTests({ comparisonId, attempt }: { comparisonId: string; attempt: Attempt }): JSX.Element | null {
+  const changes = (attempt.testChanges ?? []).filter((change) => describeTestChanges([change]).tone !== "neutral");
+  if (changes.length === 0) return null;
+  const { text: summary, tone } = describeTestChanges(changes);
+  const names = changes.flatMap(({ path, removedTests, skippedTests }) => {
+    const tests = [...removedTests, ...skippedTests];
+    return tests.length === 0 ? [path] : tests.map((name) => `“${name}”`);
+  });
+  return (
+    <Link
+      to={{ page: "comparison", comparisonId, from: "base", to: attempt.sessionId }}
+      class={`test-result ${tone === "bad" ? "bad" : "caution"}`}
+    >
+      <Icon name="alert" size={14} />
+      <span>
+        <strong>{summary}:</strong> {visibleText(names.slice(0, MAX_CHANGED_TEST_NAMES).join(", "))}{" "}
+        {names.length > MAX_CHANGED_TEST_NAMES && `and ${names.length - MAX_CHANGED_TEST_NAMES} more`}
+      </span>
+    </Link>
   );
 }

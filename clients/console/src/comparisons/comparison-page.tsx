@@ -1,7 +1,8 @@
 import type { JSX } from "preact";
-import { useEffect } from "preact/hooks";
-import type { Comparison } from "#sdk";
-import { may } from "../gateway/client.ts";
+import { useEffect, useState } from "preact/hooks";
+import { type Comparison, GatewayError, type TestRun } from "#sdk";
+import { describeTestRun } from "#sdk/view";
+import { connection, may } from "../gateway/client.ts";
 import { hasFailed, isActive, reloadComparisons } from "../gateway/open-comparisons.ts";
 import { openSession } from "../gateway/open-session.ts";
 import { rest } from "../gateway/rest.ts";
@@ -16,11 +17,16 @@ import { Problem, useAction } from "../ui/form.tsx";
 import { lazy } from "../ui/later.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
+import { useDialog } from "../ui/use-dialog.ts";
+import type { Loaded } from "../ui/use-loaded.ts";
 import { ComparisonCard } from "./comparison-card.tsx";
 import { runsOf, STATE_NAMES } from "./comparison-state.ts";
-import { RunMatrix } from "./run-matrix.tsx";
+import { OutputDialog } from "./output-dialog.tsx";
 import { TestCommandHint } from "./test-command-hint.tsx";
-import { useRefreshed } from "./use-refreshed.ts";
+import { TestResult } from "./test-result.tsx";
+
+/** Pause between two requests while something runs, in ms. */
+const ACTIVE_REFRESH_MS = 1000;
 
 const AttemptChanges = lazy(async () => (await import("./attempt-changes.tsx")).AttemptChanges);
 
@@ -102,4 +108,79 @@ function Results({ comparison, onChange }: { comparison: Comparison; onChange: (
       </details>
     </div>
   );
+}
+
+/** The result of each combination of code and tests. */
+function RunMatrix({ comparison }: { comparison: Comparison }): JSX.Element {
+  const { task: opened, show, close } = useDialog<TestRun>();
+  const { base, attempts } = comparison;
+  const sides = [{ ...base, sessionId: "base", name: "Before the change" }, ...attempts];
+  return (
+    <section>
+      <h2>All test runs</h2>
+      <p class="soft">Each row's code with each column's tests. Choose a result to read its output.</p>
+      <div class="card comparison-scroller">
+        <table class="comparison-table" aria-label="All test runs">
+          <thead>
+            <tr>
+              <th scope="col">Code</th>
+              <th scope="col">Existing tests</th>
+              {attempts.map(({ sessionId, name }) => (
+                <th key={sessionId} scope="col">
+                  Tests of {name}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {sides.map(({ sessionId, name, tests }) => (
+              <tr key={sessionId}>
+                <th scope="row">{name}</th>
+                {sides.map(({ sessionId: side }) => {
+                  const run = tests.find(({ of }) => of === side);
+                  return (
+                    <td key={side}>{run === undefined ? "–" : <TestResult label={describeTestRun(run)} onOpen={() => show(run)} />}</td>
+                  );
+                })}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+      {opened !== null && <OutputDialog comparison={comparison} runs={[opened]} onClose={close} />}
+    </section>
+  );
+}
+
+/** Keeps a value up to date while the page is visible. After a temporary failure it returns the last value with the problem. */
+function useRefreshed<Value>(
+  load: () => Promise<Value>,
+  isActive: (value: Value) => boolean,
+): Loaded<Value> & { readonly reload: () => void } {
+  const [state, setState] = useState<Loaded<Value>>({ value: null, problem: null });
+  const [reloads, setReloads] = useState(0);
+  const reload = () => setReloads((count) => count + 1);
+  const isConnected = connection.value === "open";
+  useEffect(() => {
+    let isCurrent = true;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const show = (next: Loaded<Value>) => {
+      if (!isCurrent) return;
+      setState(next);
+      if (next.value !== null && isActive(next.value)) timer = setTimeout(reload, ACTIVE_REFRESH_MS);
+    };
+    if (isConnected && !document.hidden) {
+      load().then(
+        (value) => show({ value, problem: null }),
+        (problem: Error) => show({ value: problem instanceof GatewayError && !problem.retryable ? null : state.value, problem }),
+      );
+    }
+    document.addEventListener("visibilitychange", reload);
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+      document.removeEventListener("visibilitychange", reload);
+    };
+  }, [reloads, isConnected]);
+  return { ...state, reload };
 }

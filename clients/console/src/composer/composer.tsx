@@ -1,19 +1,20 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useRef, useState } from "preact/hooks";
 import type { AgentCommand, Attachment } from "#sdk";
-import { attach, detach, filesOf } from "../gateway/attachments.ts";
+import { type AttachedFile, attach, attachmentsOf, detach, filesOf, release, retryFailed } from "../gateway/attachments.ts";
 import { connection } from "../gateway/client.ts";
-import { messageOf } from "../page/drafts.ts";
+import { joined, messageOf } from "../page/drafts.ts";
+import { bytes } from "../page/format.ts";
 import { preferences } from "../page/preferences.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Key } from "../ui/key.tsx";
+import { Dot } from "../ui/status.tsx";
 import { Switch } from "../ui/switch.tsx";
-import { FileChip } from "./file-chip.tsx";
+import { useLoaded } from "../ui/use-loaded.ts";
 import type { FindFiles } from "./find-files.ts";
 import { MessageField } from "./message-field.tsx";
-import { MAX_PROMPT_LENGTH, meantBy, textFile } from "./message-text.ts";
-import { sendDraft } from "./send-draft.ts";
+import { MAX_PROMPT_LENGTH, meantBy, overflowPrompt, textFile, trimDraft } from "./message-text.ts";
 
 /** When a message reaches an agent that works: at once as guidance, or as the next turn. */
 export type DeliveryMode = "now" | "next";
@@ -192,4 +193,76 @@ export function Composer({
       </div>
     </form>
   );
+}
+
+interface FileChipProps {
+  readonly attached: AttachedFile;
+  /** Whether the message is on its way. The file cannot be removed then. */
+  readonly isSending: boolean;
+  readonly onRemove: () => void;
+}
+
+/** A file that goes with the next message, and the state of its upload. */
+function FileChip({ attached, isSending, onRemove }: FileChipProps): JSX.Element {
+  const { name, size, uploaded, preview } = attached;
+  const { value, problem } = useLoaded(() => uploaded, [uploaded]);
+  return (
+    <li class="file-chip">
+      {preview === null ? <Icon name="file" /> : <img src={preview} alt="" />}
+      <span class="cut">{name}</span>
+      {problem !== null && <span class="bad">{problem.message}</span>}
+      {problem === null && size !== null && <span class="soft">{bytes(size)}</span>}
+      {value === null && problem === null && (
+        <>
+          <Dot state="working" />
+          <span class="unseen">Uploading …</span>
+        </>
+      )}
+      <Button variant="plain" aria-label={`Remove ${name}`} disabled={isSending} onClick={onRemove}>
+        <Icon name="close" size={14} />
+      </Button>
+    </li>
+  );
+}
+
+/**
+ * Sends the text and the files of a draft. If that fails, they are the draft again, and the reason is in its `problem`.
+ *
+ * @param hasContent whether `send` adds something, so that the text may be empty
+ */
+async function sendDraft(
+  id: string,
+  hasContent: boolean,
+  send: (text: string, attachments: readonly Attachment[]) => Promise<unknown>,
+): Promise<void> {
+  const { draft, sending, problem } = messageOf(id);
+  const files = filesOf(id);
+  const text = trimDraft(draft.value);
+  if ((text === "" && files.value.length === 0 && !hasContent) || sending.value !== null) return;
+  const sent = retryFailed(files.value);
+  files.value = sent;
+  // Text also arrives without a paste: by a drop, or from the clipboard of a phone's keyboard.
+  const overflow = text.length > MAX_PROMPT_LENGTH ? attach([textFile(text, "message", sent)]) : [];
+  const written = overflow[0] === undefined ? text : overflowPrompt(text, overflow[0].name);
+  const prompt = written === "" && !hasContent ? promptForFiles(sent.map(({ name }) => name)) : written;
+  sending.value = text;
+  problem.value = null;
+  draft.value = "";
+  try {
+    await send(prompt, await attachmentsOf([...sent, ...overflow]));
+    // The person may have added others in the meantime.
+    files.value = files.value.filter((file) => !sent.includes(file));
+    sent.forEach(release);
+  } catch (error) {
+    detach(overflow);
+    problem.value = (error as Error).message;
+    draft.value = joined(text, draft.value);
+  } finally {
+    sending.value = null;
+  }
+}
+
+/** Returns the prompt of a message that has only files. */
+function promptForFiles(names: readonly string[]): string {
+  return `See the attached ${names.length === 1 ? "file" : "files"}: ${names.join(", ")}`;
 }

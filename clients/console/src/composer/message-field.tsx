@@ -4,10 +4,15 @@ import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { AgentCommand } from "#sdk";
 import { connection } from "../gateway/client.ts";
 import { isSubmitKey } from "../page/keyboard.ts";
-import { type Completion, CompletionList } from "./completion-list.tsx";
 import type { FindFiles } from "./find-files.ts";
 import { mentionAt, mentionOf, splitAtMentions } from "./mentions.ts";
-import { useFileMatches } from "./use-file-matches.ts";
+
+/** Height that the list needs below the text field, in pixels. With less, it opens on the side with more room. */
+const COMPLETION_LIST_HEIGHT = 260;
+
+const NO_FILE_MATCHES: FileMatches = { query: null, paths: [], note: null };
+/** Time without a key after which the search begins, in ms. */
+const FILE_SEARCH_DELAY_MS = 50;
 
 interface MessageFieldProps {
   readonly draft: Signal<string>;
@@ -178,4 +183,108 @@ function fitHeight(field: HTMLTextAreaElement | null): void {
   field.style.height = "auto";
   field.style.height = `${field.scrollHeight}px`;
   frame.style.minHeight = "";
+}
+
+/** A command or a file that completes what is being typed. */
+interface Completion {
+  readonly name: string;
+  /** Shown after the name. */
+  readonly hint?: string | undefined;
+  readonly description: string;
+  /** Text that replaces what was typed. */
+  readonly replacement: string;
+}
+
+interface CompletionListProps {
+  readonly id: string;
+  readonly label: string;
+  readonly completions: readonly Completion[];
+  /** Index of the completion that Enter takes. */
+  readonly active: number;
+  readonly note: string | null;
+  readonly onChoose: (completion: Completion) => void;
+}
+
+/** Completions beside the text field. */
+function CompletionList({ id, label, completions, active, note, onChoose }: CompletionListProps): JSX.Element {
+  const frame = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const { top = 0, bottom = 0 } = frame.current?.parentElement?.getBoundingClientRect() ?? {};
+    frame.current?.toggleAttribute("data-below", innerHeight - bottom > Math.min(COMPLETION_LIST_HEIGHT, top));
+  }, []);
+  useLayoutEffect(() => {
+    document.getElementById(`${id}-${active}`)?.scrollIntoView({ block: "nearest" });
+  }, [active, completions[0]?.replacement]);
+  return (
+    <div ref={frame} class="completions">
+      {completions.length > 0 && (
+        <div id={id} role="listbox" aria-label={label} tabIndex={0} onMouseDown={(event) => event.preventDefault()}>
+          {completions.map((completion, index) => (
+            // biome-ignore lint/a11y/useFocusableInteractive: the focus stays in the text field, which names the active option
+            // biome-ignore lint/a11y/useKeyWithClickEvents: the text field handles the keys
+            <div
+              key={completion.replacement}
+              id={`${id}-${index}`}
+              role="option"
+              aria-selected={index === active}
+              onClick={() => onChoose(completion)}
+            >
+              <span class="mono cut">
+                {completion.name} {completion.hint !== undefined && <span class="soft">{completion.hint}</span>}
+              </span>
+              <span class="soft cut">{completion.description}</span>
+            </div>
+          ))}
+        </div>
+      )}
+      {note !== null && (
+        <p class="soft" role="status">
+          {note}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** Result of a search for files. */
+interface FileMatches {
+  readonly query: string | null;
+  readonly paths: readonly string[];
+  /** Explains missing paths; null if there is nothing to explain. */
+  readonly note: string | null;
+  readonly hasFailed?: boolean;
+}
+
+/** Returns the files for a query. Until they are known, it returns those of the query before. */
+function useFileMatches(find: FindFiles | undefined, query: string | null): FileMatches {
+  const [matches, setMatches] = useState(NO_FILE_MATCHES);
+  useLayoutEffect(() => {
+    if (find === undefined || query === null) return setMatches(NO_FILE_MATCHES);
+    const search = new AbortController();
+    const timer = setTimeout(async () => {
+      const found = await findFileMatches(find, query, search.signal);
+      if (!search.signal.aborted) setMatches(found);
+    }, FILE_SEARCH_DELAY_MS);
+    return () => {
+      clearTimeout(timer);
+      search.abort();
+    };
+  }, [query]);
+  return query === null ? NO_FILE_MATCHES : matches;
+}
+
+async function findFileMatches(find: FindFiles, query: string, signal: AbortSignal): Promise<FileMatches> {
+  try {
+    const found = await find(query, signal);
+    if (found === null) return { ...NO_FILE_MATCHES, query };
+    // A folder that was chosen lists its content.
+    const paths = found.paths.filter((path) => path !== query || !path.endsWith("/"));
+    return {
+      query,
+      paths,
+      note: found.incomplete ? "There are too many files to search all of them." : paths.length === 0 ? "No file matches." : null,
+    };
+  } catch (error) {
+    return { query, paths: [], note: `Files cannot be searched. ${(error as Error).message}`, hasFailed: true };
+  }
 }

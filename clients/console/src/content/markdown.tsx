@@ -1,17 +1,21 @@
+import "../styles/markdown.css";
+import Info from "lucide/dist/esm/icons/info.mjs";
+import Lightbulb from "lucide/dist/esm/icons/lightbulb.mjs";
+import Megaphone from "lucide/dist/esm/icons/megaphone.mjs";
+import OctagonAlert from "lucide/dist/esm/icons/octagon-exclamation-point.mjs";
+import TriangleAlert from "lucide/dist/esm/icons/triangle-exclamation-point.mjs";
 import type { Token, Tokens } from "marked";
-import type { ComponentChildren, JSX } from "preact";
-import { useMemo, useRef } from "preact/hooks";
+import { type ComponentChildren, createContext, type JSX } from "preact";
+import { useContext, useMemo, useRef } from "preact/hooks";
+import { Drawing } from "../ui/icon.tsx";
 import { memo } from "../ui/memo.ts";
-import { Alert } from "./alert.tsx";
 import { CodeBlock } from "./code-block.tsx";
 import { Diagram } from "./diagram.tsx";
 import { withoutEntities } from "./entities.ts";
-import { Footnote, FootnoteLabels, FootnoteReference } from "./footnotes.tsx";
 import { Formula } from "./formula.tsx";
 import { type Blocks, footnotesOf, readMarkdown } from "./markdown-blocks.ts";
 import type { AlertToken, FootnoteToken, FormulaToken } from "./markdown-lexer.ts";
-import { MarkdownImage, MarkdownLink, type Origin, OriginContext } from "./markdown-link.tsx";
-import "../styles/markdown.css";
+import { jump, MarkdownImage, MarkdownLink, type Origin, OriginContext } from "./markdown-link.tsx";
 
 const FRONT_MATTER = /^---\r?\n([\w-]+:.*?)\r?\n---(?=\r?\n|$)/s;
 /** Code that names a line of a file in a folder, such as `src/cart.js:33`. */
@@ -19,6 +23,40 @@ const POSITION = /^[^\s:*]*\/[^\s:*/]+\.[a-z]\w*:\d+(?:[:-]\d+)?$/i;
 /** Code that is the address of a server in the session. */
 const LOCAL_URL = /^http:\/\/(?:localhost|127\.0\.0\.1):\d+(?:\/\S*)?$/;
 const LINE_BREAK = /^<br ?\/?>$/i;
+
+const ALERT_TITLES = { note: "Note", tip: "Tip", important: "Important", warning: "Warning", caution: "Caution" };
+
+const ALERT_ICONS = { note: Info, tip: Lightbulb, important: Megaphone, warning: TriangleAlert, caution: OctagonAlert };
+
+/** Labels of the footnotes of a text, in the order of their numbers. */
+const FootnoteLabels = createContext<readonly string[]>([]);
+
+/** The number of a footnote. Without such a footnote it is text, for example the `[^a-z]` of a regular expression. */
+function FootnoteReference({ token: { label, raw } }: { token: FootnoteToken }): JSX.Element {
+  const number = useContext(FootnoteLabels).indexOf(label) + 1;
+  if (number === 0) return <>{raw}</>;
+  const open = (event: MouseEvent) => jump(event, ({ dataset }) => dataset["footnote"] === label);
+  return (
+    <sup class="footnote-reference">
+      <a href={`#footnote-${number}`} data-reference={label} aria-label={`Footnote ${number}`} onClick={open}>
+        {number}
+      </a>
+    </sup>
+  );
+}
+
+/** An item of the list of footnotes, with a link back to its first reference. */
+function Footnote({ label, number, children }: { label: string; number: number; children: ComponentChildren }): JSX.Element {
+  const back = (event: MouseEvent) => jump(event, ({ dataset }) => dataset["reference"] === label);
+  return (
+    <li data-footnote={label}>
+      {children}{" "}
+      <a href={`#reference-${number}`} aria-label={`Back to reference ${number}`} onClick={back}>
+        ↩︎
+      </a>
+    </li>
+  );
+}
 
 /** Markdown as elements. No text becomes HTML, so there is nothing to sanitise. */
 export const Markdown = memo(({ text, sessionId, path }: Origin & { text: string }) => {
@@ -188,4 +226,17 @@ function link({ type, href, title, tokens, text }: Tokens.Link | Tokens.Image): 
   const properties = { address: withoutEntities(href), title: title || undefined };
   if (type === "image") return <MarkdownImage {...properties} description={withoutEntities(text)} />;
   return <MarkdownLink {...properties}>{tokens.length > 0 ? inline(tokens) : properties.address}</MarkdownLink>;
+}
+
+/** A note or a warning within a text. */
+function Alert({ kind, children }: { kind: AlertToken["kind"]; children: ComponentChildren }): JSX.Element {
+  return (
+    <div class={`prose-alert prose-${kind}`} role="note">
+      <strong>
+        <Drawing node={ALERT_ICONS[kind]} size={16} />
+        {ALERT_TITLES[kind]}
+      </strong>
+      {children}
+    </div>
+  );
 }

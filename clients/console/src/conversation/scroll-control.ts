@@ -1,6 +1,5 @@
-import { distanceToEnd, isBackAtEnd, isMovedUp, NEAR, type ScrollState } from "./following.ts";
 import { placeIn, type ReadingPlace, returnTo } from "./reading-place.ts";
-import { scrollsUp } from "./scrolls-up.ts";
+import { distanceToEnd, isBackAtEnd, isMovedUp, NEAR, type ScrollState, scrollsUp } from "./scroll-state.ts";
 
 export interface ScrollListeners {
   /** Called when the reader comes near the start, or is still there when the content has changed. */

@@ -10,6 +10,7 @@ import { deliverySlot, isWide } from "../page/layout.ts";
 import { attempt } from "../page/problems.ts";
 import { open } from "../page/router.ts";
 import type { Route } from "../page/routes.ts";
+import { saveFile } from "../page/save-file.ts";
 import type { PaneState } from "../pane/use-pane.ts";
 import { Button } from "../ui/button.tsx";
 import { EditField } from "../ui/edit-field.tsx";
@@ -17,7 +18,6 @@ import { Icon } from "../ui/icon.tsx";
 import { Lazy } from "../ui/later.tsx";
 import { Link } from "../ui/link.tsx";
 import { Menu, MenuItem } from "../ui/menu.tsx";
-import { saveExport } from "./export.ts";
 import { hasRepository, RepositoryLine } from "./repository-parts.ts";
 import { Elapsed } from "./turn.tsx";
 
@@ -133,4 +133,11 @@ async function remove({ id, name }: Session): Promise<void> {
   if (!confirm(`Delete “${name}” with its conversation and files? This cannot be undone.`)) return;
   await client.deleteSession({ sessionId: id });
   open({ page: "home" }, true);
+}
+
+/** Saves the conversation of a session as a Markdown file. */
+async function saveExport({ id, name }: Session): Promise<void> {
+  const { rest } = await import("../gateway/rest.ts");
+  const { body } = await rest.sessions.export({ sessionId: id, format: "markdown" });
+  saveFile(await body.blob(), `${name.replaceAll(/[/\\:*?"<>|]/g, " ")}.md`);
 }

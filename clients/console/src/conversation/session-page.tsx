@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
-import { useEffect, useMemo, useRef } from "preact/hooks";
-import { GatewayError, type TurnStarted } from "#sdk";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { type ContextSize, GatewayError, type TurnStarted } from "#sdk";
 import type { SessionView, TurnView } from "#sdk/view";
 import { comparedTurn } from "../comparisons/compared-turn.ts";
 import { AgentControls } from "../composer/agent-controls.tsx";
@@ -16,7 +16,7 @@ import { rewinding } from "../gateway/rewinding.ts";
 import { runAgain } from "../gateway/run-again.ts";
 import { sessions } from "../gateway/sessions.ts";
 import { announce } from "../page/announce.ts";
-import { duration } from "../page/format.ts";
+import { counted, duration, number, percent } from "../page/format.ts";
 import { paneWidth } from "../page/layout.ts";
 import { attempt } from "../page/problems.ts";
 import { isStepping, open } from "../page/router.ts";
@@ -34,14 +34,15 @@ import { Failure } from "../ui/failure.tsx";
 import { lazy } from "../ui/later.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
-import { ContextMeter } from "./context-meter.tsx";
 import { QueueList } from "./queue-list.tsx";
 import { hasRepository, RepositoryNotes, WorkspaceLines } from "./repository-parts.ts";
 import { RequestDock } from "./request-dock.tsx";
 import { Scroller } from "./scroller.tsx";
 import { SessionHeader } from "./session-header.tsx";
 import { Turn } from "./turn.tsx";
-import { useShownTurn } from "./use-shown-turn.ts";
+
+/** Share of the context from which on the meter draws attention. Agents compact the conversation soon after. */
+const CONTEXT_NEARLY_FULL = 0.8;
 
 const PersonalNote = lazy(async () => (await import("../composer/personal-note.tsx")).PersonalNote);
 const CompareTurn = lazy(async () => (await import("../comparisons/compare-turn.tsx")).CompareTurn, true);
@@ -294,4 +295,45 @@ function moveToTurn(step: 1 | -1): void {
   const target = turns[Math.max(0, current + step)];
   target?.scrollIntoView({ block: "start" });
   target?.querySelector("h2")?.focus({ preventScroll: true });
+}
+
+/**
+ * Loads earlier turns until the one that the address names is there.
+ *
+ * @returns the ID of its heading once it is; else null
+ */
+function useShownTurn(opened: OpenSession, view: SessionView, turnId: string | undefined): string | null {
+  const [reached, setReached] = useState<string | null>(null);
+  const isLoaded = view.turns.some(({ id }) => id === turnId);
+  const canLoad = !opened.isLoadingEarlier.value && opened.earlierProblem.value === null;
+  useEffect(() => {
+    if (turnId === undefined || reached === turnId) return;
+    opened.isFollowed = false;
+    if (isLoaded) setReached(turnId);
+    else if (canLoad) void opened.loadEarlier();
+  }, [turnId, isLoaded, canLoad, view.firstSeq]);
+  return reached === turnId ? `turn-${turnId}` : null;
+}
+
+/** A ring that fills with the agent's context. */
+function ContextMeter({ context: { used, size } }: { context: ContextSize }): JSX.Element {
+  const share = Math.min(1, used / size);
+  const tokens = `${number(used)} of ${counted(size, "token")}`;
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: a meter element cannot be drawn as a ring
+    <span
+      class={`context-meter ${share >= CONTEXT_NEARLY_FULL ? "nearly-full" : ""}`}
+      role="meter"
+      aria-label="Context"
+      aria-valuenow={Math.round(share * 100)}
+      aria-valuetext={tokens}
+      title={`Context: ${tokens}`}
+    >
+      <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
+        <circle cx="8" cy="8" r="6" />
+        <circle cx="8" cy="8" r="6" pathLength={1} stroke-dasharray={`${share} 1`} />
+      </svg>
+      {percent(share)}
+    </span>
+  );
 }

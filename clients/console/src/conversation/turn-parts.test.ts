@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
 import type { DurableEvent } from "#sdk";
-import { advance, EMPTY_VIEW } from "#sdk/view";
-import { turnParts } from "./turn-parts.ts";
+import { advance, EMPTY_VIEW, type TurnView } from "#sdk/view";
+import { isQuiet, turnParts } from "./turn-parts.ts";
+
+const RULE = "Look. Otherwise answer NOTHING_TO_REPORT.";
 
 const sessionId = "11111111-1111-4111-8111-111111111111";
 const turnId = "22222222-2222-4222-8222-222222222222";
@@ -74,4 +76,14 @@ test("the work of a sub-agent follows its tool call, and does not split the text
     { item: { text: "Waiting" } },
     { kind: "subagent", parts: [{ key: "late" }] },
   ]);
+});
+
+const turn = (prompt: string, answer: string, end = "turn_complete") =>
+  ({ start: { text: prompt }, end: { type: end }, items: [{ type: "text", text: answer }] }) as unknown as TurnView;
+
+test("a turn is quiet if its agent was asked to report, and has nothing", () => {
+  expect(isQuiet(turn(RULE, "All is well.\n\n**NOTHING_TO_REPORT**\n"))).toBe(true);
+  expect(isQuiet(turn(RULE, "The disk is full."))).toBe(false);
+  expect(isQuiet(turn("Say it.", "NOTHING_TO_REPORT"))).toBe(false);
+  expect(isQuiet(turn(RULE, "NOTHING_TO_REPORT", "turn_stopped"))).toBe(false);
 });

@@ -1,7 +1,8 @@
+import "../styles/turn.css";
 import type { ComponentChildren, JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
-import type { QuestionAnswered, QuestionRequested, TurnStarted } from "#sdk";
-import { type ThoughtItem, type ToolItem, type TurnView, textOf } from "#sdk/view";
+import type { ModelRetry, QuestionAnswered, QuestionRequested, TurnStarted } from "#sdk";
+import { type NoteEvent, type ThoughtItem, type ToolItem, type TurnView, textOf } from "#sdk/view";
 import { failureText } from "../../../shared/turn-text.ts";
 import { CopyButton } from "../content/code-block.tsx";
 import { Markdown } from "../content/markdown.tsx";
@@ -11,7 +12,7 @@ import { visibleText } from "../content/visible-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { displayName, nameInSentence } from "../gateway/names.ts";
 import { now } from "../page/clock.ts";
-import { clockTime, counted, duration, number } from "../page/format.ts";
+import { clockTime, countdown, counted, duration, number } from "../page/format.ts";
 import { GATEWAY_USER_ID } from "../requests/answer-of-others.ts";
 import { approvalText } from "../requests/outcome.ts";
 import { Button } from "../ui/button.tsx";
@@ -21,14 +22,10 @@ import { Link } from "../ui/link.tsx";
 import { memo } from "../ui/memo.ts";
 import { Dot } from "../ui/status.tsx";
 import { usageCost } from "../usage/usage-cost.ts";
-import { Note } from "./note.tsx";
 import { Prompt } from "./prompt.tsx";
-import { isQuiet } from "./quiet-turn.ts";
-import { RetryNote } from "./retry-note.tsx";
 import { QuietTool, Tool } from "./tool.tsx";
 import { TurnActions } from "./turn-actions.tsx";
-import { type TurnPart, turnParts } from "./turn-parts.ts";
-import "../styles/turn.css";
+import { isQuiet, type TurnPart, turnParts } from "./turn-parts.ts";
 
 const ENDINGS = {
   end_turn: "Done",
@@ -42,6 +39,8 @@ const NEEDS_KEY = /\b(?:key|credential|sign)/;
 
 /** Thoughts that take less time are shown without it, in ms. */
 const SHORT_MS = 1000;
+
+const RETRY_REASONS = { overloaded: "The model is overloaded.", rate_limited: "The model's rate limit is reached." };
 
 interface TurnProps {
   readonly turn: TurnView;
@@ -272,4 +271,63 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
 /** Time since a turn began, counted while it is shown. */
 export function Elapsed({ since }: { since: number }): JSX.Element {
   return <>{duration(Math.max(0, Math.floor((now.value - since) / 1000) * 1000))}</>;
+}
+
+/** An incident of a turn in one line. */
+function Note({ event }: { event: NoteEvent }): JSX.Element | null {
+  if (event.type === "steered") {
+    return (
+      <div class="guidance">
+        <span class="soft">Guidance by {nameInSentence(event.userId)}</span>
+        <p dir="auto">{visibleText(event.content)}</p>
+      </div>
+    );
+  }
+  const content = noteText(event);
+  if (content === null) return null;
+  const isError = event.type === "sandbox.limit_exceeded" || (event.type === "agent.notice" && event.severity === "error");
+  return (
+    <p class={isError ? "note bad" : "note"}>
+      <Icon name="alert" />
+      {visibleText(content)}
+    </p>
+  );
+}
+
+function noteText(event: Exclude<NoteEvent, { type: "steered" }>): string | null {
+  switch (event.type) {
+    case "agent.notice":
+      return event.description === undefined ? event.title : `${event.title.replace(/\.$/, "")}: ${event.description}`;
+    case "context.restored":
+      if (event.how === "loaded") return null;
+      return event.how === "lost"
+        ? "The agent was restarted and does not know the earlier conversation."
+        : `The agent was restarted with the last ${counted(event.messages, "message")} of the conversation.`;
+    case "mcp_server.failed":
+      return `The MCP server “${event.name}” is not available. ${event.reason}`;
+    case "files_skipped":
+      return `${counted(event.count, "changed file has", "changed files have")} no stored version.`;
+    case "sandbox.limit_exceeded":
+      return event.message;
+    case "sandbox.provisioning":
+      return event.message ?? "A sandbox is being prepared …";
+    case "sandbox.init":
+    case "sandbox.removed":
+      return event.message ?? null;
+  }
+}
+
+/** A wait for the model, with a countdown. Disappears when the wait is over. */
+function RetryNote({ retry: { reason, retryAt, message } }: { retry: ModelRetry }): JSX.Element | null {
+  const leftMs = retryAt - now.value;
+  if (leftMs <= 0) return null;
+  return (
+    <p class="note">
+      <Icon name="alert" />
+      <span>
+        <span role="status">{RETRY_REASONS[reason]}</span> <span role="timer">Retrying in {countdown(leftMs)}.</span>
+        {message !== undefined && <> {visibleText(`Reason: ${message}`)}</>}
+      </span>
+    </p>
+  );
 }

@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import type { Agent } from "#sdk";
-import { SignInDialog } from "../agents/sign-in-dialog.tsx";
-import { SignOutDialog } from "../agents/sign-out-dialog.tsx";
+import { SignInDialog, SignOutDialog } from "../agents/sign-in-dialogs.tsx";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { formatDate } from "../page/format.ts";

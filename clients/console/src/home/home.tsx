@@ -10,7 +10,7 @@ import { loadSessionPage } from "../conversation/later-session-page.tsx";
 import { agents, loadAgents } from "../gateway/agents.ts";
 import { identity, may } from "../gateway/client.ts";
 import { decisions } from "../gateway/inbox.ts";
-import { chosenMcpNames, chosenMcpServers } from "../gateway/mcp-servers.ts";
+import { chosenMcpNames, chosenMcpServers, usesMcp } from "../gateway/mcp-servers.ts";
 import { connected } from "../gateway/patience.ts";
 import { chosenProject, chosenRepository } from "../gateway/repositories.ts";
 import { runTurn } from "../gateway/run-turn.ts";
@@ -26,8 +26,8 @@ import { Button } from "../ui/button.tsx";
 import { ChipSelect } from "../ui/chip-select.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { Lazy, lazy } from "../ui/later.tsx";
-import { McpChoice } from "./mcp-choice.tsx";
-import { SandboxNotice } from "./sandbox-notice.tsx";
+import { Link } from "../ui/link.tsx";
+import { useLoaded } from "../ui/use-loaded.ts";
 import { TaskSettings, TaskSettingsControls } from "./task-settings.tsx";
 
 const DEMO_TASKS = ["Write a program that greets people", "/plan a program for a party", "/hello Grace Hopper"];
@@ -237,5 +237,27 @@ function Examples({ tasks }: { tasks: readonly string[] }): JSX.Element {
         </li>
       ))}
     </ul>
+  );
+}
+
+/** Button for the MCP servers of a new task. Chosen servers stay visible for every agent, so that they can be removed. */
+function McpChoice({ agent, onClick }: { agent: Agent | undefined; onClick: () => void }): JSX.Element | null {
+  const count = Object.keys(chosenMcpServers.value).length + chosenMcpNames.value.length;
+  if (count === 0 && !usesMcp(agent)) return null;
+  return (
+    <Button variant="plain" class="agent-choice" title="MCP servers" onClick={onClick}>
+      {count === 0 ? "MCP" : `MCP · ${count}`}
+    </Button>
+  );
+}
+
+/** Warns operators that an agent runs without a sandbox. Others cannot change that, and find it in the list of agents. */
+function SandboxNotice({ agent }: { agent: Agent }): JSX.Element | null {
+  const { value } = useLoaded(async () => (await import("../gateway/rest.ts")).rest.tenants.readOperatorStatus(), []);
+  if (value?.body.isOperator !== true) return null;
+  return (
+    <p class="soft sandbox-notice">
+      <span class="bad">{agent.title} runs without a sandbox.</span> <Link to={{ page: "agents" }}>Show cause and remedy</Link>
+    </p>
   );
 }

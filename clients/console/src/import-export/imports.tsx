@@ -1,6 +1,8 @@
+import { downloadZip } from "client-zip";
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Import, ImportReport } from "#sdk";
+import { isAgentLog } from "#sdk/view/agent-logs";
 import { rest } from "../gateway/rest.ts";
 import { Row, Section } from "../settings/row.tsx";
 import { Button } from "../ui/button.tsx";
@@ -8,7 +10,6 @@ import { DropArea } from "../ui/drop-area.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { useAction } from "../ui/form.tsx";
 import { Link } from "../ui/link.tsx";
-import { LogFolderRow } from "./log-folder-row.tsx";
 import { TransferRow } from "./transfer-row.tsx";
 import { SHOWN, useTransfers } from "./use-transfers.ts";
 
@@ -124,4 +125,52 @@ function NextSteps({ sessionIds, suggestedInvitations: people, missingCredential
       )}
     </>
   );
+}
+
+/** Lets the person choose the folder of Claude Code or Codex, and packs its logs. */
+function LogFolderRow({ isBusy, onPacked }: { isBusy: boolean; onPacked: (archive: File) => void }): JSX.Element {
+  const { run, isBusy: isPacking, problem } = useAction();
+  const picker = useRef<HTMLInputElement>(null);
+  const choose = ({ currentTarget }: { currentTarget: HTMLInputElement }) => {
+    const files = [...(currentTarget.files ?? [])];
+    currentTarget.value = "";
+    run(async () => {
+      const archive = await logArchive(files);
+      if (archive === null) throw new Error("The folder has no logs of Claude Code or Codex.");
+      onPacked(archive);
+    });
+  };
+  return (
+    <>
+      <Row
+        name="Your history of Claude Code or Codex"
+        description="Choose .claude or .codex, hidden in your home folder. Only the logs are uploaded, and the sessions are private."
+      >
+        <Button disabled={isBusy || isPacking} onClick={() => picker.current?.click()}>
+          Choose a folder
+        </Button>
+        <input ref={picker} type="file" hidden {...{ webkitdirectory: true }} onChange={choose} />
+      </Row>
+      {problem !== null && (
+        <p class="bad padded" role="alert">
+          {problem}
+        </p>
+      )}
+    </>
+  );
+}
+
+/** Packs the logs of Claude Code and Codex among the files of a folder, and nothing else. Returns null if there are none. */
+async function logArchive(files: readonly File[]): Promise<File | null> {
+  const logs = files.filter(({ name }) => isAgentLog(name));
+  const folder = logs[0]?.webkitRelativePath.split("/", 1)[0];
+  if (folder === undefined) return null;
+  return new File([await downloadZip(compressed(logs)).blob()], `${folder.replace(/^\./, "")}.zip`);
+}
+
+function* compressed(logs: readonly File[]): Generator<{ name: string; input: ReadableStream<Uint8Array> }> {
+  for (const log of logs) {
+    const [name, input] = [log.webkitRelativePath, log.stream()];
+    yield name.endsWith(".jsonl") ? { name: `${name}.gz`, input: input.pipeThrough(new CompressionStream("gzip")) } : { name, input };
+  }
 }

@@ -5,16 +5,16 @@ import { loadGithub } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { ListSection } from "../ui/list-section.tsx";
+import { Menu, MenuItem } from "../ui/menu.tsx";
 import { requested } from "../ui/requested.ts";
 import { useDialog } from "../ui/use-dialog.ts";
 import { useIntegrations } from "../ui/use-lists.ts";
 import { GithubDialog } from "./github-dialog.tsx";
-import { IntegrationRow } from "./integration-row.tsx";
 import { LinearDialog } from "./linear-dialog.tsx";
-import type { IntegrationDialogProps } from "./service-dialog.tsx";
-import { serviceName } from "./service-dialog.tsx";
+import { type IntegrationDialogProps, serviceName } from "./service-dialog.tsx";
 import { SlackDialog } from "./slack-dialog.tsx";
 
 /** Dialogs that connect a service, by the name of the integration. */
@@ -22,6 +22,12 @@ const DIALOGS: Readonly<Record<string, FunctionComponent<IntegrationDialogProps>
   github: GithubDialog,
   linear: LinearDialog,
   slack: SlackDialog,
+};
+
+const SERVICE_PURPOSES: Readonly<Record<string, string>> = {
+  github: "Sessions that begin with a repository, issues and pull requests.",
+  linear: "Issues that agents work on.",
+  slack: "Talk to agents in channels and direct messages.",
 };
 
 interface Task {
@@ -79,5 +85,38 @@ function DisconnectDialog({ integration: { name }, onDone, onClose }: Integratio
     <ConfirmDialog title={`Disconnect ${serviceName(name)}?`} action="Disconnect" isDangerous onConfirm={disconnect} onClose={onClose}>
       <p>Its tokens and keys are deleted. Sessions stay, but no longer receive messages from the service.</p>
     </ConfirmDialog>
+  );
+}
+
+interface IntegrationRowProps {
+  readonly integration: Integration;
+  readonly canManage: boolean;
+  readonly onConnect: () => void;
+  readonly onDisconnect: () => void;
+}
+
+/** A service with the state of its connection. */
+function IntegrationRow({ integration, canManage, onConnect, onDisconnect }: IntegrationRowProps): JSX.Element {
+  const { name, connected, account, failure } = integration;
+  const title = serviceName(name);
+  return (
+    <div class="setting">
+      <div>
+        <strong>{title}</strong>
+        <p class="soft">{connected ? `Connected as ${account ?? ""}` : SERVICE_PURPOSES[name]}</p>
+        {failure !== undefined && <p class="bad">{failure.message}</p>}
+      </div>
+      {canManage && !connected && (
+        <Button aria-label={`Connect ${title}`} onClick={onConnect}>
+          Connect
+        </Button>
+      )}
+      {canManage && connected && (
+        <Menu label={`Actions for ${title}`} icon="more">
+          <MenuItem onClick={onConnect}>Change</MenuItem>
+          <MenuItem onClick={onDisconnect}>Disconnect</MenuItem>
+        </Menu>
+      )}
+    </div>
   );
 }

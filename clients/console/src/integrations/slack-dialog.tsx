@@ -2,8 +2,7 @@ import type { JSX } from "preact";
 import { CopyButton } from "../content/code-block.tsx";
 import { identity } from "../gateway/client.ts";
 import { ROOT } from "../page/root.ts";
-import { ConversationFields, hookUrl } from "./conversation-fields.tsx";
-import { type IntegrationDialogProps, SecretField, ServiceDialog, SettingField } from "./service-dialog.tsx";
+import { ConversationFields, hookUrl, type IntegrationDialogProps, SecretField, ServiceDialog, SettingField } from "./service-dialog.tsx";
 import { SLACK_MANIFEST } from "./slack-manifest.ts";
 
 /** Connects a workspace of Slack. */

@@ -1,19 +1,38 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import type { Job, JobState } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
-import { counted } from "../page/format.ts";
+import { clockTime, counted, number } from "../page/format.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
+import { Menu, MenuItem } from "../ui/menu.tsx";
 import { requested } from "../ui/requested.ts";
-import { Skeleton } from "../ui/status.tsx";
-import { JobRow, STATE_NAMES } from "./job-row.tsx";
-import { useJobs } from "./use-jobs.ts";
+import { Dot, Skeleton } from "../ui/status.tsx";
+import { type Loaded, useLoaded } from "../ui/use-loaded.ts";
+
+/** Names of the states of a job. */
+const STATE_NAMES: Record<JobState, string> = {
+  running: "Running",
+  queued: "Waiting",
+  failed: "Failed, will be tried again",
+  dead: "Failed permanently",
+  done: "Done",
+  cancelled: "Cancelled",
+};
+
+/** Icons of the states that matter. */
+const STATE_DOTS = { running: "working", failed: "needs-you", dead: "failed" } as const satisfies Partial<Record<JobState, string>>;
+
+/** Number of jobs that are added to the list at once. */
+const PAGE_SIZE = 50;
+/** Time after which the list is loaded again, in ms: while a job runs or is about to, and otherwise. */
+const BUSY_REFRESH_MS = 2000;
+const IDLE_REFRESH_MS = 10_000;
 
 /** Work that the gateway does in the background. */
 export function JobsPage(): JSX.Element {
@@ -86,4 +105,91 @@ function Jobs(): JSX.Element {
       )}
     </section>
   );
+}
+
+interface JobRowProps {
+  readonly job: Job;
+  /** Name of the member on whose behalf the job runs; null if it is the person, or nobody. */
+  readonly owner: string | null;
+  readonly onRun: () => void;
+  readonly onCancel: () => void;
+}
+
+/** A job with its progress or failure, and what can be done about it. */
+function JobRow({ job, owner, onRun, onCancel }: JobRowProps): JSX.Element {
+  const { type, state, progress, message, error } = job;
+  const name = jobName(type);
+  const canRun = state !== "running" && state !== "done";
+  const canCancel = state !== "cancelled" && state !== "done";
+  return (
+    <div class="setting job">
+      <div class="job-body">
+        <p class="job-name">
+          {state in STATE_DOTS && <Dot state={STATE_DOTS[state as keyof typeof STATE_DOTS]} />}
+          <span>{name}</span>
+          <span class={state === "dead" ? "bad" : "soft"}>{STATE_NAMES[state]}</span>
+        </p>
+        {state === "running" && <progress max={1} {...(progress === 0 ? {} : { value: progress })} aria-label={`Progress of ${name}`} />}
+        {message !== undefined && state !== "done" && <p dir="auto">{message}</p>}
+        {error !== undefined && (
+          <p class="bad" dir="auto">
+            {error}
+          </p>
+        )}
+        <p class="soft facts">{jobFacts(job, owner).join(" · ")}</p>
+      </div>
+      {may("automation:write") && (canRun || canCancel) && (
+        <Menu label={`Actions for ${name}`} icon="more">
+          {canRun && <MenuItem onClick={onRun}>{state === "queued" || state === "failed" ? "Run now" : "Run again"}</MenuItem>}
+          {canCancel && <MenuItem onClick={onCancel}>Cancel the job</MenuItem>}
+        </Menu>
+      )}
+    </div>
+  );
+}
+
+function jobFacts({ state, attempts, createdAt, runAt, endedAt }: Job, owner: string | null): string[] {
+  const time = (instant: string) => clockTime(Date.parse(instant));
+  return [
+    ...(owner === null ? [] : [`for ${owner}`]),
+    endedAt === undefined ? `added ${time(createdAt)}` : `ended ${time(endedAt)}`,
+    ...(runAt === undefined ? [] : [`${state === "queued" ? "starts" : "next attempt"} ${time(runAt)}`]),
+    ...(attempts > 1 ? [`${number(attempts)} attempts`] : []),
+  ];
+}
+
+/** Returns the name of a type such as `webhook.deliver`. */
+function jobName(type: string): string {
+  return `${type.charAt(0).toUpperCase()}${type.slice(1)}`.replace(".", ": ").replaceAll("_", " ");
+}
+
+/** Jobs, newest first. */
+interface LoadedJobs extends Loaded<readonly Job[]> {
+  readonly hasMore: boolean;
+  readonly loadMore: () => void;
+  readonly reload: () => void;
+}
+
+/** Loads the jobs with a state, or all if it is null. Keeps the list up to date while the page is visible. */
+function useJobs(state: JobState | null): LoadedJobs {
+  const [shown, setShown] = useState(PAGE_SIZE);
+  const [loads, setLoads] = useState(0);
+  const reload = () => setLoads((count) => count + 1);
+  const { value, problem } = useLoaded(() => newestJobs(state, shown + 1), [state, shown, loads]);
+  const isBusy = value?.some((job) => job.state === "running" || job.state === "queued") ?? false;
+  useEffect(() => {
+    const timer = setInterval(() => document.visibilityState === "visible" && reload(), isBusy ? BUSY_REFRESH_MS : IDLE_REFRESH_MS);
+    return () => clearInterval(timer);
+  }, [isBusy]);
+  const hasMore = (value?.length ?? 0) > shown;
+  return { value: value?.slice(0, shown) ?? null, problem, hasMore, loadMore: () => setShown(shown + PAGE_SIZE), reload };
+}
+
+async function newestJobs(state: JobState | null, count: number): Promise<readonly Job[]> {
+  const jobs: Job[] = [];
+  for await (const job of rest.jobs.list({ limit: Math.min(count, 200), ...(state === null ? {} : { state }) })) {
+    jobs.push(job);
+    if (jobs.length === count) break;
+  }
+  return jobs;
 }

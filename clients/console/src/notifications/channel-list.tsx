@@ -2,19 +2,22 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { NotificationChannel, NotificationSettings } from "#sdk";
 import { may } from "../gateway/client.ts";
+import { canNotify } from "../gateway/notifications.ts";
 import { canPush, endPush, isPushed, startPush } from "../gateway/push.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
 import { counted } from "../page/format.ts";
+import { prefer, preferences } from "../page/preferences.ts";
 import { Row, Section } from "../settings/row.tsx";
 import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { Toggle } from "../ui/toggle.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { HiddenPageRow } from "./hidden-page-row.tsx";
 
 /** Names of the channels. */
 export const CHANNEL_NAMES: Record<NotificationChannel, string> = { inbox: "Inbox", email: "Email", push: "Push", webhook: "Webhook" };
+
+const HIDDEN_PAGE_LABEL = "Notify me when an agent needs me";
 
 /** Changes some settings; null removes one. Rejects if the gateway does not accept them. */
 export type ChangeSettings = (
@@ -106,5 +109,27 @@ export function ChannelList({ settings, onChange }: { settings: NotificationSett
       </div>
       <Problem message={problem} />
     </Section>
+  );
+}
+
+/** Notifications of the page itself, while it is open but hidden. The browser asks for its permission when the person switches them on. */
+function HiddenPageRow(): JSX.Element {
+  const [permission, setPermission] = useState(canNotify ? Notification.permission : "denied");
+  const change = async (isOn: boolean) => {
+    if (isOn) setPermission(await Notification.requestPermission());
+    prefer({ notifications: isOn });
+  };
+  const isOn = preferences.value.notifications && permission === "granted";
+  const why =
+    permission === "denied"
+      ? "This browser blocks notifications of this page. Allow them in its settings."
+      : "While this page is open but hidden.";
+  return (
+    <Row
+      name={HIDDEN_PAGE_LABEL}
+      description={canNotify ? why : "This browser shows notifications only of pages that are loaded with HTTPS."}
+    >
+      <Toggle label={HIDDEN_PAGE_LABEL} isOn={isOn} isDisabled={permission === "denied"} onChange={(next) => void change(next)} />
+    </Row>
   );
 }

@@ -1,15 +1,27 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { unread } from "../gateway/inbox.ts";
+import type { InboxEntry } from "#sdk";
+import { Markdown } from "../content/markdown.tsx";
+import { visibleText } from "../content/visible-text.tsx";
+import { changes, unread } from "../gateway/inbox.ts";
 import { rest } from "../gateway/rest.ts";
+import { sessions } from "../gateway/sessions.ts";
 import { announce } from "../page/announce.ts";
+import { now } from "../page/clock.ts";
+import { ago } from "../page/format.ts";
+import { attempt } from "../page/problems.ts";
+import { routeAbout } from "../page/subjects.ts";
+import { WaitingCard } from "../requests/waiting-card.tsx";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
+import { Icon } from "../ui/icon.tsx";
+import { Link } from "../ui/link.tsx";
 import { PageHeader } from "../ui/page-header.tsx";
 import { Skeleton } from "../ui/status.tsx";
-import { InboxRow } from "./inbox-row.tsx";
-import { useInbox } from "./use-inbox.ts";
+import { useLoaded } from "../ui/use-loaded.ts";
+
+const PAGE_SIZE = 50;
 
 /** Everything that the person was notified of. */
 export function InboxPage(): JSX.Element {
@@ -67,4 +79,83 @@ export function InboxPage(): JSX.Element {
       </div>
     </div>
   );
+}
+
+/** A notification. A request that still waits can be answered here. */
+function InboxRow({ item, onArchive }: { item: InboxEntry; onArchive: () => void }): JSX.Element {
+  const { itemId, kind, title, subject, sessionId, requestId, readAt, closedAt, archivedAt } = item;
+  const isNew = readAt === null && closedAt === null;
+  const session = closedAt === null && sessionId !== undefined ? sessions.value?.get(sessionId) : undefined;
+  if (requestId !== undefined && session?.pendingRequests[0]?.requestId === requestId) return <WaitingCard entry={session} />;
+  const route = routeAbout(subject);
+  const read = () => {
+    if (isNew) attempt(rest.inbox.read({ itemId }));
+  };
+  return (
+    <article class={`setting inbox-item ${isNew ? "new" : ""}`}>
+      <div class="inbox-body">
+        <header>
+          <h3 dir="auto">
+            {route === null ? (
+              title
+            ) : (
+              <Link to={route} onOpen={read}>
+                {title}
+              </Link>
+            )}
+          </h3>
+          <span class="soft">
+            {isNew && <span class="unseen">Unread </span>}
+            {closedAt !== null && "Done · "}
+            <time>{ago(Date.parse(item.createdAt), now.value)}</time>
+          </span>
+        </header>
+        {kind === "report" ? (
+          <Markdown text={item.text} sessionId={sessionId} />
+        ) : (
+          <p class="inbox-text" dir="auto">
+            {visibleText(item.text)}
+          </p>
+        )}
+      </div>
+      {archivedAt === null && (
+        <Button variant="icon" aria-label={`Archive ${title}`} title={`Archive ${title}`} onClick={onArchive}>
+          <Icon name="check" />
+        </Button>
+      )}
+    </article>
+  );
+}
+
+interface Inbox {
+  /** Null until they are loaded. */
+  readonly items: readonly InboxEntry[] | null;
+  readonly problem: Error | null;
+  readonly hasMore: boolean;
+  readonly loadMore: () => void;
+  readonly reload: () => void;
+}
+
+/** Loads the newest notifications, again whenever the inbox changes. */
+function useInbox(archived: boolean): Inbox {
+  const [count, setCount] = useState(PAGE_SIZE);
+  const [tries, setTries] = useState(0);
+  const { value, problem } = useLoaded(async () => {
+    const items: InboxEntry[] = [];
+    let cursor: string | undefined;
+    do {
+      const { body } = await rest.inbox.list({ archived, limit: PAGE_SIZE, ...(cursor === undefined ? {} : { cursor }) });
+      items.push(...body.items);
+      cursor = body.nextCursor ?? undefined;
+    } while (cursor !== undefined && items.length < count);
+    return { archived, items, hasMore: cursor !== undefined };
+  }, [archived, count, tries, changes.value]);
+  const shown = value?.archived === archived ? value : null;
+  return {
+    items: shown?.items ?? null,
+    problem,
+    hasMore: shown?.hasMore ?? false,
+    loadMore: () => setCount(count + PAGE_SIZE),
+    reload: () => setTries(tries + 1),
+  };
 }

@@ -9,7 +9,7 @@ import type { Session } from "#sdk";
 import { mayChange } from "../gateway/may-change.ts";
 import type { PaneRoute, TabProps } from "../page/tab-props.ts";
 import { lazy } from "../ui/later.tsx";
-import { PlanTab } from "./plan-tab.tsx";
+import { PlanTab } from "./plan.tsx";
 
 export interface PaneTab {
   readonly page: PaneRoute["page"];

@@ -1,5 +1,9 @@
 import type { JSX } from "preact";
+import { useEffect } from "preact/hooks";
 import type { Repository } from "#sdk";
+
+/** Time between two reads of the progress, in ms. No event reports it. */
+const MIRRORING_POLL_MS = 1000;
 
 /** The progress of mirroring a repository, or the reason why it has failed. */
 export function MirrorState({ repository: { state, progress = 0, message } }: { repository: Repository }): JSX.Element | null {
@@ -11,4 +15,13 @@ export function MirrorState({ repository: { state, progress = 0, message } }: { 
       <p class="soft">A new task tries again.</p>
     </>
   );
+}
+
+/** Calls `reload` after each new list for as long as one of its repositories is being mirrored. */
+export function useMirroring(repositories: readonly Repository[] | null, reload: () => void): void {
+  useEffect(() => {
+    if (!repositories?.some(({ state }) => state === "mirroring")) return;
+    const timer = setTimeout(reload, MIRRORING_POLL_MS);
+    return () => clearTimeout(timer);
+  }, [repositories]);
 }

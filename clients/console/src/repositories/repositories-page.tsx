@@ -11,10 +11,9 @@ import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
 import { useDialog } from "../ui/use-dialog.ts";
 import { useRepositories } from "../ui/use-lists.ts";
-import { MirrorState } from "./mirror-state.tsx";
+import { MirrorState, useMirroring } from "./mirror-state.tsx";
 import { RegistrationDialog } from "./registration-dialog.tsx";
 import { chooseRepository } from "./source-choice.ts";
-import { useMirroring } from "./use-mirroring.ts";
 
 type Task = { readonly name: "edit"; readonly repository?: Repository } | { readonly name: "remove"; readonly repository: Repository };
 

@@ -17,9 +17,8 @@ import { lazy } from "../ui/later.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
 import { all, PAGE } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { MirrorState } from "./mirror-state.tsx";
+import { MirrorState, useMirroring } from "./mirror-state.tsx";
 import { choice, choose, chooseRepository, chosen, offered, reloadOffered, sourceProblem, uncommittedFiles } from "./source-choice.ts";
-import { useMirroring } from "./use-mirroring.ts";
 
 export { sourceOfTask } from "./source-choice.ts";
 

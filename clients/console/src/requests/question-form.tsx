@@ -1,10 +1,9 @@
 import type { JSX } from "preact";
-import { useMemo, useState } from "preact/hooks";
+import { useId, useMemo, useState } from "preact/hooks";
 import type { QuestionRequested } from "#sdk";
 import { Button } from "../ui/button.tsx";
 import type { Answering } from "./answering.ts";
 import { type FormField, formFields, readForm } from "./form-fields.ts";
-import { SchemaField } from "./schema-field.tsx";
 
 /** Field of a question that describes no form. */
 const FREE_TEXT: FormField = {
@@ -55,5 +54,110 @@ export function QuestionForm({ request, answering }: { request: QuestionRequeste
         </Button>
       </div>
     </form>
+  );
+}
+
+interface SchemaFieldProps {
+  readonly field: FormField;
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+}
+
+/** A field that a JSON Schema describes. */
+function SchemaField({ field, value, onChange }: SchemaFieldProps): JSX.Element {
+  const { label, description, isRequired, control } = field;
+  const id = useId();
+  const help = description === null ? undefined : `${id}-help`;
+  const common = { id, required: isRequired, "aria-describedby": help };
+  const onInput = ({ currentTarget }: { currentTarget: { value: string } }) => onChange(currentTarget.value);
+  const input = () => {
+    switch (control.kind) {
+      case "text":
+        return (
+          <input
+            {...common}
+            class="input"
+            type={control.input as "text"}
+            maxLength={control.maxLength}
+            value={value}
+            onInput={onInput}
+            autoComplete="off"
+          />
+        );
+      case "number":
+        return (
+          <input
+            {...common}
+            class="input"
+            type="number"
+            min={control.min}
+            max={control.max}
+            step={control.isInteger ? 1 : "any"}
+            value={value}
+            onInput={onInput}
+          />
+        );
+      case "json":
+        return <textarea {...common} class="input mono" rows={3} value={value} onInput={onInput} spellcheck={false} />;
+      case "choice":
+        return (
+          <select {...common} class="input" value={value} onChange={onInput}>
+            {!(isRequired && value !== "") && <option value="">Choose …</option>}
+            {control.choices.map(({ title }, index) => (
+              <option key={title} value={String(index)}>
+                {title}
+              </option>
+            ))}
+          </select>
+        );
+      default:
+        return null;
+    }
+  };
+  if (control.kind === "boolean") {
+    return (
+      <label class="check">
+        <input type="checkbox" checked={value === "true"} onChange={({ currentTarget }) => onChange(currentTarget.checked ? "true" : "")} />
+        {label}
+        {description !== null && <span class="soft">{description}</span>}
+      </label>
+    );
+  }
+  if (control.kind === "checks") return <Checks field={field} choices={control.choices} value={value} onChange={onChange} />;
+  return (
+    <div class="field">
+      <label for={id}>{label}</label>
+      {description !== null && (
+        <span id={help} class="soft">
+          {description}
+        </span>
+      )}
+      {input()}
+    </div>
+  );
+}
+
+function Checks({ field, choices, value, onChange }: SchemaFieldProps & { choices: readonly { title: string }[] }): JSX.Element {
+  const chosen = new Set(value === "" ? [] : value.split(","));
+  const change = (index: string, isChosen: boolean) => {
+    if (isChosen) chosen.add(index);
+    else chosen.delete(index);
+    onChange([...chosen].join());
+  };
+  return (
+    <fieldset class="field">
+      <legend>{field.label}</legend>
+      {field.description !== null && <span class="soft">{field.description}</span>}
+      {choices.map(({ title }, index) => (
+        <label key={title} class="check">
+          <input
+            type="checkbox"
+            checked={chosen.has(String(index))}
+            onChange={({ currentTarget }) => change(String(index), currentTarget.checked)}
+          />
+          {title}
+        </label>
+      ))}
+    </fieldset>
   );
 }

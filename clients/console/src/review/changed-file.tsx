@@ -1,14 +1,14 @@
+import type { JSX } from "preact";
 import { useMemo, useRef, useState } from "preact/hooks";
 import type { ChangedFile } from "#sdk";
 import { rest } from "../gateway/rest.ts";
-import { imageTypeOf } from "../gateway/workspace-files.ts";
+import { imageTypeOf, readWorkspaceImage } from "../gateway/workspace-files.ts";
 import { number } from "../page/format.ts";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { memo } from "../ui/memo.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { ChangedImage } from "./changed-image.tsx";
 import { numberedLines } from "./diff-lines.ts";
 import { remarksOn } from "./file-remarks.ts";
 import { FileSection } from "./file-section.tsx";
@@ -98,3 +98,25 @@ export const ChangedFileCard = memo(({ sessionId, file, from, to, mayChange, com
     </FileSection>
   );
 });
+
+interface ChangedImageProps {
+  readonly sessionId: string;
+  readonly path: string;
+  /** Its media type. */
+  readonly type: string;
+  /** Loads it again when it changes. */
+  readonly tree: string;
+}
+
+/** A changed image as it is in the workspace now. */
+function ChangedImage({ sessionId, path, type, tree }: ChangedImageProps): JSX.Element {
+  const { value: source } = useLoaded(() => readWorkspaceImage(sessionId, path, type), [tree]);
+  const [broken, setBroken] = useState<string | null>(null);
+  if (source === null || source === broken) return <p class="soft padded">This file is not text.</p>;
+  return (
+    <figure class="changed-image">
+      <img src={source} alt={path} onError={() => setBroken(source)} />
+      <figcaption class="soft">As it is in the workspace now</figcaption>
+    </figure>
+  );
+}

@@ -6,9 +6,8 @@ import { addressOf } from "../page/router.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { AlsoPublished } from "./also-published.tsx";
-import { LeftOut, ReplaceWarning } from "./delivery-dialog.tsx";
+import { LeftOut, ReplaceWarning, useReplacement } from "./delivery-dialog.tsx";
 import { HostLink } from "./pull-request.tsx";
-import { useReplacement } from "./replacement.ts";
 import { originOf, suggestedTitle } from "./session-origin.ts";
 import { withDetails } from "./with-details.ts";
 

@@ -2,13 +2,15 @@ import type { JSX } from "preact";
 import type { AffectedFiles, RewindPreview, Session } from "#sdk";
 import type { SessionView, TurnView } from "#sdk/view";
 import { visibleText } from "../content/visible-text.tsx";
+import { attachAgain, attachmentsOf, detach, filesOf } from "../gateway/attachments.ts";
+import { client } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
+import { draftOf, focusComposer } from "../page/drafts.ts";
 import { counted } from "../page/format.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Problem } from "../ui/form.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { rewindTurn } from "./rewind-turn.ts";
 import { shortHash } from "./session-origin.ts";
 
 interface RewindDialogProps {
@@ -94,4 +96,26 @@ function Files({ title, files: { count, paths }, isOpen }: { title: string; file
       </ul>
     </details>
   );
+}
+
+/** Rewinds a turn and all later ones, once the person has seen the preview. The prompt returns to the text field, with its files. @throws GatewayError */
+async function rewindTurn(sessionId: string, { id: turnId, start }: TurnView): Promise<void> {
+  const attached = attachAgain(start?.attachments);
+  try {
+    // The session's copies of the files go with the turn.
+    await attachmentsOf(attached);
+    await client.rewindSession({ sessionId, turnId, confirm: true });
+  } catch (error) {
+    detach(attached);
+    throw error;
+  }
+  const draft = draftOf(sessionId);
+  if (draft.value === "") {
+    draft.value = start?.text ?? "";
+    filesOf(sessionId).value = [...filesOf(sessionId).value, ...attached];
+  } else {
+    detach(attached);
+  }
+  // The dialog that closes returns the focus first.
+  setTimeout(focusComposer);
 }

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
+import { useId, useState } from "preact/hooks";
 import type { JoinedRoom, RoomAgentState, RoomEvent, RoomParticipant, RoomSummary } from "#sdk";
 import { Markdown } from "../content/markdown.tsx";
 import { Scroller } from "../conversation/scroller.tsx";
@@ -9,17 +9,19 @@ import { rest } from "../gateway/rest.ts";
 import { clockTime, number } from "../page/format.ts";
 import { open } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
+import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Failure } from "../ui/failure.tsx";
+import { TextField } from "../ui/fields.tsx";
+import { Problem, useAction } from "../ui/form.tsx";
 import { Link } from "../ui/link.tsx";
 import { memo } from "../ui/memo.ts";
 import { Menu, MenuItem } from "../ui/menu.tsx";
 import { requested } from "../ui/requested.ts";
 import { Dot, Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { plainText } from "./event-data.ts";
+import { plainText, readEventData } from "./event-data.ts";
 import { peopleCount } from "./room-list.tsx";
-import { SendForm } from "./send-form.tsx";
 import { SHOWN_EVENTS, useAgentStates, useRoom } from "./use-room.ts";
 
 const AGENT = "agent:";
@@ -155,5 +157,43 @@ function Actions({ room }: { room: Pick<RoomSummary, "id" | "name" | "predefined
         </ConfirmDialog>
       )}
     </>
+  );
+}
+
+/** Sends an event to a room. */
+function SendForm({ room }: { room: JoinedRoom }): JSX.Element {
+  const names = room.joined.room.eventNames.filter((name) => name !== "*");
+  const [name, setName] = useState(names[0] ?? "message");
+  const [typed, setTyped] = useState("");
+  const { run, isBusy, problem } = useAction();
+  const list = useId();
+  const submit = (event: SubmitEvent) => {
+    event.preventDefault();
+    if (isBusy) return;
+    run(async () => {
+      await requested(() => room.trigger(name.trim(), readEventData(typed)));
+      // The person may have begun the next one.
+      setTyped((now) => (now.startsWith(typed) ? now.slice(typed.length) : now));
+    });
+  };
+  return (
+    <form class="room-send" aria-label="Send an event" onSubmit={submit}>
+      <Problem message={problem} />
+      <TextField label="Event name" value={name} onChange={setName} input={{ list, maxLength: 64, autocapitalize: "none" }} />
+      <datalist id={list}>
+        {names.map((each) => (
+          <option key={each} value={each} />
+        ))}
+      </datalist>
+      <TextField
+        label="Data"
+        value={typed}
+        onChange={setTyped}
+        input={{ required: false, placeholder: 'Text, or JSON such as {"x": 1}', autocomplete: "off", dir: "auto" }}
+      />
+      <Button type="submit" variant="primary">
+        Send
+      </Button>
+    </form>
   );
 }

@@ -1,10 +1,16 @@
 import type { ComponentChildren, JSX } from "preact";
+import { useState } from "preact/hooks";
 import { identity } from "../gateway/client.ts";
 import { stepUp } from "../gateway/step-up.ts";
+import { useMaySee } from "../gateway/use-may-see.ts";
+import { menuPages, route } from "../page/router.ts";
+import { SETTINGS_GROUPS } from "../page-declaration.ts";
+import { Button } from "../ui/button.tsx";
+import { Icon } from "../ui/icon.tsx";
 import { Lazy } from "../ui/later.tsx";
+import { Link } from "../ui/link.tsx";
 import { PageHeader } from "../ui/page-header.tsx";
 import { roleName } from "../ui/role-name.ts";
-import { SettingsMenu } from "./settings-menu.tsx";
 
 const loadStepUp = async () => (await import("../shell/step-up-dialog.tsx")).StepUpDialog;
 
@@ -29,5 +35,38 @@ export function SettingsFrame({ children }: { children: ComponentChildren }): JS
       </div>
       {stepUp.value !== null && <Lazy load={loadStepUp} properties={stepUp.value} />}
     </div>
+  );
+}
+
+/** Links to the pages of the settings that the person may see, in groups. On a narrow screen a button unfolds them. */
+function SettingsMenu(): JSX.Element {
+  const [isOpen, setOpen] = useState(false);
+  const maySee = useMaySee();
+  const all = menuPages();
+  const current = all.find(({ to }) => to.page === route.value.page);
+  const pages = all.filter((page) => maySee(page) || page === current);
+  return (
+    <nav class={`settings-menu ${isOpen ? "open" : ""}`} aria-label="Settings">
+      <Button variant="plain" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        <span class="soft">{current?.group}</span> {current?.titleInGroup ?? current?.title}
+        <Icon name="open" />
+      </Button>
+      {SETTINGS_GROUPS.map((group) => {
+        const members = pages.filter((page) => page.group === group);
+        return (
+          members.length > 0 && (
+            // biome-ignore lint/a11y/useSemanticElements: a fieldset is for the controls of a form
+            <div key={group} class="pages" role="group" aria-label={group}>
+              <p aria-hidden="true">{group}</p>
+              {members.map((page) => (
+                <Link key={page.to.page} to={page.to} aria-current={page === current ? "page" : undefined} onOpen={() => setOpen(false)}>
+                  {page.titleInGroup ?? page.title}
+                </Link>
+              ))}
+            </div>
+          )
+        );
+      })}
+    </nav>
   );
 }

@@ -1,13 +1,21 @@
 import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { Device } from "#sdk";
 import { hasAccounts } from "../gateway/authorization.ts";
 import { may } from "../gateway/client.ts";
+import { rest } from "../gateway/rest.ts";
+import { now } from "../page/clock.ts";
+import { ago } from "../page/format.ts";
 import { type Preferences, prefer, preferences } from "../page/preferences.ts";
 import { ROOT } from "../page/root.ts";
+import { Button } from "../ui/button.tsx";
+import { Icon } from "../ui/icon.tsx";
+import { rejectionText } from "../ui/requested.ts";
 import { Switch } from "../ui/switch.tsx";
 import { Toggle } from "../ui/toggle.tsx";
+import { useLoaded } from "../ui/use-loaded.ts";
 import { Configuration } from "./configuration.tsx";
-import { Devices } from "./devices.tsx";
-import { Row, Section } from "./row.tsx";
+import { type Rejection, Row, RowProblem, Section } from "./row.tsx";
 import { SettingsFrame } from "./settings-frame.tsx";
 
 const THEME_NAMES = { system: "System", light: "Light", dark: "Dark" };
@@ -46,5 +54,41 @@ export function SettingsPage(): JSX.Element {
         </Section>
       )}
     </SettingsFrame>
+  );
+}
+
+/** Devices on which the person uses the gateway. Programs register them, so that many people have none. */
+function Devices(): JSX.Element | null {
+  const { value } = useLoaded(async () => (await rest.me.listDevices({ limit: 100 })).body.items, []);
+  const [removed, setRemoved] = useState<ReadonlySet<string>>(new Set());
+  const [rejection, setRejection] = useState<Rejection | null>(null);
+  const devices = (value ?? []).filter(({ id }) => !removed.has(id));
+  if (devices.length === 0) return null;
+  const remove = async ({ id: deviceId, name }: Device) => {
+    if (!confirm(`Remove ${name} with its settings? This cannot be undone.`)) return;
+    try {
+      await rest.me.deleteDevice({ deviceId });
+      setRemoved(new Set([...removed, deviceId]));
+    } catch (error) {
+      setRejection({ row: deviceId, reason: rejectionText(error) });
+    }
+  };
+  return (
+    <Section title="Devices">
+      {devices.map((device) => (
+        <div key={device.id} class="setting">
+          <div class="cut">
+            <span>{device.name}</span>
+            <p class="soft cut">{[device.platform, ago(Date.parse(device.updatedAt), now.value)].filter(Boolean).join(" · ")}</p>
+          </div>
+          {may("config:write") && (
+            <Button variant="icon" aria-label={`Remove ${device.name}`} title="Remove" onClick={() => void remove(device)}>
+              <Icon name="close" />
+            </Button>
+          )}
+          <RowProblem rejection={rejection} row={device.id} />
+        </div>
+      ))}
+    </Section>
   );
 }

@@ -1,3 +1,4 @@
+import "../styles/setup.css";
 import Cloud from "lucide/dist/esm/icons/cloud.mjs";
 import Laptop from "lucide/dist/esm/icons/laptop.mjs";
 import Server from "lucide/dist/esm/icons/server.mjs";
@@ -7,9 +8,8 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
-import { all, type Listed, PAGE, useListed } from "../ui/use-lists.ts";
+import { all, type Listed, memberLabel, PAGE, useListed, useMembers } from "../ui/use-lists.ts";
 import type { Provider } from "./providers.ts";
-import "../styles/setup.css";
 
 const DESCRIPTIONS: Readonly<Record<string, string>> = {
   anthropic: "Claude models",
@@ -22,6 +22,8 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
 
 /** Choice of a program that is not listed. */
 export const COMMAND = "command";
+
+const MAX_MANAGER_NAMES = 3;
 
 /** Returns the programs that the person can add, installed ones first. */
 export function usePrograms(): Listed<AgentProgram> {
@@ -69,4 +71,13 @@ function Tile({ choice, name, about, children }: TileProps): JSX.Element {
       </Link>
     </li>
   );
+}
+
+/** Names the people who can add agents, as far as the person may see the members. */
+export function WhomToAsk(): JSX.Element {
+  const managers = (useMembers().value ?? []).filter(
+    ({ role, customRole }) => customRole === undefined && ["owner", "admin"].includes(role),
+  );
+  const names = managers.slice(0, MAX_MANAGER_NAMES).map(memberLabel);
+  return <>To add an agent, ask {names.length === 0 ? "an owner or admin of this tenant" : names.join(" or ")}.</>;
 }

@@ -1,9 +1,8 @@
 import type { JSX } from "preact";
 import { may } from "../gateway/client.ts";
 import { Link } from "../ui/link.tsx";
-import { ProgramTile, ProviderTile, usePrograms } from "./choices.tsx";
+import { ProgramTile, ProviderTile, usePrograms, WhomToAsk } from "./choices.tsx";
 import { PROVIDERS } from "./providers.ts";
-import { WhomToAsk } from "./whom-to-ask.tsx";
 
 const OFFER = "The built-in agents only play a demonstration.";
 

@@ -8,12 +8,11 @@ import { Failure } from "../ui/failure.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useAgents } from "../ui/use-lists.ts";
 import type { Target } from "./agent-form.tsx";
-import { COMMAND, CommandTile, ProgramTile, ProviderTile, usePrograms } from "./choices.tsx";
+import { COMMAND, CommandTile, ProgramTile, ProviderTile, usePrograms, WhomToAsk } from "./choices.tsx";
 import { freeAgentType } from "./definitions.ts";
 import { ModelForm } from "./model-form.tsx";
 import { CommandForm, ProgramForm } from "./program-form.tsx";
 import { PROVIDERS, providerOf } from "./providers.ts";
-import { WhomToAsk } from "./whom-to-ask.tsx";
 
 interface ContentProps {
   readonly agents: readonly Agent[];

@@ -13,8 +13,7 @@ import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
 import { useDialog } from "../ui/use-dialog.ts";
 import { useProjects } from "../ui/use-lists.ts";
-import { FolderButton } from "./folder-button.tsx";
-import { droppedForm } from "./skill-form.ts";
+import { droppedForm, FolderButton } from "./folder-button.tsx";
 import { SkillRow } from "./skill-row.tsx";
 import { useSkills } from "./use-skills.ts";
 

@@ -1,26 +1,35 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { UploadedFile } from "#sdk";
+import type { FileLink, UploadedFile } from "#sdk";
 import { sizeText } from "#sdk/view/size-text";
+import { OneTimeText } from "../content/one-time-text.tsx";
 import { identity, may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
-import { formatDate } from "../page/format.ts";
+import { clockTime, formatDate } from "../page/format.ts";
 import { attempt } from "../page/problems.ts";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { containsWords } from "../ui/contains-words.ts";
+import { Dialog } from "../ui/dialog.tsx";
+import { Form } from "../ui/form.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { Menu, MenuItem } from "../ui/menu.tsx";
+import { SelectField } from "../ui/select-field.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { download } from "./download.ts";
-import { LinkDialog } from "./link-dialog.tsx";
 import { fileChanges } from "./transfers.ts";
 
 /** Number of files that are loaded at once. */
 const PAGE = 200;
+
+const LINK_LIFETIMES = [
+  ["300", "5 minutes"],
+  ["900", "15 minutes"],
+  ["3600", "1 hour"],
+] as const;
 
 /** The files of the tenant, or the deleted ones. @param action button beside the title */
 export function FileList({ deleted, action }: { deleted: boolean; action?: ComponentChildren }): JSX.Element | null {
@@ -129,4 +138,26 @@ async function newestFiles(deleted: boolean, count: number): Promise<{ files: Up
     files.push(file);
   }
   return { files, hasMore: false };
+}
+
+/** Creates a link by which anybody can download a file. */
+function LinkDialog({ file, onClose }: { file: UploadedFile; onClose: () => void }): JSX.Element {
+  const [link, setLink] = useState<FileLink | null>(null);
+  const sign = async ({ seconds }: Readonly<Record<string, string>>) =>
+    setLink((await rest.files.sign({ fileId: file.id, body: { expiresInSeconds: Number(seconds) } })).body);
+  return (
+    <Dialog title={`Link to ${file.name}`} isForm onClose={onClose}>
+      <p>
+        Anybody with the link can download the file, until the link expires or the file is deleted.{" "}
+        {link !== null && `Valid until ${clockTime(Date.parse(link.expiresAt))}.`}
+      </p>
+      {link === null ? (
+        <Form action="Create a link" onSubmit={sign}>
+          <SelectField label="Valid for" name="seconds" value="900" choices={LINK_LIFETIMES} />
+        </Form>
+      ) : (
+        <OneTimeText label="Link" content={link.url} copy="Copy the link" />
+      )}
+    </Dialog>
+  );
 }

@@ -1,16 +1,17 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { UsageGroup, UsageItem } from "#sdk";
+import type { CreditBalance, UsageGroup, UsageItem } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { saveFile } from "../page/save-file.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
+import { Dialog } from "../ui/dialog.tsx";
 import { Failure } from "../ui/failure.tsx";
+import { Field, Form } from "../ui/form.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { Balance } from "./balance.tsx";
 import { BudgetSection } from "./budget-section.tsx";
 import { DayChart, UsageTable } from "./day-chart.tsx";
 import { fillDays, lastDays } from "./days.ts";
@@ -174,4 +175,38 @@ async function projectNames(): Promise<ReadonlyMap<string, string>> {
   const names = new Map<string, string>();
   for await (const { id, name } of rest.projects.list({ limit: 200 })) names.set(id, name);
   return names;
+}
+
+/** The credits of the tenant, with the way to grant more for those who may. */
+function Balance({ balance, onGranted }: { balance: CreditBalance; onGranted: () => void }): JSX.Element {
+  const [isGranting, setGranting] = useState(false);
+  const grant = async ({ amount = "", note = "" }: Readonly<Record<string, string>>) => {
+    await rest.billing.grant({ body: { amount: amount.trim(), note } });
+    setGranting(false);
+    onGranted();
+  };
+  return (
+    <section class="card setting usage-balance">
+      <div>
+        {balance.charged ? (
+          <>
+            <h2>Available credits</h2>
+            <strong class={balance.available.startsWith("-") ? "bad" : undefined}>{balance.available}</strong>
+            {balance.reserved !== "0" && <p class="soft">{balance.reserved} reserved for turns that run or wait</p>}
+          </>
+        ) : (
+          <p class="soft">Turns are not charged, because no credits were granted yet.</p>
+        )}
+      </div>
+      {balance.mayGrant && <Button onClick={() => setGranting(true)}>Grant credits</Button>}
+      {isGranting && (
+        <Dialog title="Grant credits" onClose={() => setGranting(false)} isForm>
+          <Form action="Grant credits" onSubmit={grant}>
+            <Field label="Credits" hint="For example 250 or 0.5" name="amount" inputMode="decimal" autoComplete="off" />
+            <Field label="Note (optional)" name="note" required={false} maxLength={500} autoComplete="off" />
+          </Form>
+        </Dialog>
+      )}
+    </section>
+  );
 }

@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { Agent, AgentSignIn, RestClient } from "#sdk";
 import { rest } from "../gateway/rest.ts";
+import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice } from "../ui/fields.tsx";
 import { Field, Form, Problem } from "../ui/form.tsx";
@@ -99,4 +100,17 @@ function useSignIn(
     };
   }, [agentType, methodId]);
   return { signIn, problem };
+}
+
+/** Deletes the stored sign-in of an agent, after a confirmation. */
+export function SignOutDialog({ agent: { agentType, title }, isPersonal = false, onClose }: SignInDialogProps): JSX.Element {
+  const signOut = async () => {
+    await requested(() => (isPersonal ? rest.personalSignedInAgents : rest.signedInAgents).delete({ agentType }));
+    onClose();
+  };
+  return (
+    <ConfirmDialog title={`Sign out of “${title}”?`} action="Sign out" isDangerous onConfirm={signOut} onClose={onClose}>
+      <p>The gateway deletes the sign-in, and sessions lose it with their next turn. To revoke it, use your account at the provider.</p>
+    </ConfirmDialog>
+  );
 }

@@ -1,19 +1,67 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Takeover, TakeoverCause } from "#sdk";
+import type { GatewayClaim, GatewayStatus, Takeover, TakeoverCause } from "#sdk";
 import { rest } from "../gateway/rest.ts";
+import { sessions } from "../gateway/sessions.ts";
 import { clockTime, duration, number } from "../page/format.ts";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
+import { Link } from "../ui/link.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { Dot } from "../ui/status.tsx";
-import { ClaimName, MoreRow } from "./claim-parts.tsx";
 import { useWatched } from "./use-watched.ts";
+
+/** Number of claims that are shown at first. */
+const SHOWN_CLAIMS = 20;
 
 const TAKEOVER_CAUSES: Record<TakeoverCause, string> = { lost: "Lost", left: "Shut down" };
 
 /** Numbers of takeovers, and of the moves of one, that are shown at first. */
 const SHOWN_TAKEOVERS = 5;
 const SHOWN_MOVES = 10;
+
+/** Names of one and of several claims, by their kinds. Other kinds are shown as they are. */
+export const CLAIM_NAMES: Readonly<Record<string, readonly [one: string, several: string]>> = {
+  session: ["session", "sessions"],
+  rooms: ["tenant’s rooms", "tenants’ rooms"],
+};
+
+/** The sessions and other things that the gateways own. */
+export function ClaimsSection({ gateways }: { gateways: readonly GatewayStatus[] }): JSX.Element {
+  const [chosen, choose] = useState("");
+  const gatewayId = gateways.some(({ id }) => id === chosen) ? chosen : "";
+  const claims = useWatched((page) => rest.gateways.listClaims({ ...page, ...(gatewayId === "" ? {} : { gatewayId }) }), SHOWN_CLAIMS, [
+    gatewayId,
+  ]);
+  const filter = (
+    <select class="input job-filter" aria-label="Owner" value={gatewayId} onChange={({ currentTarget }) => choose(currentTarget.value)}>
+      <option value="">All gateways</option>
+      {gateways.map(({ id, name }) => (
+        <option key={id} value={id}>
+          {name}
+        </option>
+      ))}
+    </select>
+  );
+  return (
+    <ListSection
+      title="Who owns what"
+      description="A session that nobody has used for a minute has no owner, until it is opened again."
+      list={claims}
+      empty="Nothing is owned at the moment."
+      action={filter}
+      isPartial={claims.showMore !== null}
+      footer={<MoreRow onClick={claims.showMore} />}
+    >
+      {(claim) => (
+        <div key={`${claim.kind}/${claim.id}`} class="setting claim">
+          <ClaimName claim={claim} />
+          <span>{claim.owner.name}</span>
+        </div>
+      )}
+    </ListSection>
+  );
+}
 
 /** The gateways that have ended, and where their sessions went. The moves of the latest one are open. */
 export function TakeoversSection(): JSX.Element {
@@ -77,5 +125,35 @@ function Moves({ gatewayId }: { gatewayId: string }): JSX.Element {
       </ul>
       <MoreRow onClick={moves.showMore} />
     </>
+  );
+}
+
+type Subject = Omit<GatewayClaim, "owner">;
+
+/** Names something that a gateway owns. Sessions of the person's own tenant have their name, and a link. */
+function ClaimName({ claim: { kind, id, tenantId } }: { claim: Subject }): JSX.Element {
+  const name = kind === "session" ? sessions.value?.get(id)?.session.name : undefined;
+  return (
+    <span class="claim-name">
+      {name === undefined ? (
+        <span>
+          {(CLAIM_NAMES[kind]?.[0] ?? kind).replace(/^./, (first) => first.toUpperCase())} <span class="mono">{id}</span>
+        </span>
+      ) : (
+        <Link to={{ page: "conversation", sessionId: id }}>
+          <bdi>{name}</bdi>
+        </Link>
+      )}
+      {tenantId !== null && tenantId !== id && <span class="soft">Tenant {tenantId}</span>}
+    </span>
+  );
+}
+
+/** Last row of a list that has further items. */
+export function MoreRow({ onClick }: { onClick: (() => void) | null }): JSX.Element | null {
+  return onClick === null ? null : (
+    <div class="setting">
+      <Button onClick={onClick}>Show more</Button>
+    </div>
   );
 }

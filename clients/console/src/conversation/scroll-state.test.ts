@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isBackAtEnd, isMovedUp } from "./following.ts";
+import { isBackAtEnd, isMovedUp, scrollsUp } from "./scroll-state.ts";
 
 const at = (scrollTop: number, scrollHeight = 2000) => ({ scrollTop, scrollHeight, clientHeight: 500, clientWidth: 400 });
 
@@ -21,4 +21,15 @@ test.each([
   ["a rewind", at(1000), at(400, 900), true],
 ])("returning to the end by %s", (_, before, now, expected) => {
   expect(isBackAtEnd(before, now)).toBe(expected);
+});
+
+test.each([
+  ["a log that was scrolled", 100, 0, true],
+  ["an output within it that is at its start", 100, 0, true],
+  ["an output within it that was scrolled", 100, 5, false],
+  ["a log that fits the screen", 0, 0, false],
+])("the wheel over %s", (_, logTop, outputTop, expected) => {
+  const log = { scrollTop: logTop, parentElement: { scrollTop: 50, parentElement: null } };
+  const output = { scrollTop: outputTop, parentElement: log };
+  expect(scrollsUp({ scrollTop: 0, parentElement: output }, log)).toBe(expected);
 });

@@ -30,3 +30,14 @@ export function isBackAtEnd(before: ScrollState, now: ScrollState): boolean {
   if (moved === 0 || Math.abs(moved - growth) < 1) return false;
   return distanceToEnd(now) < NEAR || Math.abs(distanceToEnd(now) - growth) < ROUNDING;
 }
+
+type Scrolled = Pick<HTMLElement, "scrollTop"> & { readonly parentElement: Scrolled | null };
+
+/**
+ * Whether turning the wheel up over an element scrolls the log around it: not if the log is at its start, or while something within it,
+ * such as a long output, can scroll up itself. Pure.
+ */
+export function scrollsUp(element: Scrolled, log: Scrolled | null): boolean {
+  for (let part: Scrolled | null = element; part !== null && part !== log; part = part.parentElement) if (part.scrollTop > 0) return false;
+  return log !== null && log.scrollTop > 0;
+}
