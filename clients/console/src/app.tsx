@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { LazySessionPage } from "./conversation/later-session-page.tsx";
+import { LazySessionPage } from "./conversation/lazy-session-page.tsx";
 import { closedBy, connection, suspension } from "./gateway/client.ts";
 import { groups, sessions } from "./gateway/sessions.ts";
-import { isEntering, signInRequest } from "./gateway/token.ts";
+import { isEntering, signInRequest } from "./gateway/sign-in/token.ts";
 import { Home } from "./home/home.tsx";
 import { announcements } from "./page/announce.ts";
 import { attempt, problem } from "./page/problems.ts";
@@ -13,10 +13,10 @@ import { suspendShortcuts, useShortcuts } from "./page/shortcuts.ts";
 import { PAGE_COMPONENTS } from "./page-components.ts";
 import type { DialogName } from "./shell/dialogs.tsx";
 import { shownEntries } from "./shell/folded-groups.ts";
-import { dialogs, loadDialogs } from "./shell/later-dialogs.ts";
+import { dialogs, loadDialogs } from "./shell/lazy-dialogs.ts";
 import { beginTask, Sidebar } from "./shell/sidebar.tsx";
 import { Button } from "./ui/button.tsx";
-import { Lazy } from "./ui/later.tsx";
+import { Lazy } from "./ui/lazy.tsx";
 import { Link } from "./ui/link.tsx";
 
 /** The whole console. */

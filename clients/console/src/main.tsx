@@ -1,21 +1,21 @@
 import { render } from "preact";
 import { App } from "./app.tsx";
-import { loadSessionPage } from "./conversation/later-session-page.tsx";
+import { loadSessionPage } from "./conversation/lazy-session-page.tsx";
 import { loadAgents } from "./gateway/agents.ts";
-import { returnFromSignIn } from "./gateway/authorization.ts";
 import { client, identity } from "./gateway/client.ts";
-import { enter } from "./gateway/enter.ts";
 import { followInbox } from "./gateway/inbox.ts";
 import { watchComparisons } from "./gateway/open-comparisons.ts";
 import { loadGithub } from "./gateway/repositories.ts";
 import { onRequest, watchSessions } from "./gateway/sessions.ts";
-import { isEntering, signInAgain } from "./gateway/token.ts";
+import { returnFromSignIn } from "./gateway/sign-in/authorization.ts";
+import { enter } from "./gateway/sign-in/enter.ts";
+import { isEntering, signInAgain } from "./gateway/sign-in/token.ts";
 import { trackSeenSessions } from "./gateway/unread-sessions.ts";
 import { keepFocus } from "./page/kept-focus.ts";
 import { guardInputMethods } from "./page/keyboard.ts";
 import { attempt } from "./page/problems.ts";
 import { route, startRouter } from "./page/router.ts";
-import { loadDialogs } from "./shell/later-dialogs.ts";
+import { loadDialogs } from "./shell/lazy-dialogs.ts";
 import "./styles/index.css";
 
 /** Time after the first connection at which preferences, dialogs and further pages are loaded, in ms. The page does not wait for them. */

@@ -4,7 +4,7 @@ import type { Holding, Identity, InvitationWithToken, Member, RoleDefinition } f
 import { OneTimeText } from "../content/one-time-text.tsx";
 import { client } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
-import { withRecentSignIn } from "../gateway/step-up.ts";
+import { withRecentSignIn } from "../gateway/sign-in/step-up.ts";
 import { clockTime, counted } from "../page/format.ts";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";

@@ -1,10 +1,10 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Identity, Invitation, Member, RoleDefinition } from "#sdk";
-import { hasAccounts } from "../gateway/authorization.ts";
 import { client, identity, may } from "../gateway/client.ts";
 import { nameInSentence } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
+import { hasAccounts } from "../gateway/sign-in/authorization.ts";
 import { clockTime, formatDate } from "../page/format.ts";
 import { SIGN_IN } from "../page/root.ts";
 import { type Rejection, RowProblem } from "../settings/row.tsx";

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { Field, Form } from "../ui/form.tsx";
 import { auth } from "./auth-client.ts";
 import { NewPassword } from "./join-page.tsx";
-import { fragment } from "./places.ts";
+import { fragment } from "./navigation.ts";
 
 /** Sends a link to reset the password; with the token of such a link, sets a new one. */
 export function ResetPasswordPage(): JSX.Element {

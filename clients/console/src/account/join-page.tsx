@@ -5,7 +5,7 @@ import { chooseTenant } from "../page/tenant.ts";
 import { Button } from "../ui/button.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { auth } from "./auth-client.ts";
-import { fragment, openPage, type TenantOfPerson } from "./places.ts";
+import { fragment, openPage, type TenantOfPerson } from "./navigation.ts";
 import { SignInForm } from "./sign-in-page.tsx";
 import { SingleSignOn } from "./single-sign-on.tsx";
 import { SocialSignIn } from "./social-sign-in.tsx";

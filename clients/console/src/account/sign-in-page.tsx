@@ -5,8 +5,8 @@ import { chosenTenant } from "../page/tenant.ts";
 import { Button } from "../ui/button.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { auth, signedInUser } from "./auth-client.ts";
+import { fragment, needsSso, openPage, tenants } from "./navigation.ts";
 import { signInWithPasskey } from "./passkeys.ts";
-import { fragment, needsSso, openPage, tenants } from "./places.ts";
 import { SingleSignOn, ssoProblem } from "./single-sign-on.tsx";
 import { SocialSignIn, socialProblem } from "./social-sign-in.tsx";
 

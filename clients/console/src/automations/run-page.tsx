@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useId, useState } from "preact/hooks";
 import type { RecordedRun, RecordedStep, StepStatus } from "#sdk";
-import { Markdown } from "../content/markdown.tsx";
+import { Markdown } from "../content/markdown/markdown.tsx";
 import { may } from "../gateway/client.ts";
 import { nameInSentence } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";

@@ -5,7 +5,7 @@ import { useState } from "preact/hooks";
 import type { Comparison } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { open } from "../page/router.ts";
-import { ChangedFileCard } from "../review/changed-file.tsx";
+import { ChangedFileCard } from "../review/diff/changed-file.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Choice } from "../ui/fields.tsx";
 import { Skeleton } from "../ui/status.tsx";

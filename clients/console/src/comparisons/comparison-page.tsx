@@ -14,7 +14,7 @@ import { PageFrame } from "../shell/page-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
-import { lazy } from "../ui/later.tsx";
+import { lazy } from "../ui/lazy.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useDialog } from "../ui/use-dialog.ts";

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { isActive, openComparisons, reloadComparisons } from "../gateway/open-comparisons.ts";
-import { lazy } from "../ui/later.tsx";
+import { lazy } from "../ui/lazy.tsx";
 
 const MAX_CARDS = 5;
 

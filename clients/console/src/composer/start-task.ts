@@ -1,7 +1,7 @@
 import { GatewayError, type NewSession, type Session } from "#sdk";
 import { client, may } from "../gateway/client.ts";
 import { chosenMcpNames, chosenMcpServers } from "../gateway/mcp-servers.ts";
-import { connected } from "../gateway/patience.ts";
+import { connected } from "../gateway/reconnection.ts";
 import { chosenProject, chosenRepository } from "../gateway/repositories.ts";
 import { put } from "../gateway/sessions.ts";
 

@@ -6,7 +6,7 @@ import { visibleText } from "../content/visible-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
 import { clockTime, counted } from "../page/format.ts";
-import { partsOfPrompt } from "../review/comment-prompt.ts";
+import { partsOfPrompt } from "../review/comments/comment-prompt.ts";
 import { Button } from "../ui/button.tsx";
 import { foldedPrompt } from "./folded-prompt.ts";
 

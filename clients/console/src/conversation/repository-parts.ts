@@ -1,5 +1,5 @@
 import type { Session } from "#sdk";
-import { lazy } from "../ui/later.tsx";
+import { lazy } from "../ui/lazy.tsx";
 
 /* Parts of a session's page that are loaded only for sessions that have a repository. */
 

@@ -15,7 +15,7 @@ import type { PaneState } from "../pane/use-pane.ts";
 import { Button } from "../ui/button.tsx";
 import { EditField } from "../ui/edit-field.tsx";
 import { Icon } from "../ui/icon.tsx";
-import { Lazy } from "../ui/later.tsx";
+import { Lazy } from "../ui/lazy.tsx";
 import { Link } from "../ui/link.tsx";
 import { Menu, MenuItem } from "../ui/menu.tsx";
 import { hasRepository, RepositoryLine } from "./repository-parts.ts";

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import type { DiffBlock, ToolContent, TurnStarted } from "#sdk";
 import { type ToolItem, titleOf } from "#sdk/view";
 import { withoutFence } from "../../../shared/turn-text.ts";
-import { LazyFileDiff } from "../content/later-diff.tsx";
+import { LazyFileDiff } from "../content/lazy-diff.tsx";
 import { MediaView } from "../content/media.tsx";
 import { Terminal } from "../content/terminal.tsx";
 import { plainScreen } from "../content/terminal-lines.ts";

@@ -5,7 +5,7 @@ import type { ModelRetry, QuestionAnswered, QuestionRequested, TurnStarted } fro
 import { type NoteEvent, type ThoughtItem, type ToolItem, type TurnView, textOf } from "#sdk/view";
 import { failureText } from "../../../shared/turn-text.ts";
 import { CopyButton } from "../content/code-block.tsx";
-import { Markdown } from "../content/markdown.tsx";
+import { Markdown } from "../content/markdown/markdown.tsx";
 import { MediaView } from "../content/media.tsx";
 import { Terminal } from "../content/terminal.tsx";
 import { visibleText } from "../content/visible-text.tsx";

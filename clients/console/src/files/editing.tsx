@@ -7,7 +7,7 @@ import { counted } from "../page/format.ts";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { useAction } from "../ui/form.tsx";
-import { lazy } from "../ui/later.tsx";
+import { lazy } from "../ui/lazy.tsx";
 import type { Content } from "./load-content.ts";
 import type { WorkspaceFile } from "./workspace-file.ts";
 

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { Markdown } from "../content/markdown.tsx";
+import { Markdown } from "../content/markdown/markdown.tsx";
 import { downloadWorkspaceFile } from "../gateway/workspace-files.ts";
 import { quote } from "../page/drafts.ts";
 import { bytes } from "../page/format.ts";

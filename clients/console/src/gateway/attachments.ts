@@ -2,7 +2,7 @@ import { effect, type Signal, signal } from "@preact/signals";
 import type { Attachment, Media } from "#sdk";
 import { readFromTab, storeInTab } from "../page/tab-storage.ts";
 import { IMAGE_TYPE, loadMedia } from "./media.ts";
-import { connected } from "./patience.ts";
+import { connected } from "./reconnection.ts";
 
 /** A file that goes with the next message. It is uploaded while the person writes. */
 export interface AttachedFile {

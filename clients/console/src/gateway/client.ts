@@ -1,7 +1,7 @@
 import { computed, signal } from "@preact/signals";
 import { DiminuendoClient, type Identity, type Permission, type StateChange } from "#sdk";
 import { ROOT, SIGN_IN } from "../page/root.ts";
-import { signInAgain, token } from "./token.ts";
+import { signInAgain, token } from "./sign-in/token.ts";
 
 const OPTIONS = { url: ROOT.href, ...(SIGN_IN === null ? {} : { token }) };
 /** Time after which a lost connection is shown, in ms. Most are replaced sooner. */

@@ -1,6 +1,6 @@
 import type { Media } from "#sdk";
 import { ROOT, SIGN_IN } from "../page/root.ts";
-import { token } from "./token.ts";
+import { token } from "./sign-in/token.ts";
 
 /** Types that the browser shows as images without running anything in them. */
 export const IMAGE_TYPE = /^image\/(png|jpeg|gif|webp|avif|bmp)$/;

@@ -6,7 +6,7 @@ import { oncePerFrame } from "../page/frames.ts";
 import { showProblem } from "../page/problems.ts";
 import { client, closedBy } from "./client.ts";
 import { type EarlierEvents, withEarlier, withoutFirstItems, withoutFirstTurn } from "./earlier-events.ts";
-import { connected, isInterruption, untilAnswered } from "./patience.ts";
+import { connected, isInterruption, untilAnswered } from "./reconnection.ts";
 import { runTurn } from "./run-turn.ts";
 import { put, sessions } from "./sessions.ts";
 

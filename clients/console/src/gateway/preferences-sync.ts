@@ -1,7 +1,7 @@
 import { ClosedError, ConfigClient } from "#sdk";
 import { apply, changed, early, type Preferences } from "../page/preferences.ts";
 import { connectionOptions } from "./client.ts";
-import { connected } from "./patience.ts";
+import { connected } from "./reconnection.ts";
 
 /** Start of the keys of the console's preferences in the scope `user`. */
 const PREFIX = "console.";

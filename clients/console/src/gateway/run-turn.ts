@@ -1,7 +1,7 @@
 import type { Ack, Attachment } from "#sdk";
 import { randomId } from "#sdk/shared/random-id";
 import { client } from "./client.ts";
-import { untilAnswered } from "./patience.ts";
+import { untilAnswered } from "./reconnection.ts";
 
 /** Runs a turn, after the running one if there is any. Without a connection it waits for one. @throws GatewayError */
 export function runTurn(sessionId: string, text: string, attachments: readonly Attachment[]): Promise<Ack> {

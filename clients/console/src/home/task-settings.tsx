@@ -14,7 +14,7 @@ import {
 import { loadOffer, offers, projectDefaults, taskSettings } from "../composer/task-choices.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
-import { Lazy } from "../ui/later.tsx";
+import { Lazy } from "../ui/lazy.tsx";
 import { placeMenu } from "../ui/menu.tsx";
 
 const loadDialog = async () => (await import("./task-settings-dialog.tsx")).TaskSettingsDialog;

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { InboxEntry } from "#sdk";
-import { Markdown } from "../content/markdown.tsx";
+import { Markdown } from "../content/markdown/markdown.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { changes, unread } from "../gateway/inbox.ts";
 import { rest } from "../gateway/rest.ts";

@@ -10,7 +10,7 @@ import { dockHeight, isWide } from "../page/layout.ts";
 import { open } from "../page/router.ts";
 import { stored } from "../page/stored.ts";
 import type { PaneRoute } from "../page/tab-props.ts";
-import { pendingComments } from "../review/line-comments.ts";
+import { pendingComments } from "../review/comments/line-comments.ts";
 import { Button } from "../ui/button.tsx";
 import { CANNOT_BE_SHOWN, ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Drawing } from "../ui/icon.tsx";

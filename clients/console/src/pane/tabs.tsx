@@ -8,7 +8,7 @@ import type { FunctionComponent } from "preact";
 import type { Session } from "#sdk";
 import { mayChange } from "../gateway/may-change.ts";
 import type { PaneRoute, TabProps } from "../page/tab-props.ts";
-import { lazy } from "../ui/later.tsx";
+import { lazy } from "../ui/lazy.tsx";
 import { PlanTab } from "./plan.tsx";
 
 export interface PaneTab {

@@ -13,7 +13,7 @@ import { counted } from "../page/format.ts";
 import { Button } from "../ui/button.tsx";
 import { ChipSelect } from "../ui/chip-select.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
-import { lazy } from "../ui/later.tsx";
+import { lazy } from "../ui/lazy.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
 import { all, PAGE } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";

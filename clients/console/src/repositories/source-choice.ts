@@ -1,6 +1,6 @@
 import { computed, signal } from "@preact/signals";
 import type { NewSession, Repository } from "#sdk";
-import { connected } from "../gateway/patience.ts";
+import { connected } from "../gateway/reconnection.ts";
 import { chosenRepository } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
 import { all, PAGE } from "../ui/use-lists.ts";

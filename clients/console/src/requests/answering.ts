@@ -2,7 +2,7 @@ import type { RefObject } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { type Answer, GatewayError, type PendingRequest } from "#sdk";
 import { client } from "../gateway/client.ts";
-import { untilAnswered } from "../gateway/patience.ts";
+import { untilAnswered } from "../gateway/reconnection.ts";
 import { elementPlace, RestingPlace } from "./resting-place.ts";
 
 /** Interval at which the place of a card is checked, in ms. */

@@ -8,7 +8,7 @@ import { isStepping } from "../page/router.ts";
 import { useShortcuts } from "../page/shortcuts.ts";
 import { ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Icon } from "../ui/icon.tsx";
-import { lazy } from "../ui/later.tsx";
+import { lazy } from "../ui/lazy.tsx";
 import { useAnswering } from "./answering.ts";
 import { Options } from "./options.tsx";
 import { subjectOf } from "./subject.ts";

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { PermissionRequested, ToolContent } from "#sdk";
-import { LazyFileDiff } from "../content/later-diff.tsx";
+import { LazyFileDiff } from "../content/lazy-diff.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { counted } from "../page/format.ts";
 import { Button } from "../ui/button.tsx";

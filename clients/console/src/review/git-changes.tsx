@@ -14,15 +14,15 @@ import { Failure } from "../ui/failure.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { PAGE } from "../ui/use-lists.ts";
-import { AlsoPublished, CommitList } from "./also-published.tsx";
-import { ChangedFileCard } from "./changed-file.tsx";
-import { ChangesFrame } from "./changes-frame.tsx";
-import { OtherComments } from "./comment-card.tsx";
+import { OtherComments } from "./comments/comment-card.tsx";
+import { AlsoPublished, CommitList } from "./delivery/also-published.tsx";
+import { DeliveryActions } from "./delivery/delivery-actions.tsx";
+import { ChangedFileCard } from "./diff/changed-file.tsx";
+import { ChangesFrame } from "./diff/changes-frame.tsx";
 import { GitIcon } from "./git-icons.tsx";
 import { PullRequestCard } from "./pull-request.tsx";
 import { originOf } from "./session-origin.ts";
 import { type Scope, useChanges } from "./use-changes.ts";
-import { DeliveryActions } from "./way-back.tsx";
 
 const SKIP_REASONS = { size: "too large", repository: "nested repository", submodule: "uncommitted changes in a submodule" };
 

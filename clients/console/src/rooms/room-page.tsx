@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useId, useState } from "preact/hooks";
 import type { JoinedRoom, RoomAgentState, RoomEvent, RoomParticipant, RoomSummary } from "#sdk";
-import { Markdown } from "../content/markdown.tsx";
+import { Markdown } from "../content/markdown/markdown.tsx";
 import { Scroller } from "../conversation/scroller.tsx";
 import { identity, may } from "../gateway/client.ts";
 import { nameInSentence } from "../gateway/names.ts";

@@ -1,13 +1,13 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import { identity } from "../gateway/client.ts";
-import { stepUp } from "../gateway/step-up.ts";
+import { stepUp } from "../gateway/sign-in/step-up.ts";
 import { useMaySee } from "../gateway/use-may-see.ts";
 import { menuPages, route } from "../page/router.ts";
 import { SETTINGS_GROUPS } from "../page-declaration.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
-import { Lazy } from "../ui/later.tsx";
+import { Lazy } from "../ui/lazy.tsx";
 import { Link } from "../ui/link.tsx";
 import { PageHeader } from "../ui/page-header.tsx";
 import { roleName } from "../ui/role-name.ts";

@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Device } from "#sdk";
-import { hasAccounts } from "../gateway/authorization.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
+import { hasAccounts } from "../gateway/sign-in/authorization.ts";
 import { now } from "../page/clock.ts";
 import { ago } from "../page/format.ts";
 import { type Preferences, prefer, preferences } from "../page/preferences.ts";

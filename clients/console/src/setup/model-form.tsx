@@ -3,7 +3,7 @@ import { useEffect, useId, useRef, useState } from "preact/hooks";
 import type { ListedModel, NewAgent } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { rest } from "../gateway/rest.ts";
-import { withRecentSignIn } from "../gateway/step-up.ts";
+import { withRecentSignIn } from "../gateway/sign-in/step-up.ts";
 import { number } from "../page/format.ts";
 import { Button } from "../ui/button.tsx";
 import { containsWords } from "../ui/contains-words.ts";

@@ -1,8 +1,8 @@
 import type { ComponentChildren, JSX } from "preact";
-import { stepUp } from "../gateway/step-up.ts";
+import { stepUp } from "../gateway/sign-in/step-up.ts";
 import type { Route } from "../page/routes.ts";
 import { Icon } from "../ui/icon.tsx";
-import { Lazy } from "../ui/later.tsx";
+import { Lazy } from "../ui/lazy.tsx";
 import { Link } from "../ui/link.tsx";
 
 interface PageFrameProps {

@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { type Grant, grantOf, issuers, leaveToSignIn } from "../gateway/authorization.ts";
-import { enter, isInvited } from "../gateway/enter.ts";
-import { signInRequest } from "../gateway/token.ts";
+import { type Grant, grantOf, issuers, leaveToSignIn } from "../gateway/sign-in/authorization.ts";
+import { enter, isInvited } from "../gateway/sign-in/enter.ts";
+import { signInRequest } from "../gateway/sign-in/token.ts";
 import { type Issuer, ROOT } from "../page/root.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";

@@ -2,10 +2,10 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { auth, signedInUser } from "../account/auth-client.ts";
 import { SignInForm } from "../account/sign-in-page.tsx";
-import { sessionGrant } from "../gateway/authorization.ts";
 import { identity } from "../gateway/client.ts";
-import type { StepUp } from "../gateway/step-up.ts";
-import { signedIn } from "../gateway/token.ts";
+import { sessionGrant } from "../gateway/sign-in/authorization.ts";
+import type { StepUp } from "../gateway/sign-in/step-up.ts";
+import { signedIn } from "../gateway/sign-in/token.ts";
 import { Dialog } from "../ui/dialog.tsx";
 
 /** Asks a person with an account at the gateway to sign in again, over whatever the page shows. */

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Skill, SkillScope } from "#sdk";
-import { Markdown } from "../content/markdown.tsx";
+import { Markdown } from "../content/markdown/markdown.tsx";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { counted } from "../page/format.ts";

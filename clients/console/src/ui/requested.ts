@@ -1,5 +1,5 @@
 import { GatewayError } from "#sdk";
-import { withRecentSignIn } from "../gateway/step-up.ts";
+import { withRecentSignIn } from "../gateway/sign-in/step-up.ts";
 
 /** Words for the fields of a request, by their names in the API. */
 type FieldNames = Readonly<Record<string, string>>;

@@ -1,0 +1,311 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { Automation, AutomationReport, AutomationTrigger, CatchUpPolicy, GithubPostKind, OverlapPolicy } from "#sdk";
+import { LIMITS } from "../../../../../generated/gateway/limits.ts";
+import { rest } from "../../gateway/rest.ts";
+import { open, route } from "../../page/router.ts";
+import { PageFrame } from "../../shell/page-frame.tsx";
+import { Button } from "../../ui/button.tsx";
+import { ExampleCards } from "../../ui/example-cards.tsx";
+import { Failure } from "../../ui/failure.tsx";
+import { Choice, entriesOf, FieldRow, TextField } from "../../ui/fields.tsx";
+import { Problem, useAction } from "../../ui/form.tsx";
+import { requested } from "../../ui/requested.ts";
+import { Skeleton } from "../../ui/status.tsx";
+import { useAgents, useProjects } from "../../ui/use-lists.ts";
+import { useLoaded } from "../../ui/use-loaded.ts";
+import { chosenExample, EXAMPLES } from "../examples.ts";
+import {
+  automationDraft,
+  automationPatch,
+  type Draft,
+  EMPTY,
+  enteredGithubField,
+  type GithubDraft,
+  newAutomation,
+  type PolicyDraft,
+  type RunLimitsDraft,
+} from "./draft.ts";
+import { NextRuns, TriggersField } from "./trigger-fields.tsx";
+import { WorkFields } from "./work-fields.tsx";
+
+const REPORT_CHOICES: Record<AutomationReport, string> = {
+  never: "Never",
+  findings: "Only if there is something to report",
+  always: "After every run",
+};
+
+const OVERLAP_CHOICES: Record<OverlapPolicy, string> = {
+  skip: "Skip the new one",
+  queue: "Start the new one afterwards",
+  allow: "Run both at once",
+};
+
+const CATCH_UP_CHOICES: Record<CatchUpPolicy, string> = {
+  one: "Make up for the last run",
+  all: "Make up for up to ten runs",
+  none: "Leave it out",
+};
+
+const PERMISSION_CHOICES = { allow: "Allow", reject: "Reject", ask: "Ask me" };
+
+const QUESTION_CHOICES = { dismiss: "Dismiss", ask: "Ask me" };
+
+const GIT_CHOICES = { read: "Fetch only", write: "Fetch and push" };
+
+const GITHUB_POST_CHOICES: Record<GithubPostKind | "", string> = {
+  "": "No",
+  comment: "As a comment",
+  review: "As a review of the pull request",
+  pullRequest: "As a pull request with the changes",
+};
+
+/** Creates an automation, or changes one. */
+export function AutomationEditorPage(): JSX.Element {
+  const { value: page } = route;
+  const automationId = "automationId" in page ? page.automationId : null;
+  const [attempts, setAttempts] = useState(0);
+  const { value: found, problem } = useLoaded(
+    async () => (automationId === null ? null : (await rest.automations.read({ automationId })).body),
+    [automationId, attempts],
+  );
+  if (automationId === null) return <Editor automation={null} />;
+  if (found !== null) return <Editor key={found.id} automation={found} />;
+  return (
+    <PageFrame title="Edit" back={{ page: "automation", automationId }}>
+      {problem === null ? <Skeleton lines={8} /> : <Failure message={problem.message} onRetry={() => setAttempts(attempts + 1)} />}
+    </PageFrame>
+  );
+}
+
+/** Placeholders of prompts, by the kind of trigger that fills them. */
+const PLACEHOLDERS = { event: ["event.type", "event.subject"], webhook: ["body"], schedule: [], interval: [] } as const;
+
+/** @param automation the one that is changed; null for a new one */
+function Editor({ automation }: { automation: Automation | null }): JSX.Element {
+  const [draft, setDraft] = useState(() => {
+    const begun = automation ?? chosenExample.value?.automation;
+    return begun === undefined ? EMPTY : automationDraft(begun);
+  });
+  const { run, isBusy, problem } = useAction();
+  const agents = useAgents().value ?? [];
+  const projects = useProjects().value ?? [];
+  const change = (changes: Partial<Draft>) => setDraft((before) => ({ ...before, ...changes }));
+  const back = automation === null ? ({ page: "automations" } as const) : ({ page: "automation", automationId: automation.id } as const);
+  const placeholders = ["time", ...new Set(draft.triggers.flatMap(({ type }) => PLACEHOLDERS[type]))];
+  const save = async () => {
+    const { id } = await requested(async () =>
+      automation === null
+        ? (await rest.automations.create({ body: newAutomation(draft) })).body
+        : (await rest.automations.update({ automationId: automation.id, body: automationPatch(draft, automation) })).body,
+    );
+    chosenExample.value = null;
+    open({ page: "automation", automationId: id }, true);
+  };
+  const submit = (event: SubmitEvent) => {
+    event.preventDefault();
+    run(save);
+  };
+  return (
+    <PageFrame title={automation === null ? "New automation" : `Edit ${automation.name}`} back={back}>
+      {automation === null && (
+        <section>
+          <h2>Begin with an example</h2>
+          <ExampleCards
+            label="Begin with an example"
+            examples={EXAMPLES}
+            onChoose={(example) => setDraft(automationDraft(example.automation))}
+          />
+        </section>
+      )}
+      <form class="editor" onSubmit={submit}>
+        <TextField
+          label="Name"
+          value={draft.name}
+          onChange={(name) => change({ name })}
+          input={{ maxLength: 200, placeholder: "Nightly review", dir: "auto" }}
+        />
+        <WorkFields draft={draft} placeholders={placeholders} agents={agents} projects={projects} onChange={change} />
+        <section>
+          <h2>When should it run?</h2>
+          <TriggersField
+            triggers={draft.triggers}
+            onChange={(triggers) => change({ triggers })}
+            webhookSecret={draft.webhookSecret}
+            onSecret={(webhookSecret) => change({ webhookSecret })}
+            hasSecret={automation?.triggers.some((trigger) => trigger.type === "webhook" && trigger.scheme !== "none") ?? false}
+          />
+          <NextRuns triggers={draft.triggers} />
+        </section>
+        <PolicyFields policy={draft.policy} triggers={draft.triggers} onChange={(policy) => change({ policy })} />
+        <GithubFields draft={draft.github} onChange={(github) => change({ github })} />
+        <Choice
+          label="Send me the answer"
+          value={draft.report}
+          choices={entriesOf(REPORT_CHOICES)}
+          onChange={(report) => change({ report })}
+        />
+        <Limits draft={draft} isNew={automation === null} onChange={change} />
+        <Problem message={problem} />
+        <footer>
+          <Button type="submit" variant="primary" disabled={isBusy}>
+            {automation === null ? "New automation" : "Save"}
+          </Button>
+          <Button onClick={() => open(back)}>Cancel</Button>
+        </footer>
+      </form>
+    </PageFrame>
+  );
+}
+
+interface LimitsProps {
+  draft: Draft;
+  isNew: boolean;
+  onChange: (changes: Partial<Draft>) => void;
+}
+
+function Limits({ draft, isNew, onChange }: LimitsProps): JSX.Element {
+  const { overlap, catchUp, timeoutMinutes, maxCost } = draft;
+  const overlaps = [...(isNew ? [["", "Queue with events or webhooks, else skip"] as const] : []), ...entriesOf(OVERLAP_CHOICES)];
+  return (
+    <details>
+      <summary>Limits and exceptions</summary>
+      <FieldRow>
+        <Choice label="If the last run has not ended" value={overlap} choices={overlaps} onChange={(next) => onChange({ overlap: next })} />
+        <Choice
+          label="If the gateway was not running in time"
+          value={catchUp}
+          choices={entriesOf(CATCH_UP_CHOICES)}
+          onChange={(next) => onChange({ catchUp: next })}
+        />
+      </FieldRow>
+      <FieldRow>
+        <TextField
+          label="Longest run in minutes"
+          value={String(timeoutMinutes)}
+          onChange={(minutes) => onChange({ timeoutMinutes: Number(minutes) })}
+          input={{ type: "number", min: 1, max: 1440 }}
+        />
+        <TextField
+          label="Highest cost of a run in credits (optional)"
+          value={maxCost}
+          onChange={(cost) => onChange({ maxCost: cost })}
+          input={{ inputMode: "decimal", required: false }}
+        />
+      </FieldRow>
+      <RunLimitFields brakes={draft.brakes} onChange={(brakes) => onChange({ brakes })} />
+    </details>
+  );
+}
+
+/** The limits that stop an automation when nobody watches it. */
+function RunLimitFields({ brakes, onChange }: { brakes: RunLimitsDraft; onChange: (brakes: RunLimitsDraft) => void }): JSX.Element {
+  const field = (name: keyof RunLimitsDraft) => ({
+    value: brakes[name],
+    onChange: (value: string) => onChange({ ...brakes, [name]: value }),
+  });
+  return (
+    <>
+      <FieldRow>
+        <TextField label="Most runs per day (optional)" {...field("maxRunsPerDay")} input={{ type: "number", min: 1, required: false }} />
+        <TextField
+          label="Highest cost per day in credits (optional)"
+          {...field("maxCostPerDay")}
+          input={{ inputMode: "decimal", required: false }}
+        />
+      </FieldRow>
+      <FieldRow>
+        <TextField
+          label="Pause after this many failed runs in a row"
+          {...field("maxFailures")}
+          input={{ type: "number", min: 1, required: false, placeholder: String(LIMITS.automationFailures) }}
+        />
+      </FieldRow>
+    </>
+  );
+}
+
+interface PolicyFieldsProps {
+  readonly policy: PolicyDraft;
+  /** They decide on the defaults. */
+  readonly triggers: readonly AutomationTrigger[];
+  readonly onChange: (policy: PolicyDraft) => void;
+}
+
+/** What the agents of an automation may do. */
+function PolicyFields({ policy, triggers, onChange }: PolicyFieldsProps): JSX.Element {
+  const isExposed = triggers.some(({ type }) => type === "webhook" || type === "event");
+  return (
+    <section>
+      <h2>What may the agent do?</h2>
+      {isExposed && <p class="soft">Calls and events carry text of strangers, so the defaults are read-only.</p>}
+      <FieldRow>
+        <Choice
+          label="If it asks for permission"
+          value={policy.permissions}
+          choices={withDefault(PERMISSION_CHOICES, isExposed ? "reject" : "ask")}
+          onChange={(permissions) => onChange({ ...policy, permissions })}
+        />
+        <Choice
+          label="If it has a question"
+          value={policy.questions}
+          choices={withDefault(QUESTION_CHOICES, isExposed ? "dismiss" : "ask")}
+          onChange={(questions) => onChange({ ...policy, questions })}
+        />
+        <Choice
+          label="Git"
+          value={policy.git}
+          choices={withDefault(GIT_CHOICES, isExposed ? "read" : "write")}
+          onChange={(git) => onChange({ ...policy, git })}
+        />
+      </FieldRow>
+      <TextField
+        label="Only these hosts (optional)"
+        hint="Such as github.com, *.npmjs.org, or none. Needs a sandbox."
+        value={policy.hosts}
+        onChange={(hosts) => onChange({ ...policy, hosts })}
+        input={{ required: false, autocapitalize: "off", spellcheck: false }}
+      />
+    </section>
+  );
+}
+
+function withDefault<Value extends string>(names: Readonly<Record<Value, string>>, usual: NoInfer<Value>): [Value | "", string][] {
+  return [["", `Default (${names[usual]})`], ...entriesOf(names)];
+}
+
+/** Fields for the results at GitHub. */
+function GithubFields({ draft, onChange }: { draft: GithubDraft; onChange: (draft: GithubDraft) => void }): JSX.Element {
+  const field = (name: "labels" | "repository" | "number", label: string, hint: string, input: JSX.IntrinsicElements["input"] = {}) => (
+    <TextField
+      label={label}
+      hint={hint}
+      value={draft[name]}
+      onChange={(value) => onChange({ ...draft, [name]: value })}
+      input={{ required: false, ...input }}
+    />
+  );
+  const hasThread = draft.post !== "pullRequest";
+  return (
+    <>
+      <FieldRow>
+        <Choice
+          label="Post the answer at GitHub"
+          value={draft.post}
+          choices={entriesOf(GITHUB_POST_CHOICES)}
+          onChange={(post) => onChange({ ...draft, post })}
+        />
+        {hasThread && field("labels", "Labels that the agent may add (optional)", "Separated by commas, such as bug, question")}
+      </FieldRow>
+      {hasThread && enteredGithubField(draft).github !== undefined && (
+        <FieldRow>
+          {field("repository", "Only in this repository (optional)", "Such as acme/website")}
+          {field("number", "Issue or pull request (optional)", "Its number. By default the one that GitHub reports", {
+            type: "number",
+            min: 1,
+          })}
+        </FieldRow>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,88 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { ChangedFilePage, Session, SessionPullRequest } from "#sdk";
+import { rest } from "../../gateway/rest.ts";
+import { addressOf } from "../../page/router.ts";
+import { Dialog } from "../../ui/dialog.tsx";
+import { Field, Form } from "../../ui/form.tsx";
+import { HostLink } from "../pull-request.tsx";
+import { originOf, suggestedTitle } from "../session-origin.ts";
+import { AlsoPublished } from "./also-published.tsx";
+import { LeftOut, ReplaceWarning, useReplacement } from "./delivery-dialog.tsx";
+import { withDetails } from "./with-details.ts";
+
+interface PullRequestDialogProps {
+  readonly session: Session;
+  readonly reviewed: ChangedFilePage;
+  /** The changes of the whole branch. */
+  readonly branch: ChangedFilePage;
+  /** Opens the dialog for a commit. */
+  readonly onCommit: () => void;
+  readonly onClose: () => void;
+}
+
+/** Pushes the reviewed commit of a session, and creates or updates its pull request. */
+export function PullRequestDialog({ session, reviewed, branch, onCommit, onClose }: PullRequestDialogProps): JSX.Element {
+  const { id: sessionId, pullRequest } = session;
+  const [existing] = useState(pullRequest?.state === "open" ? pullRequest : undefined);
+  const [result, setResult] = useState<SessionPullRequest | null>(null);
+  const replacement = useReplacement();
+  const link = new URL(addressOf({ page: "conversation", sessionId }), location.href).href;
+  const propose = async ({ title = "", body = "", base = "", draft }: Readonly<Record<string, string>>) => {
+    const isDraft = draft === "on";
+    // Unchanged fields are omitted, as somebody may have edited them at the host.
+    const about = {
+      commit: reviewed.head ?? "",
+      title,
+      ...(body === "" ? {} : { body }),
+      ...(base === existing?.base ? {} : { base }),
+      ...(isDraft === existing?.draft ? {} : { draft: isDraft }),
+    };
+    const request = (fields: { replaces?: string }) => rest.sessionPullRequests.propose({ sessionId, body: { ...about, ...fields } });
+    const answer = await replacement.send(request).catch((error: unknown) => Promise.reject(withDetails(error)));
+    setResult(answer?.body ?? null);
+  };
+  if (result !== null) {
+    return (
+      <Dialog key="result" title={existing === undefined ? "The pull request is created" : "The pull request is updated"} onClose={onClose}>
+        <p>
+          <HostLink url={result.url}>
+            {result.title} #{result.number}
+          </HostLink>
+        </p>
+      </Dialog>
+    );
+  }
+  const action = existing === undefined ? "Create pull request" : "Update pull request";
+  return (
+    <Dialog title={action} class="large review-dialog" isForm onClose={onClose}>
+      <LeftOut reviewed={reviewed} onCommit={onCommit} />
+      <AlsoPublished changes={branch} />
+      <Form action={replacement.isNeeded ? "Replace the branch" : action} onSubmit={propose}>
+        <Field label="Title" name="title" maxLength={256} defaultValue={existing?.title ?? suggestedTitle(session)} autoComplete="off" />
+        <label class="field">
+          {existing === undefined ? "Description" : "New description (optional)"}
+          <textarea
+            class="input"
+            name="body"
+            rows={6}
+            maxLength={65_536}
+            defaultValue={existing === undefined ? `Made in the session ${link}` : ""}
+          />
+        </label>
+        <Field
+          label="Into the branch"
+          name="base"
+          maxLength={250}
+          defaultValue={existing?.base ?? originOf(session)?.ref}
+          autoComplete="off"
+          autoCapitalize="none"
+        />
+        <label class="check">
+          <input type="checkbox" name="draft" defaultChecked={existing?.draft} /> Draft, not ready for review
+        </label>
+        {replacement.isNeeded && <ReplaceWarning />}
+      </Form>
+    </Dialog>
+  );
+}

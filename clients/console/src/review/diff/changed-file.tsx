@@ -1,0 +1,122 @@
+import type { JSX } from "preact";
+import { useMemo, useRef, useState } from "preact/hooks";
+import type { ChangedFile } from "#sdk";
+import { rest } from "../../gateway/rest.ts";
+import { imageTypeOf, readWorkspaceImage } from "../../gateway/workspace-files.ts";
+import { number } from "../../page/format.ts";
+import { Button } from "../../ui/button.tsx";
+import { Failure } from "../../ui/failure.tsx";
+import { memo } from "../../ui/memo.ts";
+import { Skeleton } from "../../ui/status.tsx";
+import { useLoaded } from "../../ui/use-loaded.ts";
+import { shownComments } from "../comments/line-comments.ts";
+import { remarksOn } from "../file-remarks.ts";
+import { numberedLines } from "./diff-lines.ts";
+import { FileSection } from "./file-section.tsx";
+import { diffOfHunks } from "./hunk-parts.ts";
+import { useIsInSight } from "./use-in-sight.ts";
+
+/** Maximum number of lines of a placeholder. */
+const PLACEHOLDER_LINES = 8;
+/** Maximum number of changed lines that are shown without asking. */
+const MAX_LINES = 20_000;
+
+interface ChangedFileProps {
+  readonly sessionId: string;
+  readonly file: ChangedFile;
+  readonly from: string;
+  readonly to: string;
+  readonly mayChange: boolean;
+  /** If present, `from` and `to` are sides of this comparison instead of trees. */
+  readonly comparisonId?: string;
+}
+
+/** A file that differs between two trees. Its diff is loaded, and loaded again for other trees, only while it is in sight or has comments. */
+export const ChangedFileCard = memo(({ sessionId, file, from, to, mayChange, comparisonId }: ChangedFileProps) => {
+  const { path, oldPath, additions, deletions, binary, change, mode } = file;
+  const element = useRef<HTMLElement>(null);
+  const isNeeded = useIsInSight(element) || shownComments(sessionId).some((comment) => comment.path === path);
+  const trees = useRef<{ from: string; to: string } | null>(null);
+  const [isAskedFor, setAskedFor] = useState(false);
+  const isHeldBack = additions + deletions > MAX_LINES && !isAskedFor;
+  if (isNeeded && !isHeldBack) trees.current = { from, to };
+  const range = trees.current;
+  const [attempt, setAttempt] = useState(0);
+  const { value: diff, problem } = useLoaded(async () => {
+    if (range === null || binary) return null;
+    const query = { ...range, path, ...(oldPath === undefined ? {} : { oldPath }) };
+    const request =
+      comparisonId === undefined ? rest.sessionChanges.diff({ sessionId, ...query }) : rest.comparisons.diff({ comparisonId, ...query });
+    return (await request).body;
+  }, [range?.from, range?.to, binary, attempt]);
+  // Changes of other files leave its rows and colours as they are.
+  const lines = useMemo(
+    () =>
+      binary || isHeldBack ? [] : diff && numberedLines(diffOfHunks(diff.hunks, diff.hunks.length === 0 ? "" : (diff.newContent ?? ""))),
+    [binary, isHeldBack, diff === null, diff?.oldContent, diff?.newContent],
+  );
+  const reason = diff?.tooLarge
+    ? "This file is too large to be shown."
+    : binary || diff?.binary
+      ? "This file is not text."
+      : diff?.newContent
+        ? "Its content is unchanged."
+        : "Empty";
+  const isFile = comparisonId === undefined && change !== "deleted" && (mode === "file" || mode === "executable");
+  const imageType = binary && isFile ? imageTypeOf(path) : null;
+  return (
+    <FileSection
+      sessionId={sessionId}
+      path={path}
+      element={element}
+      mayChange={mayChange}
+      isFile={isFile}
+      isSideBySide={comparisonId !== undefined}
+      added={additions}
+      removed={deletions}
+      remarks={remarksOn(file)}
+      lines={lines}
+      version={binary || isHeldBack || diff?.binary || diff?.tooLarge ? to : `${change} ${mode}`}
+      warning={file.hook ? "This file is a git hook or configures hooks. It can run on the machine of whoever checks it out." : undefined}
+    >
+      {isHeldBack ? (
+        <p class="soft padded long-diff">
+          This diff is long. Showing it may slow the page down.
+          <Button size="small" onClick={() => setAskedFor(true)}>
+            Show {number(additions + deletions)} changed lines
+          </Button>
+        </p>
+      ) : imageType !== null && range !== null ? (
+        <ChangedImage sessionId={sessionId} path={path} type={imageType} tree={range.to} />
+      ) : lines !== null ? (
+        <p class="soft padded">{reason}</p>
+      ) : problem !== null ? (
+        <Failure message={problem.message} onRetry={() => setAttempt(attempt + 1)} />
+      ) : (
+        <Skeleton lines={Math.min(PLACEHOLDER_LINES, additions + deletions + 1)} />
+      )}
+    </FileSection>
+  );
+});
+
+interface ChangedImageProps {
+  readonly sessionId: string;
+  readonly path: string;
+  /** Its media type. */
+  readonly type: string;
+  /** Loads it again when it changes. */
+  readonly tree: string;
+}
+
+/** A changed image as it is in the workspace now. */
+function ChangedImage({ sessionId, path, type, tree }: ChangedImageProps): JSX.Element {
+  const { value: source } = useLoaded(() => readWorkspaceImage(sessionId, path, type), [tree]);
+  const [broken, setBroken] = useState<string | null>(null);
+  if (source === null || source === broken) return <p class="soft padded">This file is not text.</p>;
+  return (
+    <figure class="changed-image">
+      <img src={source} alt={path} onError={() => setBroken(source)} />
+      <figcaption class="soft">As it is in the workspace now</figcaption>
+    </figure>
+  );
+}

@@ -1,0 +1,126 @@
+import Download from "lucide/dist/esm/icons/download.mjs";
+import type { ComponentChildren, JSX, RefObject } from "preact";
+import { useMemo, useState } from "preact/hooks";
+import { Counts } from "../../content/counts.tsx";
+import { visibleText } from "../../content/visible-text.tsx";
+import { downloadWorkspaceFile } from "../../gateway/workspace-files.ts";
+import { counted } from "../../page/format.ts";
+import { isPhone } from "../../page/layout.ts";
+import { attempt } from "../../page/problems.ts";
+import { stored } from "../../page/stored.ts";
+import { Button } from "../../ui/button.tsx";
+import { Drawing, Icon } from "../../ui/icon.tsx";
+import { Link } from "../../ui/link.tsx";
+import { DetachedComments } from "../comments/comment-card.tsx";
+import { editedComment, shownComments } from "../comments/line-comments.ts";
+import { isSplit } from "./changes-frame.tsx";
+import { type DiffLine, fingerprintOf } from "./diff-lines.ts";
+import { DiffView } from "./diff-view.tsx";
+
+interface FileSectionProps {
+  readonly sessionId: string;
+  readonly path: string;
+  readonly element: RefObject<HTMLElement | null>;
+  readonly mayChange: boolean;
+  /** Whether the workspace has it as a regular file, which can be downloaded. */
+  readonly isFile: boolean;
+  /** Whether both versions are side by side where there is room, whatever the person prefers. */
+  readonly isSideBySide?: boolean;
+  readonly added: number;
+  readonly removed: number;
+  readonly remarks: readonly string[];
+  /** Null while they are loaded; empty if there are none to show, as for a binary file. */
+  readonly lines: readonly DiffLine[] | null;
+  /** Identifies the content if there are no lines. */
+  readonly version: string;
+  /** Shown also while the file is folded. */
+  readonly warning?: string | undefined;
+  /** Further buttons of the header. */
+  readonly actions?: ComponentChildren;
+  /** Shown if there are no lines. */
+  readonly children: ComponentChildren;
+}
+
+/** A changed file: a header that stays in sight, and its diff. "Viewed" folds it until its changes are other ones. */
+export function FileSection({ sessionId, path, element, lines, version, mayChange, isFile, ...shown }: FileSectionProps): JSX.Element {
+  const fingerprint = useMemo(() => lines && (lines.length === 0 ? version : fingerprintOf(lines)), [lines, version]);
+  const viewed = stored(`console.viewed ${sessionId}`, (json) => (Array.isArray(json) && json.every(Array.isArray) ? json : []));
+  const viewedAs: unknown = viewed.current.value.find(([name]) => name === path)?.[1];
+  const isViewed = viewedAs !== undefined && (fingerprint === null || viewedAs === fingerprint);
+  // The person's choice holds until the file becomes viewed or unviewed.
+  const [chosen, choose] = useState<{ isViewed: boolean; isOpen: boolean } | null>(null);
+  const comments = shownComments(sessionId).filter((comment) => comment.path === path);
+  const isEdited = comments.some(({ id }) => id === editedComment.value);
+  const isOpen = isEdited || (chosen?.isViewed === isViewed ? chosen.isOpen : !isViewed);
+  const fold = () => {
+    if (isEdited) editedComment.value = null;
+    // If its header is stuck at the top, the following files would jump out of sight.
+    const top = element.current?.closest(".pane-scroller")?.getBoundingClientRect().top ?? 0;
+    if ((element.current?.getBoundingClientRect().top ?? top) < top) element.current?.scrollIntoView({ block: "start" });
+  };
+  const toggle = () => {
+    if (isOpen) fold();
+    choose({ isViewed, isOpen: !isOpen });
+  };
+  const toggleViewed = () => {
+    if (!isViewed) fold();
+    choose(null);
+    viewed.set([...viewed.current.value.filter(([name]) => name !== path), ...(isViewed ? [] : [[path, fingerprint]])]);
+  };
+  const hasLines = lines !== null && lines.length > 0;
+  // Beside a new or a deleted file, half of the width would be empty.
+  const hasBothSides = lines?.at(-1)?.old !== 0 && lines?.at(-1)?.new !== 0;
+  const remarks = [...shown.remarks, ...(isOpen || comments.length === 0 ? [] : [counted(comments.length, "comment")])];
+  return (
+    <section ref={element} class="changed-file">
+      <header>
+        <h3>
+          <Button variant="plain" aria-expanded={isOpen} onClick={toggle}>
+            <Icon name="open" size={14} />
+            <span class="file-facts">
+              <code>{visibleText(path)}</code> <Counts added={shown.added} removed={shown.removed} />{" "}
+              <span class="soft">{visibleText(remarks.join(" · "))}</span>
+            </span>
+          </Button>
+        </h3>
+        {shown.actions}
+        {isFile && mayChange && hasLines && (
+          <Link to={{ page: "file", sessionId, path, query: "?edit" }} class="icon-button" aria-label={`Edit ${path}`} title="Edit">
+            <Icon name="edit" size={14} />
+          </Link>
+        )}
+        {isFile && (
+          <Button
+            variant="icon"
+            aria-label={`Download ${path}`}
+            title={`Download ${path}`}
+            onClick={() => attempt(downloadWorkspaceFile(sessionId, path))}
+          >
+            <Drawing node={Download} size={14} />
+          </Button>
+        )}
+        <label class="check">
+          <input type="checkbox" aria-label={`Viewed ${path}`} checked={isViewed} disabled={fingerprint === null} onChange={toggleViewed} />
+          Viewed
+        </label>
+      </header>
+      {shown.warning !== undefined && <p class="warning">{shown.warning}</p>}
+      {isOpen && hasLines && (
+        <DiffView
+          sessionId={sessionId}
+          path={path}
+          lines={lines}
+          isSplit={(shown.isSideBySide ? !isPhone.value : isSplit.value) && hasBothSides}
+          mayComment={mayChange}
+          comments={comments}
+        />
+      )}
+      {isOpen && !hasLines && (
+        <>
+          <DetachedComments sessionId={sessionId} comments={comments} />
+          {shown.children}
+        </>
+      )}
+    </section>
+  );
+}
