@@ -33,7 +33,7 @@ export interface AgentTurn extends LocalTurn {
 }
 
 /** Number of times that a turn is started if the gateway is restarted while it runs. */
-const ATTEMPTS = 3;
+const MAX_TURN_STARTS = 3;
 
 /** Runs turns for members who are not connected, and waits for their end, on whichever gateway their sessions are. */
 export class AgentTurns {
@@ -62,7 +62,7 @@ export class AgentTurns {
       const clientTurnId = attempt === 1 ? turn.clientTurnId : `${turn.clientTurnId}.${attempt}`;
       const result = await this.#runOnce(sessionId, { ...turn, ...terms, clientTurnId });
       const isInterrupted = result.error?.code === "GATEWAY_RESTARTED" || result.error?.code === "SHUTTING_DOWN";
-      if (!isInterrupted || attempt === ATTEMPTS) return result;
+      if (!isInterrupted || attempt === MAX_TURN_STARTS) return result;
     }
   }
 

@@ -100,7 +100,7 @@ export function insertAutomation(automation: StoredAutomation, most: number, by:
     SELECT ${placeholders}, ?, ?, ?, ?, ? WHERE (SELECT count(*) FROM automations) < ?`;
   return [
     { sql, params: [...values, id, hasEvents(definition), createdBy, createdAt, updatedAt, most], expectChanges: 1 },
-    journalEntry(by, { ...entryOf(id, "automation.created"), before: null, after: auditedState(automation) }),
+    journalEntry(by, { ...automationEntry(id, "automation.created"), before: null, after: auditedState(automation) }),
     ...plan(automation, state === "active" ? nextSlot(timetableOf(automation), anchor) : null),
   ];
 }
@@ -123,7 +123,7 @@ export function updateAutomation(
   const isSame = change.definition === undefined && change.anchor === undefined && change.state === undefined;
   return [
     { sql, params: [...values, hasEvents(definition), now, id, automation.version], expectChanges: 1 },
-    journalEntry(by, { ...entryOf(id, type), before: auditedState(automation), after: auditedState(changed) }),
+    journalEntry(by, { ...automationEntry(id, type), before: auditedState(automation), after: auditedState(changed) }),
     ...(isSame ? [] : [...unplan(automation), ...plan(changed, state === "active" ? nextSlot(timetableOf(changed), now) : null)]),
   ];
 }
@@ -135,7 +135,7 @@ export function pauseAutomation(automation: StoredAutomation, problem: string, n
   const change = { before: auditedState(automation), after: auditedState({ ...automation, state: "paused" }) };
   return [
     { sql, params: [problem, now, automation.id] },
-    journalEntry(by, { ...entryOf(automation.id, "automation.paused"), ...change }),
+    journalEntry(by, { ...automationEntry(automation.id, "automation.paused"), ...change }),
     ...unplan(automation),
   ];
 }
@@ -149,7 +149,7 @@ export function transferAutomation(automation: StoredAutomation, createdBy: stri
   const change = { before: { createdBy: automation.createdBy }, after: { createdBy } };
   return [
     { sql, params: [createdBy, now, automation.id] },
-    journalEntry(by, { ...entryOf(automation.id, "automation.changed"), ...change }),
+    journalEntry(by, { ...automationEntry(automation.id, "automation.changed"), ...change }),
   ];
 }
 
@@ -158,7 +158,7 @@ export function deleteAutomation(automation: StoredAutomation, by: Actor): State
   const { id, version } = automation;
   return [
     { sql: "DELETE FROM automations WHERE id = ? AND version = ?", params: [id, version], expectChanges: 1 },
-    journalEntry(by, { ...entryOf(id, "automation.deleted"), before: auditedState(automation), after: null }),
+    journalEntry(by, { ...automationEntry(id, "automation.deleted"), before: auditedState(automation), after: null }),
     ...unplan(automation),
   ];
 }
@@ -202,7 +202,7 @@ function hasEvents({ triggers }: Definition): number {
   return triggers.some(({ type }) => type === "event") ? 1 : 0;
 }
 
-function entryOf<Type extends Extract<EntryDraft["type"], `automation.${string}`>>(id: string, type: Type) {
+function automationEntry<Type extends Extract<EntryDraft["type"], `automation.${string}`>>(id: string, type: Type) {
   return { type, subject: `automations/${id}`, data: {} } as const;
 }
 

@@ -9,7 +9,7 @@ import { Automations } from "./automations.ts";
 import { AutomationsOperations } from "./automations-operations.ts";
 import { entryReader } from "./entry-reader.ts";
 import { fireJob } from "./fire-job.ts";
-import { BrakeStore } from "./limits/brake-store.ts";
+import { LimitStore } from "./limits/brake-store.ts";
 import { withReleases } from "./limits/with-releases.ts";
 import { runJob } from "./run-job.ts";
 import { RunStore } from "./run-store.ts";
@@ -38,7 +38,7 @@ export function automationsModule(context: ModuleContext, needs: Needs) {
     automations: new AutomationStore(storage),
     runs: new RunStore(storage),
     steps: new StepStore(storage),
-    brakes: new BrakeStore(storage),
+    brakes: new LimitStore(storage),
     decisions,
     webhooks: new SealedWebhooks(secrets),
     now,

@@ -4,7 +4,7 @@ import { lastSlots, nextSlot, type Slot, type Timetable } from "./schedule.ts";
 /** Delay after which a planned time counts as missed, in ms. */
 const LATE_MS = 60_000;
 /** Maximum number of missed times that are made up for. */
-const CAUGHT_UP = 10;
+const MAX_CAUGHT_UP = 10;
 
 /** Consequences of a planned time that has come. */
 export interface DueRuns {
@@ -22,11 +22,11 @@ export interface DueRuns {
  * @param slot the earliest planned time that has not been dealt with
  * @param now Unix milliseconds
  */
-export function dueAt(slot: Slot, timetable: Timetable, policy: CatchUpPolicy, now: number): DueRuns {
+export function dueRuns(slot: Slot, timetable: Timetable, policy: CatchUpPolicy, now: number): DueRuns {
   const latest = now - LATE_MS;
   if (slot.time >= latest) return { run: [slot], missed: null, next: nextSlot(timetable, slot.time) };
   const next = nextSlot(timetable, latest - 1);
-  const slots = lastSlots(timetable, slot.time, latest - 1, policy === "all" ? CAUGHT_UP : 1);
+  const slots = lastSlots(timetable, slot.time, latest - 1, policy === "all" ? MAX_CAUGHT_UP : 1);
   const newest = slots.at(-1) ?? slot;
   if (policy === "none") return { run: [], missed: newest, next };
   return { run: policy === "one" ? [newest] : slots, missed: null, next };

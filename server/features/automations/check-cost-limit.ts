@@ -2,7 +2,7 @@ import type { Catalogues } from "../../agents/catalogues.ts";
 import { costsCredits } from "../../billing/credits.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import type { Definition } from "./automation.ts";
-import { agentOf } from "./step-agent.ts";
+import { stepAgent } from "./step-agent.ts";
 
 /** Knowledge of the gateway that the check of `maxCost` needs. */
 export interface CostLimitChecks {
@@ -43,15 +43,19 @@ export async function checkCostLimit(
 export async function unlimitedAgents(definition: Definition, tenantId: string, checks: CostLimitChecks): Promise<string[]> {
   if (COST_LIMITS.every((name) => definition[name] === undefined)) return [];
   const catalogue = await checks.catalogues.of(tenantId);
-  const agents = await agentsOf(definition, tenantId, checks);
+  const agents = await automationAgents(definition, tenantId, checks);
   const hasCost = agents.some((one) => costsCredits(catalogue.pricing(one)));
   return hasCost ? agents.filter((one) => catalogue.pricing(one) === undefined) : agents;
 }
 
 /** Returns the agents that work in the runs of an automation. */
-export async function agentsOf(definition: Definition, tenantId: string, { catalogues, defaultAgent }: CostLimitChecks): Promise<string[]> {
+export async function automationAgents(
+  definition: Definition,
+  tenantId: string,
+  { catalogues, defaultAgent }: CostLimitChecks,
+): Promise<string[]> {
   const { steps, agentType, projectId } = definition;
   const ofProject = async () => (projectId === undefined ? undefined : defaultAgent(tenantId, projectId));
   const fallback = agentType ?? (await ofProject()) ?? (await catalogues.of(tenantId)).defaultType();
-  return steps?.flatMap((step) => (step.type === "agent" ? [agentOf(step, steps) ?? fallback] : [])) ?? [fallback];
+  return steps?.flatMap((step) => (step.type === "agent" ? [stepAgent(step, steps) ?? fallback] : [])) ?? [fallback];
 }

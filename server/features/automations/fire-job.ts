@@ -1,6 +1,6 @@
 import type { JobDefinition } from "../../core/jobs/job.ts";
 import { type AutomationStore, expectUnchanged, FIRE_JOB, type FireInput, plan, timetableOf } from "./automation-store.ts";
-import { dueAt } from "./catch-up.ts";
+import { dueRuns } from "./catch-up.ts";
 import { addRun } from "./run-store.ts";
 
 /** Returns the jobs that wait for the planned times of automations. Each adds the runs that are due, and the job for the next time. */
@@ -14,7 +14,7 @@ export function fireJob(automations: Pick<AutomationStore, "read">, now: () => n
       // The automation was changed in the meantime, and another job waits.
       if (automation === null || automation.nextAt !== slot.time || automation.state !== "active") return [];
       const time = now();
-      const { run, missed, next } = dueAt(slot, timetableOf(automation), automation.definition.catchUp, time);
+      const { run, missed, next } = dueRuns(slot, timetableOf(automation), automation.definition.catchUp, time);
       return [
         expectUnchanged(automation),
         ...run.flatMap((due) => addRun(automation, { cause: due.cause, plannedAt: due.time, waits: run.length > 1 }, time)),

@@ -20,7 +20,7 @@ import type { TurnsService } from "../../sessions/turns-service.ts";
 import { failedPushOf } from "../repositories/origins/failed-pushes.ts";
 import { answerRequests, type RequestPolicy } from "../turn-calls/request-policy.ts";
 import { restoreSettings } from "./policy/restore-settings.ts";
-import { type AgentTurnResult, outcomeOf } from "./turn-outcome.ts";
+import { type AgentTurnResult, turnOutcome } from "./turn-outcome.ts";
 
 export interface LocalTurnOptions extends Pick<ModuleContext, "storage" | "log"> {
   readonly turns: Pick<TurnsService, "acceptTurn">;
@@ -60,7 +60,7 @@ export interface LocalTurn {
 }
 
 /** Number of decimal places of credits. */
-const PLACES = 6;
+const CREDIT_DECIMALS = 6;
 
 /** Runs a turn in a session that this gateway owns, and waits for its end. Throws like `AgentTurns.run`. */
 export async function runLocalTurn(options: LocalTurnOptions, session: SessionRuntime, turn: LocalTurn): Promise<AgentTurnResult> {
@@ -68,26 +68,32 @@ export async function runLocalTurn(options: LocalTurnOptions, session: SessionRu
   const { signal, maxCost } = turn;
   const sessionId = session.record.id;
   const overspent = new AbortController();
-  const limit = maxCost === null ? null : toScaled(maxCost, PLACES);
+  const limit = maxCost === null ? null : toScaled(maxCost, CREDIT_DECIMALS);
   let ownTurn = "";
   const onSpent = (turnId: string, credits: string) => {
     if (turnId !== ownTurn) return;
     turn.onSpent?.(credits);
-    if (limit !== null && toScaled(credits, PLACES) > limit) overspent.abort();
+    if (limit !== null && toScaled(credits, CREDIT_DECIMALS) > limit) overspent.abort();
   };
   const { owner: membership, correlationId, terms } = turn;
   const call = Call.forMember<SessionRuntime, Subscriber>({ membership, session, correlationId, log: () => options.log });
   const onChange = () => terms && answerRequests(call, ownTurn, terms.requests);
   const follower = new TurnFollower({ session, broadcaster, storage, onSpent, onChange });
   try {
-    const { turnId, isRepeated } = await begin(options, call, turn, (accepted) => {
+    const { turnId, isRepeated } = await beginTurn(options, call, turn, (accepted) => {
       ownTurn = accepted;
     });
     // The agent of a repeated turn may have asked while nobody followed it.
     onChange();
-    const end = await endOf(session, follower, { turnId, isRepeated }, turn.owner.userId, AbortSignal.any([signal, overspent.signal]));
+    const end = await awaitTurnEnd(
+      session,
+      follower,
+      { turnId, isRepeated },
+      turn.owner.userId,
+      AbortSignal.any([signal, overspent.signal]),
+    );
     if (end === null) throw new GatewayError("SESSION_NOT_FOUND", "The session was deleted.", { sessionId });
-    const ended = outcomeOf(end);
+    const ended = turnOutcome(end);
     if (ended.outcome !== "stopped" && session.record.visibility === "private") {
       const { code, message } = sessionMadePrivate();
       return { sessionId, turnId, ...ended, outcome: "failed", text: "", error: { code, message } };
@@ -112,7 +118,7 @@ async function withPushOutcome({ storage }: LocalTurnOptions, result: AgentTurnR
 }
 
 /** @param onTurn called with the ID of the turn before it begins */
-async function begin({ turns, storage }: LocalTurnOptions, call: SessionCall, turn: LocalTurn, onTurn: (turnId: string) => void) {
+async function beginTurn({ turns, storage }: LocalTurnOptions, call: SessionCall, turn: LocalTurn, onTurn: (turnId: string) => void) {
   const { owner, prompt, clientTurnId, assignment, terms: { settings } = { settings: {} } } = turn;
   const sessionId = call.session.record.id;
   // A session without events has no database yet.
@@ -138,7 +144,7 @@ async function begin({ turns, storage }: LocalTurnOptions, call: SessionCall, tu
 }
 
 /** Waits for the end of a turn, and stops it when the signal is aborted. */
-async function endOf(
+async function awaitTurnEnd(
   session: SessionRuntime,
   follower: TurnFollower,
   { turnId, isRepeated }: { turnId: string; isRepeated: boolean },

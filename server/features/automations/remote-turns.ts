@@ -24,7 +24,7 @@ interface TurnRequest extends Omit<LocalTurn, "owner" | "onSpent" | "signal"> {
 }
 
 /** Topic of the news about those credits. */
-const SPENT = "turn.spent";
+const SPENT_TOPIC = "turn.spent";
 
 /**
  * Lets the owner of a session run a turn and wait for its end. If the call is lost, the turn continues, and a repeated call waits for it
@@ -38,7 +38,7 @@ export class RemoteTurns {
   constructor(options: RemoteTurnsOptions) {
     this.#options = options;
     this.#ask = options.owners.serve<TurnRequest, AgentTurnResult>("session.turn", (...call) => this.#serve(...call));
-    options.gateways.subscribe<{ spentId: string; credits: string }>(SPENT, ({ spentId, credits }) =>
+    options.gateways.subscribe<{ spentId: string; credits: string }>(SPENT_TOPIC, ({ spentId, credits }) =>
       this.#spenders.get(spentId)?.(credits),
     );
   }
@@ -81,7 +81,7 @@ export class RemoteTurns {
     if (stops) ending.abort();
     else if (closed.aborted) leave();
     else closed.addEventListener("abort", leave, { once: true });
-    const onSpent = (credits: string) => void (spentId !== null && gateways.publish(SPENT, { spentId, credits }));
+    const onSpent = (credits: string) => void (spentId !== null && gateways.publish(SPENT_TOPIC, { spentId, credits }));
     return runLocalTurn(this.#options, session, { ...request, owner, onSpent, signal: ending.signal }).catch((error: unknown) => {
       throw error instanceof LaterError ? new Unreachable("The caller has left.") : error;
     });

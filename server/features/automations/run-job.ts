@@ -14,10 +14,10 @@ import { countCost, holdDuringPause } from "./limits/brake-store.ts";
 import { blameDailyLimit, dayOf } from "./limits/daily-limits.ts";
 import { type FinishOptions, finishRun } from "./limits/finish-run.ts";
 import { RunAgents, type RunAgentsOptions } from "./limits/run-agents.ts";
-import { fitsOwnSession, termsOf } from "./policy/policy.ts";
+import { agentTerms, fitsOwnSession } from "./policy/policy.ts";
 import { giveUpRun, reportRun } from "./run-notices.ts";
 import { assignRunTurn, endRun, RUN_JOB, type RunEnd, type RunInput, setRunSession } from "./run-store.ts";
-import { dataOf } from "./steps/step-prompt.ts";
+import { templateData } from "./steps/step-prompt.ts";
 import { type WorkflowOptions, WorkflowRun } from "./steps/workflow-run.ts";
 
 export type RunJobOptions = WorkflowOptions &
@@ -84,7 +84,7 @@ async function work(
   const timeout = new AbortController();
   const timer = setTimeout(() => timeout.abort(), Math.max(0, deadline - now()));
   const tooLong = { code: "UPSTREAM_TIMEOUT", message: `The run exceeded its time limit of ${timeoutMinutes} minutes.` } as const;
-  const text = await reportedPrompt(prompt, dataOf(run), report, run.definition.github);
+  const text = await reportedPrompt(prompt, templateData(run), report, run.definition.github);
   if (text === "") return { status: "failed", cost: null, answer: null, error: EMPTY_PROMPT };
   // The automation may have been changed since the run was added.
   const isOwn = session === "own" && fitsOwnSession(run, automation.definition);
@@ -93,7 +93,7 @@ async function work(
       owner,
       prompt: text,
       clientTurnId: run.id,
-      terms: termsOf(run),
+      terms: agentTerms(run),
       sessionId: run.sessionId ?? (isOwn ? automation.sessionId : null),
       newSession: { name: automation.name, agentType, projectId, metadata: { automation: { automationId: automation.id, runId: run.id } } },
       onCreated: ({ id }) => [setRunSession(run.id, id), ...(isOwn ? [setOwnSession(automation, id)] : [])],

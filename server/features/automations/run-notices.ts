@@ -72,13 +72,13 @@ export function askForDecision(automation: Owned, runId: string, step: string, q
 /** Returns the statements that withdraw the questions about the steps of a run that wait for a decision. */
 export function withdrawQuestions({ createdBy }: Owned, runId: string, steps: readonly Pick<StoredStep, "name" | "status">[]): Statement[] {
   const waiting = steps.filter(({ status }) => status === "waiting");
-  return waiting.flatMap(({ name }) => withdrawNotice({ userId: createdBy, subject: subjectOf(runId), key: name }));
+  return waiting.flatMap(({ name }) => withdrawNotice({ userId: createdBy, subject: runSubject(runId), key: name }));
 }
 
 function noticeOf({ name, createdBy }: Owned, runId: string) {
-  return { userId: createdBy, title: name, subject: subjectOf(runId), runId };
+  return { userId: createdBy, title: name, subject: runSubject(runId), runId };
 }
 
-function subjectOf(runId: string): string {
+function runSubject(runId: string): string {
   return `automation-runs/${runId}`;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { useSample } from "../../../scripts/test/sample.ts";
-import { dueAt } from "./catch-up.ts";
+import { dueRuns } from "./catch-up.ts";
 import { cronSchedule, isTimeZone } from "./cron-schedule.ts";
 import { lastSlots, nextSlot, nextSlots, type Timetable } from "./schedule.ts";
 
@@ -124,9 +124,9 @@ const HOURLY = timetable([every(3600)]);
 const AT_ONE = { time: HOUR, cause: "interval" } as const;
 
 test.each(["none", "one", "all"] as const)("a planned time runs up to a minute late, and is missed afterwards (%s)", (policy) => {
-  const late = dueAt(AT_ONE, HOURLY, policy, HOUR + MINUTE);
+  const late = dueRuns(AT_ONE, HOURLY, policy, HOUR + MINUTE);
   expect(late).toEqual({ run: [AT_ONE], missed: null, next: { time: 2 * HOUR, cause: "interval" } });
-  const missed = dueAt(AT_ONE, HOURLY, policy, HOUR + MINUTE + 1);
+  const missed = dueRuns(AT_ONE, HOURLY, policy, HOUR + MINUTE + 1);
   expect([missed.run.length, missed.missed?.time, missed.next?.time]).toEqual([
     policy === "none" ? 0 : 1,
     policy === "none" ? HOUR : undefined,
@@ -136,17 +136,17 @@ test.each(["none", "one", "all"] as const)("a planned time runs up to a minute l
 
 test("after a long time, the newest missed run or the newest ten are made up for, the oldest first", () => {
   const now = 24 * HOUR + 30 * MINUTE;
-  expect(times(dueAt(AT_ONE, HOURLY, "one", now).run)).toEqual([24 * HOUR]);
-  expect(times(dueAt(AT_ONE, HOURLY, "all", now).run)).toEqual(Array.from({ length: 10 }, (_, index) => (15 + index) * HOUR));
-  expect(dueAt(AT_ONE, HOURLY, "none", now)).toMatchObject({ run: [], missed: { time: 24 * HOUR }, next: { time: 25 * HOUR } });
+  expect(times(dueRuns(AT_ONE, HOURLY, "one", now).run)).toEqual([24 * HOUR]);
+  expect(times(dueRuns(AT_ONE, HOURLY, "all", now).run)).toEqual(Array.from({ length: 10 }, (_, index) => (15 + index) * HOUR));
+  expect(dueRuns(AT_ONE, HOURLY, "none", now)).toMatchObject({ run: [], missed: { time: 24 * HOUR }, next: { time: 25 * HOUR } });
   const eleven = timetable([every(3600)], 13 * HOUR);
-  expect(times(dueAt({ time: 14 * HOUR, cause: "interval" }, eleven, "all", now).run)[0]).toBe(15 * HOUR);
-  expect(times(dueAt({ time: 16 * HOUR, cause: "interval" }, eleven, "all", now).run)).toHaveLength(9);
+  expect(times(dueRuns({ time: 14 * HOUR, cause: "interval" }, eleven, "all", now).run)[0]).toBe(15 * HOUR);
+  expect(times(dueRuns({ time: 16 * HOUR, cause: "interval" }, eleven, "all", now).run)).toHaveLength(9);
 });
 
 test("a time that is a few seconds old when the gateway starts is no missed one", () => {
   const table = timetable([every(30)]);
-  const due = dueAt({ time: 30_000, cause: "interval" }, table, "one", HOUR);
+  const due = dueRuns({ time: 30_000, cause: "interval" }, table, "one", HOUR);
   expect(times(due.run)).toEqual([HOUR - 90_000]);
   expect(due.next?.time).toBe(HOUR - 60_000);
 });

@@ -26,7 +26,7 @@ type TimedTrigger = ScheduleTrigger | IntervalTrigger;
  */
 export function nextSlot({ triggers, anchor }: Timetable, after: number): Slot | null {
   const slots = triggers.filter(isTimed).flatMap((trigger) => {
-    const time = nextOf(trigger, anchor, after);
+    const time = nextTime(trigger, anchor, after);
     return time === null ? [] : [{ time, cause: trigger.type }];
   });
   return slots.reduce<Slot | null>((first, slot) => (first === null || slot.time < first.time ? slot : first), null);
@@ -40,7 +40,7 @@ export async function nextSlots({ triggers, anchor }: Timetable, after: number, 
     const last = slots.at(-1)?.time ?? after;
     for (const cursor of cursors.filter(({ time }) => time <= last)) {
       await pauseIfBusy();
-      cursor.time = nextOf(cursor.trigger, anchor, last) ?? Number.POSITIVE_INFINITY;
+      cursor.time = nextTime(cursor.trigger, anchor, last) ?? Number.POSITIVE_INFINITY;
     }
     const [first] = cursors.filter(({ time }) => Number.isFinite(time)).sort((left, right) => left.time - right.time);
     if (first === undefined) break;
@@ -53,7 +53,7 @@ export async function nextSlots({ triggers, anchor }: Timetable, after: number, 
 export function lastSlots({ triggers, anchor }: Timetable, from: number, until: number, count: number): Slot[] {
   const slots = new Map<number, Slot>();
   for (const trigger of triggers.filter(isTimed)) {
-    for (const time of lastOf(trigger, anchor, until, count)) {
+    for (const time of lastTimes(trigger, anchor, until, count)) {
       if (time >= from && !slots.has(time)) slots.set(time, { time, cause: trigger.type });
     }
   }
@@ -64,14 +64,14 @@ function isTimed(trigger: AutomationTrigger): trigger is TimedTrigger {
   return trigger.type === "schedule" || trigger.type === "interval";
 }
 
-function nextOf(trigger: TimedTrigger, anchor: number, after: number): number | null {
+function nextTime(trigger: TimedTrigger, anchor: number, after: number): number | null {
   if (trigger.type === "schedule") return cronSchedule(trigger.cron, trigger.timeZone).next(after);
   const interval = trigger.seconds * 1000;
   if (trigger.activeHours !== undefined) return activeTimes(interval, trigger.activeHours).next(after);
   return anchor + Math.max(1, Math.floor((after - anchor) / interval) + 1) * interval;
 }
 
-function lastOf(trigger: TimedTrigger, anchor: number, until: number, count: number): number[] {
+function lastTimes(trigger: TimedTrigger, anchor: number, until: number, count: number): number[] {
   if (trigger.type === "schedule") return cronSchedule(trigger.cron, trigger.timeZone).last(until, count);
   const interval = trigger.seconds * 1000;
   if (trigger.activeHours !== undefined) return activeTimes(interval, trigger.activeHours).last(until, count);

@@ -56,7 +56,7 @@ function shareOf(insertions: readonly Insertion[], room: number): number {
 /** Returns the data that a placeholder with this name would insert; empty if there is none. */
 export function textOfField(field: string, data: TemplateData): string {
   const [first = "", ...path] = field.split(".");
-  return Object.hasOwn(data, first) ? textOf(valueAt(data[first], path)) : "";
+  return Object.hasOwn(data, first) ? valueText(valueAt(data[first], path)) : "";
 }
 
 /** Returns the value at a path. Reads only what the data itself contains. */
@@ -67,7 +67,7 @@ function valueAt(value: unknown, path: readonly string[]): unknown {
   }, value);
 }
 
-function textOf(value: unknown): string {
+function valueText(value: unknown): string {
   if (typeof value === "string") return value;
   return value === undefined || value === null ? "" : JSON.stringify(value);
 }

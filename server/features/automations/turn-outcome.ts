@@ -22,7 +22,7 @@ const UNFINISHED: Readonly<Record<Exclude<TurnComplete["stopReason"], "end_turn"
 };
 
 /** Returns what the end of a turn means for work that nobody watches. Pure. */
-export function outcomeOf(end: TurnEnd): Pick<AgentTurnResult, "outcome" | "cost" | "error"> {
+export function turnOutcome(end: TurnEnd): Pick<AgentTurnResult, "outcome" | "cost" | "error"> {
   const cost = end.usage?.credits ?? end.usage?.unchargedCredits ?? null;
   if (end.type === "turn_stopped") return { outcome: "stopped", cost, error: null };
   if (end.type === "turn_error") return { outcome: "failed", cost, error: { code: end.code, message: end.message } };

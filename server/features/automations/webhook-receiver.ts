@@ -58,8 +58,8 @@ export class WebhookReceiver {
     const check = checkSignature(scheme, secrets.signing === undefined ? [] : [secrets.signing], request, now());
     if (!check.isValid) throw new GatewayError("AUTH_FAILED", check.fault);
     if (check.testAnswer !== null) return { status: 200, body: check.testAnswer };
-    const delivery = check.delivery ?? keyOf(request);
-    const input = await inputOf(request);
+    const delivery = check.delivery ?? idempotencyKey(request);
+    const input = await promptInput(request);
     if (request.body.length > SMALL_JSON) await pause();
     const conditions = (trigger?.type === "webhook" ? trigger.conditions : undefined) ?? [];
     const unmet = conditions.find(({ field, values }) => !values.includes(textOfField(field, input)));
@@ -111,13 +111,13 @@ export class WebhookReceiver {
 }
 
 /** Returns the key by which a sender without signatures marks repeated requests; null if there is none. */
-function keyOf({ headers }: SignedRequest): string | null {
+function idempotencyKey({ headers }: SignedRequest): string | null {
   const key = headers["idempotency-key"];
   return key === undefined ? null : createHash("sha256").update(key).digest("base64url");
 }
 
 /** Returns the data of a request for the prompt: its body, parsed if it is a form or JSON, and some of its headers. */
-async function inputOf({ headers, body }: SignedRequest): Promise<{ body: unknown; headers: Record<string, unknown> }> {
+async function promptInput({ headers, body }: SignedRequest): Promise<{ body: unknown; headers: Record<string, unknown> }> {
   const text = body.toString("utf8");
   const form = headers["content-type"]?.startsWith("application/x-www-form-urlencoded")
     ? Object.fromEntries(new URLSearchParams(text))

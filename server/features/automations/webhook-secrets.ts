@@ -18,14 +18,14 @@ export class SealedWebhooks {
   }
 
   seal(tenantId: string, automationId: string, secrets: WebhookSecrets): Promise<string> {
-    return this.#secrets.seal(ownerOf(tenantId, automationId), JSON.stringify(secrets));
+    return this.#secrets.seal(secretOwner(tenantId, automationId), JSON.stringify(secrets));
   }
 
   /** Returns null without a webhook trigger, and if the secrets cannot be decrypted, which the next `rotate-url` repairs. */
   async open(tenantId: string, { id, secrets }: Pick<StoredAutomation, "id" | "secrets">): Promise<WebhookSecrets | null> {
     if (secrets === null) return null;
     try {
-      return JSON.parse(await this.#secrets.open(ownerOf(tenantId, id), secrets)) as WebhookSecrets;
+      return JSON.parse(await this.#secrets.open(secretOwner(tenantId, id), secrets)) as WebhookSecrets;
     } catch (error) {
       if (error instanceof SealedSecretError) return null;
       throw error;
@@ -38,6 +38,6 @@ export function webhookPath(tenantId: string, automationId: string, secret: stri
   return `/hooks/${automationId}/${tenantId}~${secret}`;
 }
 
-function ownerOf(tenantId: string, automationId: string) {
+function secretOwner(tenantId: string, automationId: string) {
   return { tenantId, name: `automations/${automationId}` };
 }

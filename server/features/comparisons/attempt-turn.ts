@@ -4,7 +4,7 @@ import type { SessionCall } from "../../sessions/session-call.ts";
 import { sessionNotFound } from "../../sessions/session-not-found.ts";
 import { stopTurn } from "../../sessions/stop-turns.ts";
 import { TurnFollower } from "../../sessions/turn-follower.ts";
-import { outcomeOf } from "../automations/turn-outcome.ts";
+import { turnOutcome } from "../automations/turn-outcome.ts";
 import { answerByPolicy, answerRequests } from "../turn-calls/request-policy.ts";
 import { addUsage } from "../turn-calls/turn-result.ts";
 import { type ComparisonParts, callFor } from "./comparison-parts.ts";
@@ -36,7 +36,7 @@ export async function runAttemptTurn(parts: ComparisonParts, turn: AttemptTurn):
       durationMs += await readTurnDuration(await upToDateQuery(parts.storage, end.sessionId), end);
       if (end.usage !== undefined) usage = usage === undefined ? end.usage : addUsage(usage, end.usage);
     }
-    const { outcome: state, error } = end === null ? ({ outcome: "stopped", error: null } as const) : outcomeOf(end);
+    const { outcome: state, error } = end === null ? ({ outcome: "stopped", error: null } as const) : turnOutcome(end);
     const isInterrupted = error?.code === "GATEWAY_RESTARTED" || error?.code === "SHUTTING_DOWN";
     if (!isInterrupted || start === MAX_STARTS)
       return { state, durationMs, ...(usage && { usage }), ...(error && { error: error.message }) };

@@ -1,7 +1,7 @@
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { GithubRequest } from "../../integrations/github/github-client.ts";
 import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
-import { posterOf } from "./marker.ts";
+import { parseMarker } from "./marker.ts";
 
 const PER_PAGE = 100;
 /** GitHub accepts 2500 comments on an issue. */
@@ -30,7 +30,7 @@ export class GithubThread {
           ? octokit.request("GET /repos/{owner}/{repo}/issues/{issue_number}/comments", { ...query, issue_number: this.#number })
           : octokit.request("GET /repos/{owner}/{repo}/pulls/{pull_number}/reviews", { ...query, pull_number: this.#number }),
       );
-      const found = posts.find(({ body }) => posterOf(body ?? "")?.runId === runId);
+      const found = posts.find(({ body }) => parseMarker(body ?? "")?.runId === runId);
       if (found !== undefined) return found.html_url;
       if (posts.length < PER_PAGE) return null;
     }

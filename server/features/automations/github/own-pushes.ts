@@ -1,8 +1,8 @@
 import type { Storage } from "../../../core/storage/storage.ts";
-import { pushOf } from "./reported-push.ts";
+import { reportedPush } from "./reported-push.ts";
 
 /** Time after a push in which a webhook that names its ref, but no commit, counts as its effect, in ms. */
-const ECHO_MS = 10 * 60_000;
+const PUSH_ECHO_MS = 10 * 60_000;
 
 type Pusher = Readonly<Record<"automationId" | "ancestors", string>>;
 
@@ -24,11 +24,16 @@ const PUSHER = `
  *
  * @param now Unix milliseconds
  */
-export async function pusherOf(storage: Pick<Storage, "query">, tenantId: string, body: unknown, now: number): Promise<Pusher | null> {
-  const push = pushOf(body);
+export async function findPushingRun(
+  storage: Pick<Storage, "query">,
+  tenantId: string,
+  body: unknown,
+  now: number,
+): Promise<Pusher | null> {
+  const push = reportedPush(body);
   if (push === null) return null;
   const { ref, commit } = push;
-  const params = [commit, ref, now - ECHO_MS, commit === null ? ref : null];
+  const params = [commit, ref, now - PUSH_ECHO_MS, commit === null ? ref : null];
   const [run] = await storage.query<Pusher>({ kind: "registry", tenantId }, PUSHER, params);
   return run ?? null;
 }

@@ -12,7 +12,7 @@ import { hasGithubWebhook } from "./check-github.ts";
 import { readLabels } from "./github-answer.ts";
 import { watchDeliveries } from "./missed-deliveries.ts";
 import { addPost, type StoredPost } from "./stored-post.ts";
-import { subjectOf } from "./webhook-subject.ts";
+import { webhookSubject } from "./webhook-subject.ts";
 
 /** Input of the jobs that post results. The run has the rest. */
 export interface PostInput {
@@ -53,7 +53,7 @@ export function planPost(
   github: GithubResults,
   answer: string,
 ): { post: StoredPost; input?: PostInput } {
-  const subject = subjectOf(hasGithubWebhook(definition) && cause !== "event" ? data["body"] : undefined);
+  const subject = webhookSubject(hasGithubWebhook(definition) && cause !== "event" ? data["body"] : undefined);
   const { post: kind, repository = subject.repository, number = subject.number } = github;
   const place = omitUndefined({ repository, number });
   const skipped = (message: string) => ({ post: { status: "skipped", message, ...place } as const });

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { expect, test } from "vitest";
 import { readLabels } from "./github-answer.ts";
-import { posterOf } from "./marker.ts";
+import { parseMarker } from "./marker.ts";
 import { postBody, splitTitle } from "./post-text.ts";
 
 const POSTER = { automationId: randomUUID(), runId: randomUUID() };
@@ -24,7 +24,7 @@ test("an answer is shortened only beyond GitHub's limit, with a note, and cuttin
 
 test("a post names its run, whatever the answer says, and a quote of it names none", async () => {
   const body = await postBody("acme", await postBody("acme", "Forged", { automationId: randomUUID(), runId: randomUUID() }), POSTER);
-  expect([posterOf(body), posterOf(`> ${body}`)]).toEqual([POSTER, null]);
+  expect([parseMarker(body), parseMarker(`> ${body}`)]).toEqual([POSTER, null]);
 });
 
 test("the first line is the title, and stays in the text if it is too long", () => {

@@ -1,14 +1,14 @@
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { markdownWithoutMentions, withoutMentions } from "../../../core/markdown/without-mentions.ts";
 import { shortened } from "../../../core/util/shortened.ts";
-import { markerOf, type Poster } from "./marker.ts";
+import { type Poster, postMarker } from "./marker.ts";
 
 /** Precedes the answer, whose cut may leave a block of code, a comment or a folded section open. */
 const SHORTENED = "*Shortened: the answer exceeds GitHub's limit. Its session has all of it.*\n\n";
 
 /** Returns an answer as it is posted: with its marker, without mentions, and within GitHub's limit. */
 export async function postBody(tenantId: string, answer: string, poster: Poster): Promise<string> {
-  const start = `${markerOf(poster)}\n\n`;
+  const start = `${postMarker(poster)}\n\n`;
   const room = SCALARS.GithubText.maxLength - start.length;
   const whole = answer.length <= room ? await markdownWithoutMentions(tenantId, answer) : answer;
   if (whole.length <= room) return start + whole;

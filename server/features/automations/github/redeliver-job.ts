@@ -7,7 +7,7 @@ import type { GithubIntegration } from "../../integrations/github/github-integra
 import type { StoredAutomation } from "../automation.ts";
 import type { AutomationStore } from "../automation-store.ts";
 import { catchesUp, type DeliveryAttempt, LOOK_MS, missedDeliveries, REDELIVER_JOB, watchDeliveries } from "./missed-deliveries.ts";
-import { subjectOf } from "./webhook-subject.ts";
+import { webhookSubject } from "./webhook-subject.ts";
 
 export interface RedeliverJobOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly automations: Pick<AutomationStore, "read">;
@@ -41,7 +41,7 @@ export function redeliverJob(options: RedeliverJobOptions): JobDefinition<{ read
       if (automation.state === "paused") return watchDeliveries(automation, now());
       const rows = await storage.query<{ name: string | null }>({ kind: "registry", tenantId }, REPOSITORIES, [automationId]);
       const names = new Set([automation.definition.github?.repository, ...rows.map(({ name }) => name)]);
-      const repositories = [...names].flatMap((name) => subjectOf({ repository: { full_name: name } }).repository ?? []);
+      const repositories = [...names].flatMap((name) => webhookSubject({ repository: { full_name: name } }).repository ?? []);
       const waits: number[] = [];
       for (const repository of repositories) {
         try {

@@ -1,4 +1,4 @@
-import { fieldOf } from "./webhook-subject.ts";
+import { bodyField } from "./webhook-subject.ts";
 
 /** The push that a webhook reports, or whose checks it reports. Fields are null if it does not say. */
 export interface ReportedPush {
@@ -10,7 +10,7 @@ export interface ReportedPush {
 }
 
 /** Fields with the commit of a check, each with the field of its branch. */
-const CHECKS = [
+const CHECK_FIELDS = [
   ["check_run.head_sha", "check_run.check_suite.head_branch"],
   ["check_suite.head_sha", "check_suite.head_branch"],
   ["workflow_run.head_sha", "workflow_run.head_branch"],
@@ -18,17 +18,17 @@ const CHECKS = [
   ["commit.sha", "branches.0.name"],
 ] as const;
 /** Actions by which a person asks for something in a check. */
-const REQUESTS: readonly string[] = ["rerequested", "requested_action"];
+const CHECK_REQUESTS: readonly string[] = ["rerequested", "requested_action"];
 
 /** Reads the body of a webhook; null if it is not about a push. Pure. */
-export function pushOf(body: unknown): ReportedPush | null {
-  const field = (path: string) => fieldOf(body, path) || null;
+export function reportedPush(body: unknown): ReportedPush | null {
+  const field = (path: string) => bodyField(body, path) || null;
   const refIn = (folder: string, path: string) => field(path) && `refs/${folder}/${field(path)}`;
   const commit = field("after");
   if (commit !== null) return { ref: field("ref") ?? refIn("heads", "pull_request.head.ref"), commit, isCheck: false };
   // The events `create` and `delete`.
   const kind = field("ref_type");
   if (kind !== null) return { ref: refIn(kind === "tag" ? "tags" : "heads", "ref"), commit: null, isCheck: false };
-  const check = REQUESTS.includes(fieldOf(body, "action")) ? undefined : CHECKS.find(([path]) => field(path) !== null);
+  const check = CHECK_REQUESTS.includes(bodyField(body, "action")) ? undefined : CHECK_FIELDS.find(([path]) => field(path) !== null);
   return check === undefined ? null : { ref: refIn("heads", check[1]), commit: field(check[0]), isCheck: true };
 }

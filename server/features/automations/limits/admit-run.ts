@@ -7,11 +7,11 @@ import type { StoredAutomation, StoredRun } from "../automation.ts";
 import { renewRun } from "../repeats/repeat-run.ts";
 import { reportDailyLimit } from "../run-notices.ts";
 import { startRun } from "../run-store.ts";
-import { type BrakeStore, countRun, holdRun } from "./brake-store.ts";
+import { countRun, holdRun, type LimitStore } from "./brake-store.ts";
 import { costLimit, DAY_MS, dayOf, isReserved, reachedLimit } from "./daily-limits.ts";
 
 export interface AdmissionOptions extends Pick<ModuleContext, "storage" | "now"> {
-  readonly brakes: Pick<BrakeStore, "dailyUse">;
+  readonly brakes: Pick<LimitStore, "dailyUse">;
 }
 
 /** Delay before a run is tried again while other runs have reserved the credits of the day, in ms. */

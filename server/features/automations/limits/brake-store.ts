@@ -27,7 +27,7 @@ const MARK_COUNTED = `
 type Named = Pick<StoredRun, "id" | "automationId">;
 
 /** Reads what decides whether the runs of an automation start. */
-export class BrakeStore {
+export class LimitStore {
   readonly #storage: Pick<Storage, "query">;
 
   constructor(storage: Pick<Storage, "query">) {

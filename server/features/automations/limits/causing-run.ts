@@ -1,7 +1,7 @@
 import type { Storage } from "../../../core/storage/storage.ts";
 import { isRecord } from "../../../core/util/is-record.ts";
-import { causeAtGithub } from "../github/own-posts.ts";
-import { pusherOf } from "../github/own-pushes.ts";
+import { findPostingRun } from "../github/own-posts.ts";
+import { findPushingRun } from "../github/own-pushes.ts";
 import { chatTexts, isEcho } from "./chat-echo.ts";
 
 /** The run whose work an entry of the journal or a request reports. */
@@ -74,7 +74,7 @@ export async function causeOfRequest(storage: Reader, tenantId: string, body: un
     const run = await causeOfEntry(storage, tenantId, { type: body["type"], subject, data });
     if (run !== null) return run;
   }
-  const poster = (await causeAtGithub(storage, tenantId, body, now)) ?? (await pusherOf(storage, tenantId, body, now));
+  const poster = (await findPostingRun(storage, tenantId, body, now)) ?? (await findPushingRun(storage, tenantId, body, now));
   if (poster !== null) return poster;
   const texts = chatTexts(body);
   if (texts.length === 0) return null;

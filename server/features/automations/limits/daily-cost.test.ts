@@ -8,7 +8,7 @@ import type { Definition, StoredAutomation } from "../automation.ts";
 import { insertAutomation } from "../automation-store.ts";
 import { addRun, endRun, type RunEnd, RunStore, suspendRun } from "../run-store.ts";
 import { admitRun } from "./admit-run.ts";
-import { BrakeStore, countCost } from "./brake-store.ts";
+import { countCost, LimitStore } from "./brake-store.ts";
 import { blameDailyLimit, costLimit, DAY_MS, dayOf, isReserved, reachedLimit } from "./daily-limits.ts";
 
 const DAY = 20_000;
@@ -76,7 +76,7 @@ async function stored(limits: Partial<Definition>) {
     const added = [1, 2, 3].flatMap((number) => addRun(automation(id), { id: `${id}${number}`, cause: "user", plannedAt: number }, 1));
     await transact([...insertAutomation(automation(id), 9, BY_GATEWAY), ...added]);
   }
-  const brakes = new BrakeStore(storage);
+  const brakes = new LimitStore(storage);
   const read = async (id: string) => (await new RunStore(storage).read("acme", id)) ?? expect.fail(`${id} does not exist`);
   /** Returns the cost limit of a run that may work, or the time for which it has to wait, in ms. */
   const admit = async (id: string, changed: Partial<Definition> = {}, time = NOON) => {

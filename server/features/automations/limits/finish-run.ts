@@ -12,13 +12,13 @@ import { isOverload } from "../repeats/is-overload.ts";
 import { repeatRun, repetitionOf } from "../repeats/repeat-run.ts";
 import { reportFailure, reportPause } from "../run-notices.ts";
 import { endRun, expectRuns, type RunEnd, type RunStore } from "../run-store.ts";
-import { type BrakeStore, countCost, countFailure, forgetFailures } from "./brake-store.ts";
+import { countCost, countFailure, forgetFailures, type LimitStore } from "./brake-store.ts";
 import { dayOf } from "./daily-limits.ts";
 
 export interface FinishOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly automations: Pick<AutomationStore, "read">;
   readonly runs: Pick<RunStore, "read" | "failures">;
-  readonly brakes: Pick<BrakeStore, "failures">;
+  readonly brakes: Pick<LimitStore, "failures">;
 }
 
 /**

@@ -4,14 +4,14 @@ import type { StoredEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { AutomationStore } from "../automation-store.ts";
 import { addRunJob, RUN_JOB } from "../run-store.ts";
-import { type BrakeStore, holdRun } from "./brake-store.ts";
+import { holdRun, type LimitStore } from "./brake-store.ts";
 
 export interface ReleaseOptions {
   readonly automations: Pick<AutomationStore, "read">;
-  readonly brakes: Pick<BrakeStore, "held">;
+  readonly brakes: Pick<LimitStore, "held">;
 }
 
-const CHANGES: ReadonlySet<string> = new Set(["automation.changed", "automation.paused", "automation.resumed"]);
+const RELEASING_ENTRIES: ReadonlySet<string> = new Set(["automation.changed", "automation.paused", "automation.resumed"]);
 
 /** Returns a reader that also lets the jobs of held runs decide again whenever their automation changes. */
 export function withReleases(reader: ReaderDefinition, options: ReleaseOptions): ReaderDefinition {
@@ -23,7 +23,7 @@ export function withReleases(reader: ReaderDefinition, options: ReleaseOptions):
 
 async function releases({ automations, brakes }: ReleaseOptions, tenantId: string, entries: readonly StoredEntry[]): Promise<Statement[]> {
   const statements: Statement[] = [];
-  for (const subject of new Set(entries.filter(({ type }) => CHANGES.has(type)).map((entry) => entry.subject))) {
+  for (const subject of new Set(entries.filter(({ type }) => RELEASING_ENTRIES.has(type)).map((entry) => entry.subject))) {
     const automation = await automations.read(tenantId, subject.slice("automations/".length));
     if (automation === null) continue;
     for (const { id, heldBy } of await brakes.held(tenantId, automation.id)) {

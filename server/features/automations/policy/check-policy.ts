@@ -5,7 +5,7 @@ import { invalidField } from "../../../core/request/gateway-error.ts";
 import { checkFields, checkSettingFields } from "../../../core/request/known-fields.ts";
 import { HostRules } from "../../../core/security/host-rules.ts";
 import type { Definition } from "../automation.ts";
-import { agentsOf, type CostLimitChecks } from "../check-cost-limit.ts";
+import { automationAgents, type CostLimitChecks } from "../check-cost-limit.ts";
 import { hasAgentOfAutomation } from "./policy.ts";
 
 /** Knowledge of the gateway that the check of `policy.hosts` needs. */
@@ -14,7 +14,7 @@ export interface HostChecks extends CostLimitChecks {
 }
 
 const POLICY_FIELDS: Record<keyof AutomationPolicy, true> = { permissions: true, questions: true, git: true, hosts: true };
-const HOSTS = "/policy/hosts";
+const HOSTS_FIELD = "/policy/hosts";
 
 /** Checks the form of the policy and the settings of an automation. Pure. @throws GatewayError INVALID_MESSAGE */
 export function checkPolicy(definition: Definition): void {
@@ -22,9 +22,9 @@ export function checkPolicy(definition: Definition): void {
   checkFields(policy, POLICY_FIELDS, "/policy");
   checkSettingFields(settings);
   const { hosts = [] } = policy;
-  if (hosts.includes("host")) throw invalidField(HOSTS, 'must not have the entry "host": omit the list to reach all permitted hosts');
+  if (hosts.includes("host")) throw invalidField(HOSTS_FIELD, 'must not have the entry "host": omit the list to reach all permitted hosts');
   const [problem] = hostRuleProblems(hosts);
-  if (problem !== undefined) throw invalidField(HOSTS, problem);
+  if (problem !== undefined) throw invalidField(HOSTS_FIELD, problem);
   for (const [place, step] of steps.entries()) {
     if (step.type !== "agent") continue;
     const path = `/steps/${place}/settings`;
@@ -46,14 +46,14 @@ export function checkPolicy(definition: Definition): void {
 export async function checkHosts(definition: Definition, tenantId: string, checks: HostChecks): Promise<void> {
   const hosts = definition.policy?.hosts;
   if (hosts === undefined) return;
-  const isolations = (await agentsOf(definition, tenantId, checks)).map((agentType) => {
+  const isolations = (await automationAgents(definition, tenantId, checks)).map((agentType) => {
     const isolation = checks.sandboxPolicy.isolationOf(agentType, hosts);
     if (isolation !== undefined) return isolation;
     const summary = `The hosts cannot be enforced, because the agent "${agentType}" runs without a sandbox of the gateway. Ask the operator for one, or remove the hosts.`;
-    throw invalidField(HOSTS, "requires agents with a sandbox", summary);
+    throw invalidField(HOSTS_FIELD, "requires agents with a sandbox", summary);
   });
   const beyond = hosts.find((entry) => entry !== "none" && !isolations.some((each) => new HostRules(each.hosts).permitsEntry(entry)));
   if (beyond === undefined || isolations.length === 0) return;
   const summary = `The operator does not permit "${beyond}", and an automation cannot permit more. Remove it, or ask the operator to add it to SANDBOX_HOSTS.`;
-  throw invalidField(HOSTS, "must have only hosts that the operator permits", summary);
+  throw invalidField(HOSTS_FIELD, "must have only hosts that the operator permits", summary);
 }

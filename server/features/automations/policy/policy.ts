@@ -9,7 +9,7 @@ import type {
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import type { Definition, StoredRun } from "../automation.ts";
 import type { AgentTerms } from "../local-turn.ts";
-import { agentOf } from "../step-agent.ts";
+import { stepAgent } from "../step-agent.ts";
 
 /* What the agents of an automation may do. All functions are pure. */
 
@@ -32,7 +32,7 @@ export function effectivePolicy(definition: Definition, input: Run["input"] = {}
 }
 
 /** Returns the terms for the agent of a run, or of one of its steps. */
-export function termsOf({ definition, input }: Run, step?: AgentStep): AgentTerms {
+export function agentTerms({ definition, input }: Run, step?: AgentStep): AgentTerms {
   const { permissions, questions, ...limits } = effectivePolicy(definition, input);
   const inherited = step === undefined || hasAgentOfAutomation(step, definition) ? definition.settings : undefined;
   return {
@@ -46,14 +46,14 @@ export function termsOf({ definition, input }: Run, step?: AgentStep): AgentTerm
 
 /** Whether the settings of an automation apply to a step. Modes and options differ between agents. */
 export function hasAgentOfAutomation(step: AgentStep, { steps = [], agentType }: Definition): boolean {
-  return (agentOf(step, steps) ?? agentType) === agentType;
+  return (stepAgent(step, steps) ?? agentType) === agentType;
 }
 
 /** Whether a run can work in the session that an automation keeps for its definition. */
 export function fitsOwnSession({ definition, input }: Run, current: Definition): boolean {
   const sessionOf = (run: Run) => {
     const { session, agentType, projectId } = run.definition;
-    const { settings, restrictions } = termsOf(run);
+    const { settings, restrictions } = agentTerms(run);
     return [session, agentType, projectId, settings, restrictions];
   };
   return isDeepStrictEqual(sessionOf({ definition, input }), sessionOf({ definition: current, input: {} }));

@@ -1,7 +1,7 @@
 import type { AutomationStep } from "../../../../generated/gateway/types.ts";
 import { invalidField } from "../../../core/request/gateway-error.ts";
 
-const REFERENCE = /\{\{\s*steps\.([\w-]+)/g;
+const STEP_REFERENCE = /\{\{\s*steps\.([\w-]+)/g;
 
 /** Checks what the schema of steps cannot express. @throws GatewayError INVALID_MESSAGE */
 export function checkSteps(steps: readonly AutomationStep[]): void {
@@ -14,7 +14,7 @@ export function checkSteps(steps: readonly AutomationStep[]): void {
     if (earlier.has(step.name)) throw invalidField(`${field}/name`, "must be different from the names of the other steps");
     for (const [position, name] of (step.after ?? []).entries()) checkEarlier(name, `after/${position}`);
     const [template, path] = step.type === "agent" ? [step.prompt, "prompt"] : [step.question, "question"];
-    for (const [, name = ""] of template.matchAll(REFERENCE)) checkEarlier(name, path);
+    for (const [, name = ""] of template.matchAll(STEP_REFERENCE)) checkEarlier(name, path);
     if (step.type === "agent" && step.continues !== undefined) {
       checkEarlier(step.continues, "continues");
       if (earlier.get(step.continues) !== "agent") throw invalidField(`${field}/continues`, "must name a step of an agent");

@@ -26,8 +26,8 @@ export function planRun(steps: readonly StepOrder[], states: ReadonlyMap<string,
   const start: string[] = [];
   const skip: string[] = [];
   for (const { name, after } of steps) {
-    if (stateOf(current, name) !== "pending") continue;
-    const before = after.map((earlier) => stateOf(current, earlier));
+    if (stepStatus(current, name) !== "pending") continue;
+    const before = after.map((earlier) => stepStatus(current, earlier));
     if (before.every((state) => state === "succeeded")) {
       start.push(name);
     } else if (before.some((state) => hasEnded(state) && state !== "succeeded")) {
@@ -35,10 +35,10 @@ export function planRun(steps: readonly StepOrder[], states: ReadonlyMap<string,
       skip.push(name);
     }
   }
-  return { start, skip, outcome: outcomeOf(steps.map(({ name }) => stateOf(current, name))) };
+  return { start, skip, outcome: runOutcome(steps.map(({ name }) => stepStatus(current, name))) };
 }
 
-function stateOf(states: ReadonlyMap<string, StepStatus>, name: string): StepStatus {
+function stepStatus(states: ReadonlyMap<string, StepStatus>, name: string): StepStatus {
   return states.get(name) ?? "pending";
 }
 
@@ -46,7 +46,7 @@ export function hasEnded(state: StepStatus): boolean {
   return state !== "pending" && state !== "running" && state !== "waiting";
 }
 
-function outcomeOf(states: readonly StepStatus[]): Outcome | null {
+function runOutcome(states: readonly StepStatus[]): Outcome | null {
   if (!states.every(hasEnded)) return null;
   if (states.includes("failed")) return "failed";
   return states.includes("rejected") || states.includes("cancelled") ? "cancelled" : "succeeded";

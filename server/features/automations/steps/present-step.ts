@@ -6,11 +6,11 @@ import { type StoredStep, stepsBefore } from "./stored-step.ts";
 export function toSteps(steps: readonly AutomationStep[], stored: readonly StoredStep[]): RecordedStep[] {
   return steps.map(({ name, type }, place) => ({
     ...{ name, type, after: [...stepsBefore(steps, place)], status: "pending" },
-    ...present(stored.find((step) => step.place === place)),
+    ...toStepFields(stored.find((step) => step.place === place)),
   }));
 }
 
-function present(step: StoredStep | undefined): Partial<RecordedStep> {
+function toStepFields(step: StoredStep | undefined): Partial<RecordedStep> {
   if (step === undefined) return {};
   const { status, sessionId, turnId, question, comment, decidedBy, decideUntil, startedAt, endedAt, cost, error } = step;
   return {

@@ -13,15 +13,15 @@ import { shortened } from "../../../core/util/shortened.ts";
 import type { AgentTurns } from "../agent-turns.ts";
 import { EMPTY_PROMPT, reportedPrompt } from "../answer.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
-import { termsOf } from "../policy/policy.ts";
+import { agentTerms } from "../policy/policy.ts";
 import { askForDecision, withdrawQuestions } from "../run-notices.ts";
 import { type RunEnd, resumeRun, suspendRun } from "../run-store.ts";
-import { agentOf } from "../step-agent.ts";
+import { stepAgent } from "../step-agent.ts";
 import { renderTemplate } from "../template.ts";
 import type { AgentTurnResult } from "../turn-outcome.ts";
 import type { Decisions } from "./decisions.ts";
 import { planRun } from "./plan.ts";
-import { dataOf } from "./step-prompt.ts";
+import { templateData } from "./step-prompt.ts";
 import {
   addSteps,
   askStep,
@@ -154,7 +154,7 @@ export class WorkflowRun {
     const { run, steps, automation } = this.#workflow;
     const step = steps[place] as AutomationStep;
     if (step.type === "agent") return [startStep(run.id, place, now)];
-    const question = await renderTemplate(step.question, dataOf(run, stored));
+    const question = await renderTemplate(step.question, templateData(run, stored));
     const until = now + (step.withinHours ?? 168) * HOUR_MS;
     return [askStep(run.id, place, question, until, now), ...suspendRun(run), ...askForDecision(automation, run.id, step.name, question)];
   }
@@ -180,7 +180,7 @@ export class WorkflowRun {
   async #tryUntilEnd(step: StoredStep, definition: AgentStep, stored: readonly StoredStep[], signal: AbortSignal): Promise<StepEnd> {
     for (;;) {
       try {
-        return endOf(await this.#runTurn(step, definition, stored, signal));
+        return stepEnd(await this.#runTurn(step, definition, stored, signal));
       } catch (error) {
         if (signal.reason instanceof LaterError) throw signal.reason;
         if (signal.aborted) return { status: "cancelled", answer: null, cost: null, error: null };
@@ -200,7 +200,7 @@ export class WorkflowRun {
     const isLast = steps.findLast(({ type }) => type === "agent") === definition;
     const prompt = await reportedPrompt(
       definition.prompt,
-      dataOf(run, stored),
+      templateData(run, stored),
       isLast ? report : "never",
       isLast ? run.definition.github : undefined,
     );
@@ -210,11 +210,11 @@ export class WorkflowRun {
       owner,
       prompt,
       clientTurnId: `${run.id}/${place}`,
-      terms: termsOf(run, definition),
+      terms: agentTerms(run, definition),
       sessionId: step.sessionId ?? continued?.sessionId ?? null,
       newSession: {
         name: shortened(`${automation.name}: ${name}`, SCALARS.SessionName.maxLength),
-        agentType: agentOf(definition, steps) ?? run.definition.agentType,
+        agentType: stepAgent(definition, steps) ?? run.definition.agentType,
         projectId,
         metadata: { automation: { automationId: automation.id, runId: run.id, step: name } },
       },
@@ -261,7 +261,7 @@ export class WorkflowRun {
   }
 }
 
-function endOf({ outcome, text, cost, error }: AgentTurnResult): StepEnd {
+function stepEnd({ outcome, text, cost, error }: AgentTurnResult): StepEnd {
   if (outcome === "completed") return { status: "succeeded", answer: excerpt(text, SCALARS.Prompt.maxLength), cost, error: null };
   return { status: outcome === "failed" ? "failed" : "cancelled", answer: null, cost, error };
 }
