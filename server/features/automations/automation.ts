@@ -1,4 +1,5 @@
 import type {
+  AgentStep,
   AutomationPolicy,
   AutomationReport,
   AutomationSession,
@@ -110,4 +111,10 @@ export interface StoredRun {
   /** The result at GitHub; null unless the run has succeeded and its automation posts there. */
   readonly github: StoredPost | null;
   readonly nothingToReport: boolean;
+}
+
+/** Returns the agent that a step names itself, or through the step whose session it continues. Pure. */
+export function stepAgent(step: AgentStep, steps: readonly AutomationStep[]): string | undefined {
+  const continued = steps.find(({ name }) => name === step.continues);
+  return continued?.type === "agent" ? stepAgent(continued, steps) : step.agentType;
 }

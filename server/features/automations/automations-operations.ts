@@ -32,14 +32,12 @@ import {
   updateAutomation,
 } from "./automation-store.ts";
 import { checkCostLimit } from "./check-cost-limit.ts";
-import { checkDefinition, type DefinitionChecks } from "./check-definition.ts";
+import { checkDefinition, checkHosts, checkTriggers, type DefinitionChecks, type HostChecks } from "./check-definition.ts";
 import { endPause } from "./limits/brake-store.ts";
-import { checkHosts, type HostChecks } from "./policy/check-policy.ts";
 import { fitsOwnSession, statedPolicy } from "./policy/policy.ts";
 import { toAutomation, toRun } from "./present-automation.ts";
 import { addRun, asAdded, cancelRun, expectRuns, mostOpenRuns, type RunStore, runsAhead } from "./run-store.ts";
 import { nextSlot, nextSlots, type Timetable } from "./schedule.ts";
-import { checkTriggers } from "./trigger-check.ts";
 import { type SealedWebhooks, webhookPath } from "./webhook-secrets.ts";
 
 export interface AutomationsOperationsOptions extends DefinitionChecks, HostChecks, Pick<ModuleContext, "storage"> {

@@ -2,7 +2,7 @@ import type { Catalogues } from "../../agents/catalogues.ts";
 import { costsCredits } from "../../billing/credits.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import type { Definition } from "./automation.ts";
-import { stepAgent } from "./step-agent.ts";
+import { stepAgent } from "./automation.ts";
 
 /** Knowledge of the gateway that the check of `maxCost` needs. */
 export interface CostLimitChecks {

@@ -1,9 +1,20 @@
+import type { AutomationPolicy, AutomationStep, AutomationTrigger } from "../../../generated/gateway/types.ts";
+import type { SandboxPolicy } from "../../agents/sandbox/policy/sandbox-policy.ts";
+import { hostRuleProblems } from "../../core/config/host-entries.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { checkFields, checkSettingFields } from "../../core/request/known-fields.ts";
+import { HostRules } from "../../core/security/host-rules.ts";
+import { checkEntryTypes } from "../audit/entry-types.ts";
 import type { Definition } from "./automation.ts";
+import { automationAgents, type CostLimitChecks } from "./check-cost-limit.ts";
+import { cronSchedule, isTimeZone } from "./cron-schedule.ts";
 import { checkGithubResults } from "./github/check-github.ts";
-import { checkPolicy } from "./policy/check-policy.ts";
-import { checkSteps } from "./steps/check-steps.ts";
-import { checkTriggers } from "./trigger-check.ts";
+import { hasAgentOfAutomation } from "./policy/policy.ts";
+
+const STEP_REFERENCE = /\{\{\s*steps\.([\w-]+)/g;
+
+const POLICY_FIELDS: Record<keyof AutomationPolicy, true> = { permissions: true, questions: true, git: true, hosts: true };
+const HOSTS_FIELD = "/policy/hosts";
 
 /** Knowledge of the gateway that the check of an automation needs. */
 export interface DefinitionChecks {
@@ -37,4 +48,104 @@ export async function checkDefinition(definition: Definition, given: object, ten
     throw new GatewayError("NOT_FOUND", "The project does not exist.", {
       details: [{ path: "/projectId", message: "names no project" }],
     });
+}
+
+/**
+ * Checks what the schema of triggers cannot express.
+ *
+ * @param now Unix milliseconds
+ * @throws GatewayError INVALID_MESSAGE
+ */
+export function checkTriggers(triggers: readonly AutomationTrigger[], now: number): void {
+  for (const [index, trigger] of triggers.entries()) {
+    const field = `/triggers/${index}`;
+    if (trigger.type === "schedule") checkSchedule(trigger, field, now);
+    if (trigger.type === "event") checkEntryTypes(trigger.types, `${field}/types`);
+    if (trigger.type === "interval" && trigger.activeHours !== undefined) checkTimeZone(trigger.activeHours, `${field}/activeHours`);
+    if (trigger.type === "webhook" && triggers.findIndex(({ type }) => type === "webhook") !== index)
+      throw invalidField(field, "must not be a second webhook: an automation has one URL");
+  }
+}
+
+function checkSchedule({ cron, timeZone }: { cron: string; timeZone: string }, field: string, now: number): void {
+  checkTimeZone({ timeZone }, field);
+  let next: number | null;
+  try {
+    next = cronSchedule(cron, timeZone).next(now);
+  } catch (error) {
+    throw invalidField(`${field}/cron`, `must be a cron pattern: ${error instanceof Error ? error.message : "it is invalid"}`);
+  }
+  if (next === null) throw invalidField(`${field}/cron`, "must match a date that exists");
+}
+
+function checkTimeZone({ timeZone }: { timeZone: string }, field: string): void {
+  if (!isTimeZone(timeZone)) throw invalidField(`${field}/timeZone`, "must be the name of a time zone, for example Europe/Vienna or UTC");
+}
+
+/** Checks what the schema of steps cannot express. @throws GatewayError INVALID_MESSAGE */
+function checkSteps(steps: readonly AutomationStep[]): void {
+  const earlier = new Map<string, AutomationStep["type"]>();
+  for (const [index, step] of steps.entries()) {
+    const field = `/steps/${index}`;
+    const checkEarlier = (name: string, path: string) => {
+      if (!earlier.has(name)) throw invalidField(`${field}/${path}`, `must name an earlier step, and "${name}" is none`);
+    };
+    if (earlier.has(step.name)) throw invalidField(`${field}/name`, "must be different from the names of the other steps");
+    for (const [position, name] of (step.after ?? []).entries()) checkEarlier(name, `after/${position}`);
+    const [template, path] = step.type === "agent" ? [step.prompt, "prompt"] : [step.question, "question"];
+    for (const [, name = ""] of template.matchAll(STEP_REFERENCE)) checkEarlier(name, path);
+    if (step.type === "agent" && step.continues !== undefined) {
+      checkEarlier(step.continues, "continues");
+      if (earlier.get(step.continues) !== "agent") throw invalidField(`${field}/continues`, "must name a step of an agent");
+      if (step.agentType !== undefined) throw invalidField(`${field}/agentType`, "must be omitted if the step continues another one");
+    }
+    earlier.set(step.name, step.type);
+  }
+}
+
+/** Knowledge of the gateway that the check of `policy.hosts` needs. */
+export interface HostChecks extends CostLimitChecks {
+  readonly sandboxPolicy: Pick<SandboxPolicy, "isolationOf">;
+}
+
+/** Checks the form of the policy and the settings of an automation. Pure. @throws GatewayError INVALID_MESSAGE */
+function checkPolicy(definition: Definition): void {
+  const { policy = {}, settings = {}, steps = [] } = definition;
+  checkFields(policy, POLICY_FIELDS, "/policy");
+  checkSettingFields(settings);
+  const { hosts = [] } = policy;
+  if (hosts.includes("host")) throw invalidField(HOSTS_FIELD, 'must not have the entry "host": omit the list to reach all permitted hosts');
+  const [problem] = hostRuleProblems(hosts);
+  if (problem !== undefined) throw invalidField(HOSTS_FIELD, problem);
+  for (const [place, step] of steps.entries()) {
+    if (step.type !== "agent") continue;
+    const path = `/steps/${place}/settings`;
+    checkSettingFields(step.settings, path);
+    const escapes = step.continues === undefined && step.settings === undefined && !hasAgentOfAutomation(step, definition);
+    if (escapes && Object.keys(settings).length > 0) {
+      const summary = `The settings of the automation do not apply to the step "${step.name}", which names another agent. Give it its own settings, or {} for none.`;
+      throw invalidField(path, "is required for another agent than that of the automation", summary);
+    }
+  }
+}
+
+/**
+ * Checks that the hosts of an automation can be enforced, and that the operator permits them. Sandboxes apply both lists anyway, because that
+ * of the operator can change.
+ *
+ * @throws GatewayError INVALID_MESSAGE, CONFIG_UNAVAILABLE
+ */
+export async function checkHosts(definition: Definition, tenantId: string, checks: HostChecks): Promise<void> {
+  const hosts = definition.policy?.hosts;
+  if (hosts === undefined) return;
+  const isolations = (await automationAgents(definition, tenantId, checks)).map((agentType) => {
+    const isolation = checks.sandboxPolicy.isolationOf(agentType, hosts);
+    if (isolation !== undefined) return isolation;
+    const summary = `The hosts cannot be enforced, because the agent "${agentType}" runs without a sandbox of the gateway. Ask the operator for one, or remove the hosts.`;
+    throw invalidField(HOSTS_FIELD, "requires agents with a sandbox", summary);
+  });
+  const beyond = hosts.find((entry) => entry !== "none" && !isolations.some((each) => new HostRules(each.hosts).permitsEntry(entry)));
+  if (beyond === undefined || isolations.length === 0) return;
+  const summary = `The operator does not permit "${beyond}", and an automation cannot permit more. Remove it, or ask the operator to add it to SANDBOX_HOSTS.`;
+  throw invalidField(HOSTS_FIELD, "must have only hosts that the operator permits", summary);
 }

@@ -5,8 +5,8 @@ import { expectNeedsMember, memberWithout, outcomeOf, pass, stub } from "../../c
 import type { Statement } from "../../core/storage/requests.ts";
 import { openTestSessions } from "../../sessions/testing/test-sessions.ts";
 import { AccessTenant, type ApiRequest } from "../../test/fixtures/access-tenant.ts";
+import { RemoteTurns } from "./agent-turns.ts";
 import { postJob } from "./github/post-job.ts";
-import { RemoteTurns } from "./remote-turns.ts";
 import { runJob, WITHOUT_OWNER } from "./run-job.ts";
 
 const ACTING = ["session:create", "session:write"] as const;

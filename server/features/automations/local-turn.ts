@@ -7,6 +7,7 @@ import type { Member } from "../../core/request/membership.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { toScaled } from "../../core/util/decimal.ts";
+import { valuesOf } from "../../sessions/agent/chosen-settings.ts";
 import { readTurnId, type TurnEnd } from "../../sessions/history/history.ts";
 import { upToDateQuery } from "../../sessions/history/session-query.ts";
 import { readLastMessage } from "../../sessions/history/turn-report.ts";
@@ -19,7 +20,6 @@ import { TurnFollower } from "../../sessions/turn-follower.ts";
 import type { TurnsService } from "../../sessions/turns-service.ts";
 import { failedPushOf } from "../repositories/origins/failed-pushes.ts";
 import { answerRequests, type RequestPolicy } from "../turn-calls/request-policy.ts";
-import { restoreSettings } from "./policy/restore-settings.ts";
 import { type AgentTurnResult, turnOutcome } from "./turn-outcome.ts";
 
 export interface LocalTurnOptions extends Pick<ModuleContext, "storage" | "log"> {
@@ -158,4 +158,19 @@ async function awaitTurnEnd(
   }
   await stopTurn(session, turnId, userId);
   return follower.end(turnId, false, new AbortController().signal);
+}
+
+/**
+ * Gives a session that continues the settings of its next turn. An earlier step, a person or the agent may have chosen others.
+ *
+ * @throws GatewayError as `AgentControl.changeSettings`
+ */
+async function restoreSettings(session: SessionRuntime, { modeId, options = {} }: SettingValues, userId: string): Promise<void> {
+  await session.lastSettings.load();
+  const differs = (optionId: string | null, value: unknown) => valuesOf(session.lastSettings.current).get(optionId)?.value !== value;
+  // The model is the first, because it determines which other options exist.
+  for (const [optionId, value] of Object.entries(options).sort(([a], [b]) => Number(b === "model") - Number(a === "model"))) {
+    if (differs(optionId, value)) await session.agent.setOption(optionId, value, userId);
+  }
+  if (modeId !== undefined && differs(null, modeId)) await session.agent.setMode(modeId, userId);
 }

@@ -1,11 +1,10 @@
-import type { Automation, RecordedRun } from "../../../generated/gateway/types.ts";
+import type { Automation, AutomationStep, RecordedRun, RecordedStep } from "../../../generated/gateway/types.ts";
 import { isoTime } from "../../core/util/iso-time.ts";
 import type { StoredAutomation, StoredRun } from "./automation.ts";
 import { toPost } from "./github/stored-post.ts";
 import { effectivePolicy, statedPolicy } from "./policy/policy.ts";
 import { obstacleToRepeat } from "./repeats/repeat-run.ts";
-import { toSteps } from "./steps/present-step.ts";
-import type { StoredStep } from "./steps/stored-step.ts";
+import { type StoredStep, stepsBefore } from "./steps/stored-step.ts";
 
 /**
  * Converts an automation to the representation sent to clients.
@@ -53,6 +52,32 @@ export function toRun(run: StoredRun, steps?: readonly StoredStep[]): RecordedRu
     ...(answer === null ? {} : { answer }),
     ...(run.nothingToReport ? { nothingToReport: true } : {}),
     ...(run.github === null ? {} : { github: toPost(run.github) }),
+    ...(startedAt === null ? {} : { startedAt: isoTime(startedAt) }),
+    ...(endedAt === null ? {} : { endedAt: isoTime(endedAt) }),
+    ...(cost === null ? {} : { cost }),
+    ...(error === null ? {} : { error }),
+  };
+}
+
+/** Converts the steps of a run to the representation sent to clients. */
+function toSteps(steps: readonly AutomationStep[], stored: readonly StoredStep[]): RecordedStep[] {
+  return steps.map(({ name, type }, place) => ({
+    ...{ name, type, after: [...stepsBefore(steps, place)], status: "pending" },
+    ...toStepFields(stored.find((step) => step.place === place)),
+  }));
+}
+
+function toStepFields(step: StoredStep | undefined): Partial<RecordedStep> {
+  if (step === undefined) return {};
+  const { status, sessionId, turnId, question, comment, decidedBy, decideUntil, startedAt, endedAt, cost, error } = step;
+  return {
+    status,
+    ...(sessionId === null ? {} : { sessionId }),
+    ...(turnId === null ? {} : { turnId }),
+    ...(question === null ? {} : { question }),
+    ...(comment === null || comment === "" ? {} : { comment }),
+    ...(decidedBy === null ? {} : { decidedBy }),
+    ...(decideUntil === null ? {} : { decideUntil: isoTime(decideUntil) }),
     ...(startedAt === null ? {} : { startedAt: isoTime(startedAt) }),
     ...(endedAt === null ? {} : { endedAt: isoTime(endedAt) }),
     ...(cost === null ? {} : { cost }),

@@ -17,7 +17,7 @@ import { RunAgents, type RunAgentsOptions } from "./limits/run-agents.ts";
 import { agentTerms, fitsOwnSession } from "./policy/policy.ts";
 import { giveUpRun, reportRun } from "./run-notices.ts";
 import { assignRunTurn, endRun, RUN_JOB, type RunEnd, type RunInput, setRunSession } from "./run-store.ts";
-import { templateData } from "./steps/step-prompt.ts";
+import { templateData } from "./steps/stored-step.ts";
 import { type WorkflowOptions, WorkflowRun } from "./steps/workflow-run.ts";
 
 export type RunJobOptions = WorkflowOptions &

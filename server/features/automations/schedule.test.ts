@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { useSample } from "../../../scripts/test/sample.ts";
-import { dueRuns } from "./catch-up.ts";
 import { cronSchedule, isTimeZone } from "./cron-schedule.ts";
+import { dueRuns } from "./fire-job.ts";
 import { lastSlots, nextSlot, nextSlots, type Timetable } from "./schedule.ts";
 
 const sample = useSample();

@@ -7,14 +7,18 @@ import type { Member } from "../../../core/request/membership.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
+import type { GithubRequest } from "../../integrations/github/github-client.ts";
 import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
 import type { UnattendedProposals } from "../../repositories/pull-requests/unattended-proposals.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
 import { WITHOUT_OWNER } from "../run-job.ts";
 import type { StepStore } from "../steps/step-store.ts";
-import { GithubThread } from "./github-thread.ts";
 import type { PostInput } from "./post-result.ts";
-import { type StoredPost, setPost } from "./stored-post.ts";
+import { parseMarker, type StoredPost, setPost } from "./stored-post.ts";
+
+const PER_PAGE = 100;
+/** GitHub accepts 2500 comments on an issue. */
+const MAX_PAGES = 30;
 
 export interface PostAttemptOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly steps: Pick<StepStore, "list">;
@@ -135,4 +139,65 @@ export class PostAttempt {
 function isRefusal(error: unknown): boolean {
   if (!(error instanceof GatewayError)) return false;
   return error.code === "INTEGRATION_UNAVAILABLE" ? error.data.retryAfterMs !== undefined : REFUSALS.includes(error.code);
+}
+
+/** An issue or pull request at GitHub. Its methods throw like `GithubIntegration.ask`. */
+class GithubThread {
+  readonly #ask: <Answer>(request: GithubRequest<Answer>) => Promise<Answer>;
+  readonly #place: { readonly owner: string; readonly repo: string; readonly request: { readonly signal: AbortSignal } };
+  readonly #number: number;
+
+  /** @param repository `OWNER/NAME` */
+  constructor(github: Pick<GithubIntegration, "ask">, tenantId: string, repository: string, number: number, signal: AbortSignal) {
+    const [owner = "", name = ""] = repository.split("/");
+    this.#ask = (request) => github.ask(tenantId, { owner, name }, request);
+    this.#place = { owner, repo: name, request: { signal } };
+    this.#number = number;
+  }
+
+  /** Returns the URL of the comment or review that a run has posted; null if there is none. */
+  async find(kind: "comment" | "review", runId: string): Promise<string | null> {
+    for (let page = 1; page <= MAX_PAGES; page++) {
+      const query = { ...this.#place, page, per_page: PER_PAGE };
+      const posts = await this.#ask<readonly { body?: string | null; html_url: string }[]>((octokit) =>
+        kind === "comment"
+          ? octokit.request("GET /repos/{owner}/{repo}/issues/{issue_number}/comments", { ...query, issue_number: this.#number })
+          : octokit.request("GET /repos/{owner}/{repo}/pulls/{pull_number}/reviews", { ...query, pull_number: this.#number }),
+      );
+      const found = posts.find(({ body }) => parseMarker(body ?? "")?.runId === runId);
+      if (found !== undefined) return found.html_url;
+      if (posts.length < PER_PAGE) return null;
+    }
+    throw new GatewayError("NOT_FOUND", "There are too many comments to check whether GitHub has the result.");
+  }
+
+  /** Returns the URL of the new comment. */
+  async comment(body: string): Promise<string> {
+    const comment = { ...this.#place, issue_number: this.#number, body };
+    return (await this.#ask((octokit) => octokit.request("POST /repos/{owner}/{repo}/issues/{issue_number}/comments", comment))).html_url;
+  }
+
+  /** Returns the URL of the new review. @param commit the one that was reviewed; by default the latest */
+  async review(body: string, commit?: string): Promise<string> {
+    const review = { ...this.#place, pull_number: this.#number, body, event: "COMMENT", ...(commit && { commit_id: commit }) } as const;
+    try {
+      return (await this.#ask((octokit) => octokit.request("POST /repos/{owner}/{repo}/pulls/{pull_number}/reviews", review))).html_url;
+    } catch (error) {
+      // A forced push has removed the commit from the pull request.
+      const isGone = error instanceof GatewayError && error.code === "INVALID_MESSAGE" && /commit/i.test(error.message);
+      if (commit === undefined || !isGone) throw error;
+      return this.review(body);
+    }
+  }
+
+  /** Adds labels, and keeps those that it has. */
+  async label(labels: readonly string[]): Promise<void> {
+    const added = { ...this.#place, issue_number: this.#number, labels: [...labels] };
+    await this.#ask((octokit) => octokit.request("POST /repos/{owner}/{repo}/issues/{issue_number}/labels", added));
+  }
+
+  async url(): Promise<string> {
+    const issue = { ...this.#place, issue_number: this.#number };
+    return (await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/issues/{issue_number}", issue))).html_url;
+  }
 }

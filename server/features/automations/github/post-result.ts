@@ -12,7 +12,7 @@ import { hasGithubWebhook } from "./check-github.ts";
 import { readLabels } from "./github-answer.ts";
 import { watchDeliveries } from "./missed-deliveries.ts";
 import { addPost, type StoredPost } from "./stored-post.ts";
-import { webhookSubject } from "./webhook-subject.ts";
+import { webhookSubject } from "./webhook-body.ts";
 
 /** Input of the jobs that post results. The run has the rest. */
 export interface PostInput {

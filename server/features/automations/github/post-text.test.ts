@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { expect, test } from "vitest";
 import { readLabels } from "./github-answer.ts";
-import { parseMarker } from "./marker.ts";
 import { postBody, splitTitle } from "./post-text.ts";
+import { parseMarker } from "./stored-post.ts";
 
 const POSTER = { automationId: randomUUID(), runId: randomUUID() };
 

@@ -1,7 +1,7 @@
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { markdownWithoutMentions, withoutMentions } from "../../../core/markdown/without-mentions.ts";
 import { shortened } from "../../../core/util/shortened.ts";
-import { type Poster, postMarker } from "./marker.ts";
+import { type Poster, postMarker } from "./stored-post.ts";
 
 /** Precedes the answer, whose cut may leave a block of code, a comment or a folded section open. */
 const SHORTENED = "*Shortened: the answer exceeds GitHub's limit. Its session has all of it.*\n\n";

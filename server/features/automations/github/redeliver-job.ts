@@ -7,7 +7,7 @@ import type { GithubIntegration } from "../../integrations/github/github-integra
 import type { StoredAutomation } from "../automation.ts";
 import type { AutomationStore } from "../automation-store.ts";
 import { catchesUp, type DeliveryAttempt, LOOK_MS, missedDeliveries, REDELIVER_JOB, watchDeliveries } from "./missed-deliveries.ts";
-import { webhookSubject } from "./webhook-subject.ts";
+import { webhookSubject } from "./webhook-body.ts";
 
 export interface RedeliverJobOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly automations: Pick<AutomationStore, "read">;

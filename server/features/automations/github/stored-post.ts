@@ -2,6 +2,8 @@ import type { GithubPost } from "../../../../generated/gateway/types.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 
+const MARKER = /^<!-- diminuendo automation=([0-9a-f-]{36}) run=([0-9a-f-]{36}) -->/;
+
 /** The result of a run at GitHub, with what the gateway needs to post it once, and to recognize it in webhooks. */
 export interface StoredPost extends Readonly<GithubPost> {
   /** `OWNER/NAME` */
@@ -39,4 +41,21 @@ export function failPost(runId: string, problem: string | null): Statement {
     SET github = json_set(json_set(github, '$.status', 'failed'), '$.problem', coalesce(?, github ->> 'problem', 'The gateway has given up.'))
     WHERE id = ? AND github ->> 'status' IN ('pending', 'failed')`;
   return { sql, params: [problem, runId] };
+}
+
+/** A run that has posted something. */
+export interface Poster {
+  readonly automationId: string;
+  readonly runId: string;
+}
+
+/** Returns the hidden comment with which each post begins. At the end, a block of code that is not closed would show it. */
+export function postMarker({ automationId, runId }: Poster): string {
+  return `<!-- diminuendo automation=${automationId} run=${runId} -->`;
+}
+
+/** Returns the run that has posted a text; null for other texts, also for those that quote a post. */
+export function parseMarker(text: string): Poster | null {
+  const [, automationId, runId] = MARKER.exec(text) ?? [];
+  return automationId === undefined || runId === undefined ? null : { automationId, runId };
 }

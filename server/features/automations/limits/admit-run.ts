@@ -1,14 +1,20 @@
 import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
+import { runJobNow } from "../../../core/jobs/add-job.ts";
 import { LaterError } from "../../../core/jobs/job.ts";
+import type { ReaderDefinition } from "../../../core/jobs/journal-readers.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
+import type { StoredEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
+import type { AutomationStore } from "../automation-store.ts";
 import { renewRun } from "../repeats/repeat-run.ts";
 import { reportDailyLimit } from "../run-notices.ts";
-import { startRun } from "../run-store.ts";
+import { addRunJob, RUN_JOB, startRun } from "../run-store.ts";
 import { countRun, holdRun, type LimitStore } from "./brake-store.ts";
 import { costLimit, DAY_MS, dayOf, isReserved, reachedLimit } from "./daily-limits.ts";
+
+const RELEASING_ENTRIES: ReadonlySet<string> = new Set(["automation.changed", "automation.paused", "automation.resumed"]);
 
 export interface AdmissionOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly brakes: Pick<LimitStore, "dailyUse">;
@@ -56,4 +62,31 @@ export async function admitRun(
   }
   const definition = { ...settings, ...omitUndefined({ maxCost: costLimit(limits, use, run.countedCost) }) };
   return { ...run, definition, startedAt: run.startedAt ?? time };
+}
+
+interface ReleaseOptions {
+  readonly automations: Pick<AutomationStore, "read">;
+  readonly brakes: Pick<LimitStore, "held">;
+}
+
+/** Returns a reader that also lets the jobs of held runs decide again whenever their automation changes. */
+export function withReleases(reader: ReaderDefinition, options: ReleaseOptions): ReaderDefinition {
+  return {
+    ...reader,
+    read: async (tenantId, entries) => [...(await releases(options, tenantId, entries)), ...(await reader.read(tenantId, entries))],
+  };
+}
+
+async function releases({ automations, brakes }: ReleaseOptions, tenantId: string, entries: readonly StoredEntry[]): Promise<Statement[]> {
+  const statements: Statement[] = [];
+  for (const subject of new Set(entries.filter(({ type }) => RELEASING_ENTRIES.has(type)).map((entry) => entry.subject))) {
+    const automation = await automations.read(tenantId, subject.slice("automations/".length));
+    if (automation === null) continue;
+    for (const { id, heldBy } of await brakes.held(tenantId, automation.id)) {
+      if (heldBy !== "pause") statements.push(runJobNow({ type: RUN_JOB, dedupeKey: id }));
+      else if (automation.state === "active")
+        statements.push(...holdRun({ id, automationId: automation.id }, null), ...addRunJob(automation, id));
+    }
+  }
+  return statements;
 }

@@ -2,18 +2,24 @@ import { v7 as uuidv7 } from "uuid";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { RunError } from "../../../../generated/gateway/types.ts";
 import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
+import { EXHAUSTED } from "../../../agents/model/requests/endpoint-limit.ts";
 import { retryDelay } from "../../../core/jobs/backoff.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
 import { type AutomationStore, pauseAutomation } from "../automation-store.ts";
-import { isOverload } from "../repeats/is-overload.ts";
 import { repeatRun, repetitionOf } from "../repeats/repeat-run.ts";
 import { reportFailure, reportPause } from "../run-notices.ts";
 import { endRun, expectRuns, type RunEnd, type RunStore } from "../run-store.ts";
 import { countCost, countFailure, forgetFailures, type LimitStore } from "./brake-store.ts";
 import { dayOf } from "./daily-limits.ts";
+
+/** Words of providers for an overload, a rate limit or a short outage. ACP has no code for them, so agent programs pass on only the text. */
+const OVERLOAD =
+  /overloaded|rate[ _-]?limit|too many requests|at capacity|high demand|resource[ _]exhausted|service unavailable|transient error|throttl(?:ed|ing)|\b(?:status|code|error|HTTP)\W{1,4}(?:429|50[234]|529)\b/i;
+/** Beginning of the error of a workflow. */
+const STEP_PREFIX = /^Step \w+: /;
 
 export interface FinishOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly automations: Pick<AutomationStore, "read">;
@@ -77,4 +83,10 @@ async function afterFailure(
   const messages = [error.message, ...(await runs.failures(tenantId, automation.id, before))];
   const problem = `The automation was paused because ${before === 0 ? "a run" : `${before + 1} runs in a row`} failed.`;
   return [counted, ...pauseAutomation(automation, problem, now(), BY_GATEWAY), ...reportPause(automation, run.id, problem, messages)];
+}
+
+/** Whether a run has failed because the provider of its model accepts no requests for a while. Pure. */
+export function isOverload({ code, message }: RunError): boolean {
+  if (code !== "AGENT_FAILED" && code !== "AGENT_UNAVAILABLE") return false;
+  return OVERLOAD.test(message.replace(STEP_PREFIX, "")) && !EXHAUSTED.test(message) && !/exceeds the quota/.test(message);
 }

@@ -8,8 +8,8 @@ import type {
 } from "../../../../generated/gateway/types.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import type { Definition, StoredRun } from "../automation.ts";
+import { stepAgent } from "../automation.ts";
 import type { AgentTerms } from "../local-turn.ts";
-import { stepAgent } from "../step-agent.ts";
 
 /* What the agents of an automation may do. All functions are pure. */
 

@@ -1,4 +1,6 @@
 import type { AutomationStep, ErrorCode, StepStatus } from "../../../../generated/gateway/types.ts";
+import type { StoredRun } from "../automation.ts";
+import type { TemplateData } from "../template.ts";
 
 /** A stored step of a run. Times are in Unix milliseconds. */
 export interface StoredStep {
@@ -42,4 +44,13 @@ export function workedMs(steps: readonly Pick<StoredStep, "decideUntil" | "start
     until = Math.max(until, to);
   }
   return worked;
+}
+
+/** Returns the data for the prompts and questions of a run. Pure. */
+export function templateData(
+  { plannedAt, input }: Pick<StoredRun, "plannedAt" | "input">,
+  steps: readonly StoredStep[] = [],
+): TemplateData {
+  const results = steps.map(({ name, answer, comment }) => [name, { result: answer ?? comment ?? "" }]);
+  return { time: new Date(plannedAt).toISOString(), ...input, ...(steps.length === 0 ? {} : { steps: Object.fromEntries(results) }) };
 }

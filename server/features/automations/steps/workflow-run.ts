@@ -13,15 +13,14 @@ import { shortened } from "../../../core/util/shortened.ts";
 import type { AgentTurns } from "../agent-turns.ts";
 import { EMPTY_PROMPT, reportedPrompt } from "../answer.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
+import { stepAgent } from "../automation.ts";
 import { agentTerms } from "../policy/policy.ts";
 import { askForDecision, withdrawQuestions } from "../run-notices.ts";
 import { type RunEnd, resumeRun, suspendRun } from "../run-store.ts";
-import { stepAgent } from "../step-agent.ts";
 import { renderTemplate } from "../template.ts";
 import type { AgentTurnResult } from "../turn-outcome.ts";
 import type { Decisions } from "./decisions.ts";
 import { planRun } from "./plan.ts";
-import { templateData } from "./step-prompt.ts";
 import {
   addSteps,
   askStep,
@@ -34,7 +33,7 @@ import {
   skipStep,
   startStep,
 } from "./step-store.ts";
-import { type StoredStep, stepsBefore, workedMs } from "./stored-step.ts";
+import { type StoredStep, stepsBefore, templateData, workedMs } from "./stored-step.ts";
 
 export interface WorkflowOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly steps: Pick<StepStore, "list">;

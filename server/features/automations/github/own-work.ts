@@ -1,13 +1,27 @@
 import type { Storage } from "../../../core/storage/storage.ts";
-import { parseMarker } from "./marker.ts";
-import { reportedPush } from "./reported-push.ts";
 import type { StoredPost } from "./stored-post.ts";
-import { bodyField, webhookSubject } from "./webhook-subject.ts";
+import { parseMarker } from "./stored-post.ts";
+import { bodyField, reportedPush, webhookSubject } from "./webhook-body.ts";
 
 /** Time after a request of the gateway in which a label or a push counts as its effect, in ms. */
 const POST_ECHO_MS = 10 * 60_000;
 /** Actions by which GitHub reports a new text. After others, such as `closed`, a person has acted on a post. */
 const NEW_TEXT: readonly string[] = ["created", "submitted", "opened"];
+
+/** Time after a push in which a webhook that names its ref, but no commit, counts as its effect, in ms. */
+const PUSH_ECHO_MS = 10 * 60_000;
+
+// @reads session_pushes: they are the work of the runs that had these sessions at the time. The table has only the beginning of a long ref.
+const PUSHER = `
+  WITH pushes AS (
+    SELECT session_id, pushed_at FROM session_pushes WHERE commit_id = ? AND ref = coalesce(substr(?, 1, 600), ref)
+    UNION ALL SELECT session_id, pushed_at FROM session_pushes WHERE pushed_at > ? AND ref = substr(?, 1, 600))
+  SELECT automation_id AS "automationId", ancestors FROM automation_runs WHERE number = (SELECT max(number) FROM (
+    SELECT number FROM pushes CROSS JOIN automation_runs
+    WHERE automation_runs.session_id = pushes.session_id AND pushed_at BETWEEN started_at AND coalesce(ended_at, pushed_at)
+    UNION ALL SELECT number FROM pushes CROSS JOIN automation_steps JOIN automation_runs ON automation_runs.id = run_id
+    WHERE automation_steps.session_id = pushes.session_id
+      AND pushed_at BETWEEN automation_runs.started_at AND coalesce(automation_runs.ended_at, pushed_at)) AS runs)`;
 
 type Posted = Readonly<Record<"automationId" | "ancestors" | "github", string>>;
 type PostTest = (post: StoredPost) => boolean;
@@ -55,4 +69,26 @@ function echoTest(body: unknown, action: string, isRecent: PostTest): PostTest |
     post.repository?.toLowerCase() === subject.repository?.toLowerCase() &&
     post.number === subject.number &&
     (post.labels ?? []).some((label) => label.toLowerCase() === name);
+}
+
+type Pusher = Readonly<Record<"automationId" | "ancestors", string>>;
+
+/**
+ * Returns the run whose agent has made the push that a webhook is about; null for all other requests. What a person lets the agent push after
+ * the run, or merges into another branch, is not the run's work.
+ *
+ * @param now Unix milliseconds
+ */
+export async function findPushingRun(
+  storage: Pick<Storage, "query">,
+  tenantId: string,
+  body: unknown,
+  now: number,
+): Promise<Pusher | null> {
+  const push = reportedPush(body);
+  if (push === null) return null;
+  const { ref, commit } = push;
+  const params = [commit, ref, now - PUSH_ECHO_MS, commit === null ? ref : null];
+  const [run] = await storage.query<Pusher>({ kind: "registry", tenantId }, PUSHER, params);
+  return run ?? null;
 }
