@@ -10,7 +10,7 @@ import { transactAsMember } from "../../identity/people/members/holdings.ts";
 import { findAutomation, findRun, requireControl, requireOwn, runsSeenBy } from "./automation-access.ts";
 import type { AutomationStore } from "./automation-store.ts";
 import { toRun } from "./present-automation.ts";
-import { obstacleToRepeat, queueIsFull, repeatRun, repetitionOf } from "./repeats/repeat-run.ts";
+import { obstacleToRepeat, queueIsFull, repeatRun, repetitionOf } from "./repeat-run.ts";
 import { withdrawQuestions } from "./run-notices.ts";
 import { asAdded, endRun, OPEN_RUNS, RUN_JOB, type RunStore, runsAhead } from "./run-store.ts";
 import type { StepStore } from "./steps/step-store.ts";

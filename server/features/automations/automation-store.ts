@@ -4,7 +4,7 @@ import { type Actor, type EntryDraft, journalEntry } from "../../core/storage/jo
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { Definition, StoredAutomation } from "./automation.ts";
-import { nextSlot, type Slot } from "./schedule.ts";
+import { nextSlot, type Slot } from "./triggers/schedule.ts";
 
 /** Type of the jobs that wait for planned times. Their key is made by `slotKey`. */
 export const FIRE_JOB = "automation.fire";

@@ -2,22 +2,22 @@ import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
 import type { Settings } from "../settings/settings-module.ts";
-import { AgentTurns } from "./agent-turns.ts";
 import { AutomationRunsOperations } from "./automation-runs-operations.ts";
 import { AutomationStore } from "./automation-store.ts";
 import { Automations } from "./automations.ts";
 import { AutomationsOperations } from "./automations-operations.ts";
-import { entryReader } from "./entry-reader.ts";
-import { fireJob } from "./fire-job.ts";
 import { withReleases } from "./limits/admit-run.ts";
-import { LimitStore } from "./limits/brake-store.ts";
+import { LimitStore } from "./limits/limit-store.ts";
 import { runJob } from "./run-job.ts";
 import { RunStore } from "./run-store.ts";
 import { AutomationRunStepsOperations } from "./steps/automation-run-steps-operations.ts";
 import { Decisions } from "./steps/decisions.ts";
 import { StepStore } from "./steps/step-store.ts";
 import { stopJob, withStops } from "./stop-job.ts";
-import { SealedWebhooks } from "./webhook-secrets.ts";
+import { entryReader } from "./triggers/entry-reader.ts";
+import { fireJob } from "./triggers/fire-job.ts";
+import { SealedWebhooks } from "./triggers/webhook-secrets.ts";
+import { AgentTurns } from "./turns/agent-turns.ts";
 
 interface Needs {
   readonly sessions: Sessions;

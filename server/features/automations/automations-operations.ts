@@ -33,12 +33,12 @@ import {
 } from "./automation-store.ts";
 import { checkCostLimit } from "./check-cost-limit.ts";
 import { checkDefinition, checkHosts, checkTriggers, type DefinitionChecks, type HostChecks } from "./check-definition.ts";
-import { endPause } from "./limits/brake-store.ts";
-import { fitsOwnSession, statedPolicy } from "./policy/policy.ts";
+import { endPause } from "./limits/limit-store.ts";
+import { fitsOwnSession, statedPolicy } from "./policy.ts";
 import { toAutomation, toRun } from "./present-automation.ts";
 import { addRun, asAdded, cancelRun, expectRuns, mostOpenRuns, type RunStore, runsAhead } from "./run-store.ts";
-import { nextSlot, nextSlots, type Timetable } from "./schedule.ts";
-import { type SealedWebhooks, webhookPath } from "./webhook-secrets.ts";
+import { nextSlot, nextSlots, type Timetable } from "./triggers/schedule.ts";
+import { type SealedWebhooks, webhookPath } from "./triggers/webhook-secrets.ts";
 
 export interface AutomationsOperationsOptions extends DefinitionChecks, HostChecks, Pick<ModuleContext, "storage"> {
   readonly automations: AutomationStore;

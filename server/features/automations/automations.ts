@@ -9,11 +9,11 @@ import { type AutomationStore, pauseAutomation, plan, timetableOf, transferAutom
 import { WITHOUT_OWNER } from "./run-job.ts";
 import { reportTransfer } from "./run-notices.ts";
 import { cancelRun, type RunStore } from "./run-store.ts";
-import { nextSlot } from "./schedule.ts";
 import type { Decisions } from "./steps/decisions.ts";
 import type { StepStore } from "./steps/step-store.ts";
-import { WebhookReceiver } from "./webhook-receiver.ts";
-import type { SealedWebhooks } from "./webhook-secrets.ts";
+import { nextSlot } from "./triggers/schedule.ts";
+import { WebhookReceiver } from "./triggers/webhook-receiver.ts";
+import type { SealedWebhooks } from "./triggers/webhook-secrets.ts";
 
 const TRANSFERRED = "Its former creator is not a member of the tenant any more. Review it, and resume it.";
 

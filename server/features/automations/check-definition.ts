@@ -7,9 +7,9 @@ import { HostRules } from "../../core/security/host-rules.ts";
 import { checkEntryTypes } from "../audit/entry-types.ts";
 import type { Definition } from "./automation.ts";
 import { automationAgents, type CostLimitChecks } from "./check-cost-limit.ts";
-import { cronSchedule, isTimeZone } from "./cron-schedule.ts";
 import { checkGithubResults } from "./github/check-github.ts";
-import { hasAgentOfAutomation } from "./policy/policy.ts";
+import { hasAgentOfAutomation } from "./policy.ts";
+import { cronSchedule, isTimeZone } from "./triggers/cron-schedule.ts";
 
 const STEP_REFERENCE = /\{\{\s*steps\.([\w-]+)/g;
 

@@ -2,8 +2,8 @@ import type { Automation, AutomationStep, RecordedRun, RecordedStep } from "../.
 import { isoTime } from "../../core/util/iso-time.ts";
 import type { StoredAutomation, StoredRun } from "./automation.ts";
 import { toPost } from "./github/stored-post.ts";
-import { effectivePolicy, statedPolicy } from "./policy/policy.ts";
-import { obstacleToRepeat } from "./repeats/repeat-run.ts";
+import { effectivePolicy, statedPolicy } from "./policy.ts";
+import { obstacleToRepeat } from "./repeat-run.ts";
 import { type StoredStep, stepsBefore } from "./steps/stored-step.ts";
 
 /**

@@ -4,7 +4,7 @@ import type { SessionCall } from "../../sessions/session-call.ts";
 import { sessionNotFound } from "../../sessions/session-not-found.ts";
 import { stopTurn } from "../../sessions/stop-turns.ts";
 import { TurnFollower } from "../../sessions/turn-follower.ts";
-import { turnOutcome } from "../automations/turn-outcome.ts";
+import { turnOutcome } from "../automations/turns/turn-outcome.ts";
 import { answerByPolicy, answerRequests } from "../turn-calls/request-policy.ts";
 import { addUsage } from "../turn-calls/turn-result.ts";
 import { type ComparisonParts, callFor } from "./comparison-parts.ts";

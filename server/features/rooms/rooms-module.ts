@@ -5,7 +5,7 @@ import type { Uploads } from "../../files/uploads/uploads.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { SessionHooks } from "../../sessions/session-hooks.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
-import type { AgentTurns } from "../automations/agent-turns.ts";
+import type { AgentTurns } from "../automations/turns/agent-turns.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import { AgentStore } from "./agents/agent-store.ts";
 import { answerJob } from "./agents/answer-job.ts";

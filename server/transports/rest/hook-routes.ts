@@ -1,7 +1,7 @@
 import type { FastifyInstance } from "fastify";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { TenantGate } from "../../core/platform/tenant-gate.ts";
-import type { WebhookReceiver } from "../../features/automations/webhook-receiver.ts";
+import type { WebhookReceiver } from "../../features/automations/triggers/webhook-receiver.ts";
 import type { Integration } from "../../features/integrations/integration.ts";
 import type { IntegrationsService } from "../../features/integrations/integrations-service.ts";
 import { nothingHere } from "../http/send-problem.ts";

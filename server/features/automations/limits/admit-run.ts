@@ -8,11 +8,11 @@ import type { Statement } from "../../../core/storage/requests.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
 import type { AutomationStore } from "../automation-store.ts";
-import { renewRun } from "../repeats/repeat-run.ts";
+import { renewRun } from "../repeat-run.ts";
 import { reportDailyLimit } from "../run-notices.ts";
 import { addRunJob, RUN_JOB, startRun } from "../run-store.ts";
-import { countRun, holdRun, type LimitStore } from "./brake-store.ts";
 import { costLimit, DAY_MS, dayOf, isReserved, reachedLimit } from "./daily-limits.ts";
+import { countRun, holdRun, type LimitStore } from "./limit-store.ts";
 
 const RELEASING_ENTRIES: ReadonlySet<string> = new Set(["automation.changed", "automation.paused", "automation.resumed"]);
 

@@ -8,8 +8,8 @@ import type { Definition, StoredAutomation } from "../automation.ts";
 import { insertAutomation } from "../automation-store.ts";
 import { addRun, endRun, type RunEnd, RunStore, suspendRun } from "../run-store.ts";
 import { admitRun } from "./admit-run.ts";
-import { countCost, LimitStore } from "./brake-store.ts";
 import { blameDailyLimit, costLimit, DAY_MS, dayOf, isReserved, reachedLimit } from "./daily-limits.ts";
+import { countCost, LimitStore } from "./limit-store.ts";
 
 const DAY = 20_000;
 const NOON = (DAY + 0.5) * DAY_MS;

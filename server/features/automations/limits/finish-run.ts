@@ -9,11 +9,11 @@ import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
 import { type AutomationStore, pauseAutomation } from "../automation-store.ts";
-import { repeatRun, repetitionOf } from "../repeats/repeat-run.ts";
+import { repeatRun, repetitionOf } from "../repeat-run.ts";
 import { reportFailure, reportPause } from "../run-notices.ts";
 import { endRun, expectRuns, type RunEnd, type RunStore } from "../run-store.ts";
-import { countCost, countFailure, forgetFailures, type LimitStore } from "./brake-store.ts";
 import { dayOf } from "./daily-limits.ts";
+import { countCost, countFailure, forgetFailures, type LimitStore } from "./limit-store.ts";
 
 /** Words of providers for an overload, a rate limit or a short outage. ACP has no code for them, so agent programs pass on only the text. */
 const OVERLOAD =

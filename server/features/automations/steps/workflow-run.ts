@@ -10,15 +10,15 @@ import type { Statement } from "../../../core/storage/requests.ts";
 import { fromScaled, toScaled } from "../../../core/util/decimal.ts";
 import { excerpt } from "../../../core/util/excerpt.ts";
 import { shortened } from "../../../core/util/shortened.ts";
-import type { AgentTurns } from "../agent-turns.ts";
 import { EMPTY_PROMPT, reportedPrompt } from "../answer.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
 import { stepAgent } from "../automation.ts";
-import { agentTerms } from "../policy/policy.ts";
+import { agentTerms } from "../policy.ts";
 import { askForDecision, withdrawQuestions } from "../run-notices.ts";
 import { type RunEnd, resumeRun, suspendRun } from "../run-store.ts";
 import { renderTemplate } from "../template.ts";
-import type { AgentTurnResult } from "../turn-outcome.ts";
+import type { AgentTurns } from "../turns/agent-turns.ts";
+import type { AgentTurnResult } from "../turns/turn-outcome.ts";
 import type { Decisions } from "./decisions.ts";
 import { planRun } from "./plan.ts";
 import {

@@ -6,8 +6,8 @@ import { Storage } from "../../../core/storage/storage.ts";
 import { MIGRATIONS } from "../../migrations.ts";
 import type { StoredAutomation } from "../automation.ts";
 import { AutomationStore, insertAutomation } from "../automation-store.ts";
-import { fireJob } from "../fire-job.ts";
 import { RUN_JOB } from "../run-store.ts";
+import { fireJob } from "../triggers/fire-job.ts";
 
 /*
  * An automation that is due every 20 ms: `node server/features/automations/testing/schedule.ts FOLDER`. Its runs only record that they happened. Prints a

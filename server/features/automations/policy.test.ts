@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import type { Automation, InboxPage, PermissionOption, Session } from "../../../../generated/gateway/types.ts";
-import { type ScriptedTurn, scriptedSettings } from "../../../agents/testing/scripted-agents.ts";
-import type { Definition } from "../automation.ts";
-import { AUTOMATIONS, AutomatedGateway } from "../testing/automated-gateway.ts";
+import type { Automation, InboxPage, PermissionOption, Session } from "../../../generated/gateway/types.ts";
+import { type ScriptedTurn, scriptedSettings } from "../../agents/testing/scripted-agents.ts";
+import type { Definition } from "./automation.ts";
 import { effectivePolicy, statedPolicy } from "./policy.ts";
+import { AUTOMATIONS, AutomatedGateway } from "./testing/automated-gateway.ts";
 
 const OPTIONS: PermissionOption[] = (["allow_always", "allow_once", "reject_once"] as const).map((kind) => ({
   optionId: kind,

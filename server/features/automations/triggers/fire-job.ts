@@ -1,7 +1,7 @@
-import type { CatchUpPolicy } from "../../../generated/gateway/types.ts";
-import type { JobDefinition } from "../../core/jobs/job.ts";
-import { type AutomationStore, expectUnchanged, FIRE_JOB, type FireInput, plan, timetableOf } from "./automation-store.ts";
-import { addRun } from "./run-store.ts";
+import type { CatchUpPolicy } from "../../../../generated/gateway/types.ts";
+import type { JobDefinition } from "../../../core/jobs/job.ts";
+import { type AutomationStore, expectUnchanged, FIRE_JOB, type FireInput, plan, timetableOf } from "../automation-store.ts";
+import { addRun } from "../run-store.ts";
 import { lastSlots, nextSlot, type Slot, type Timetable } from "./schedule.ts";
 
 /** Delay after which a planned time counts as missed, in ms. */

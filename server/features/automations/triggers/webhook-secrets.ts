@@ -1,5 +1,5 @@
-import { SealedSecretError, type SealedSecrets } from "../../core/security/sealed-secrets.ts";
-import type { StoredAutomation } from "./automation.ts";
+import { SealedSecretError, type SealedSecrets } from "../../../core/security/sealed-secrets.ts";
+import type { StoredAutomation } from "../automation.ts";
 
 /** Secrets of an automation's webhook trigger. */
 export interface WebhookSecrets {

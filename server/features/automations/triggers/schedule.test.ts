@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { useSample } from "../../../scripts/test/sample.ts";
+import { useSample } from "../../../../scripts/test/sample.ts";
 import { cronSchedule, isTimeZone } from "./cron-schedule.ts";
 import { dueRuns } from "./fire-job.ts";
 import { lastSlots, nextSlot, nextSlots, type Timetable } from "./schedule.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { ActiveHours } from "../../../generated/gateway/types.ts";
+import type { ActiveHours } from "../../../../generated/gateway/types.ts";
 import { activeTimes } from "./active-hours.ts";
 
 const MINUTE = 60_000;

@@ -1,15 +1,9 @@
 import { isDeepStrictEqual } from "node:util";
-import type {
-  AgentStep,
-  AutomationPolicy,
-  EffectivePolicy,
-  SessionRestrictions,
-  SettingValues,
-} from "../../../../generated/gateway/types.ts";
-import { omitUndefined } from "../../../core/util/omit-undefined.ts";
-import type { Definition, StoredRun } from "../automation.ts";
-import { stepAgent } from "../automation.ts";
-import type { AgentTerms } from "../local-turn.ts";
+import type { AgentStep, AutomationPolicy, EffectivePolicy, SessionRestrictions, SettingValues } from "../../../generated/gateway/types.ts";
+import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import type { Definition, StoredRun } from "./automation.ts";
+import { stepAgent } from "./automation.ts";
+import type { AgentTerms } from "./turns/local-turn.ts";
 
 /* What the agents of an automation may do. All functions are pure. */
 

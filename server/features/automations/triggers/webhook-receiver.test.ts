@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { Automation, RecordedRunPage } from "../../../generated/gateway/types.ts";
-import { SIGNATURE_SECONDS, type SignedRequest } from "../../core/security/signature-schemes.ts";
-import { received, SIGNERS } from "../../core/security/testing/signers.ts";
-import { useGateway } from "../../test/fixtures/shared-gateway.ts";
-import { OPEN_RUNS } from "./run-store.ts";
-import { AUTOMATIONS, AutomatedGateway } from "./testing/automated-gateway.ts";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { Automation, RecordedRunPage } from "../../../../generated/gateway/types.ts";
+import { SIGNATURE_SECONDS, type SignedRequest } from "../../../core/security/signature-schemes.ts";
+import { received, SIGNERS } from "../../../core/security/testing/signers.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
+import { OPEN_RUNS } from "../run-store.ts";
+import { AUTOMATIONS, AutomatedGateway } from "../testing/automated-gateway.ts";
 
 const SECRET = `whsec_${Buffer.from("a secret of thirty-two bytes ...").toString("base64")}`;
 const EVENT = JSON.stringify({ id: "evt_1", event_id: "Ev1" });

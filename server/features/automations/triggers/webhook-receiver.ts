@@ -1,21 +1,21 @@
 import { createHash } from "node:crypto";
 import { v7 as uuidv7 } from "uuid";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
-import type { ModuleContext } from "../../core/modules/module.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
-import { isSameSecret } from "../../core/security/is-same-secret.ts";
-import { checkSignature, type SignatureScheme, type SignedRequest } from "../../core/security/signature-schemes.ts";
-import type { Statement } from "../../core/storage/requests.ts";
-import { parseInSlices, SMALL_JSON } from "../../core/util/sliced-json.ts";
-import { pause } from "../../core/util/time-slice.ts";
-import type { SessionDirectory } from "../../sessions/session-directory.ts";
-import type { StoredAutomation } from "./automation.ts";
-import type { AutomationStore } from "./automation-store.ts";
-import { causeOfRequest, chainAfter } from "./limits/causing-run.ts";
-import { queueIsFull, repeatRun, repetitionOf } from "./repeats/repeat-run.ts";
-import { addRun, expectRuns, type RunStore } from "./run-store.ts";
-import { textOfField } from "./template.ts";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { isSameSecret } from "../../../core/security/is-same-secret.ts";
+import { checkSignature, type SignatureScheme, type SignedRequest } from "../../../core/security/signature-schemes.ts";
+import type { Statement } from "../../../core/storage/requests.ts";
+import { parseInSlices, SMALL_JSON } from "../../../core/util/sliced-json.ts";
+import { pause } from "../../../core/util/time-slice.ts";
+import type { SessionDirectory } from "../../../sessions/session-directory.ts";
+import type { StoredAutomation } from "../automation.ts";
+import type { AutomationStore } from "../automation-store.ts";
+import { causeOfRequest, chainAfter } from "../limits/causing-run.ts";
+import { queueIsFull, repeatRun, repetitionOf } from "../repeat-run.ts";
+import { addRun, expectRuns, type RunStore } from "../run-store.ts";
+import { textOfField } from "../template.ts";
 import type { SealedWebhooks, WebhookSecrets } from "./webhook-secrets.ts";
 
 export interface WebhookReceiverOptions extends Pick<ModuleContext, "storage" | "now"> {

@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from "node:util";
-import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
-import type { Statement } from "../../../core/storage/requests.ts";
-import type { Definition, StoredAutomation, StoredRun } from "../automation.ts";
-import { addRun, expectRuns, handOverRun, type NewRun, OPEN_RUNS, setRunDefinition } from "../run-store.ts";
-import { copyStep, forgetAnswers, keepSteps } from "../steps/step-store.ts";
-import { stepsBefore } from "../steps/stored-step.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
+import type { Statement } from "../../core/storage/requests.ts";
+import type { Definition, StoredAutomation, StoredRun } from "./automation.ts";
+import { addRun, expectRuns, handOverRun, type NewRun, OPEN_RUNS, setRunDefinition } from "./run-store.ts";
+import { copyStep, forgetAnswers, keepSteps } from "./steps/step-store.ts";
+import { stepsBefore } from "./steps/stored-step.ts";
 
 /** A run to be added in place of another one. */
 export type Repetition = NewRun & { readonly id: string };

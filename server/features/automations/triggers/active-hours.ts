@@ -1,4 +1,4 @@
-import type { ActiveHours } from "../../../generated/gateway/types.ts";
+import type { ActiveHours } from "../../../../generated/gateway/types.ts";
 import { type CronSchedule, cronSchedule } from "./cron-schedule.ts";
 
 /**

@@ -1,8 +1,8 @@
 import { createHmac } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
 import { expect, test } from "vitest";
-import type { Automation, RecordedRun, RecordedRunPage } from "../../../generated/gateway/types.ts";
-import { ADA, AUTOMATIONS, AutomatedGateway, RUNS } from "./testing/automated-gateway.ts";
+import type { Automation, RecordedRun, RecordedRunPage } from "../../../../generated/gateway/types.ts";
+import { ADA, AUTOMATIONS, AutomatedGateway, RUNS } from "../testing/automated-gateway.ts";
 
 const runsOf = async (acme: AutomatedGateway, id: string) =>
   (await acme.call<RecordedRunPage>("GET", `${AUTOMATIONS}/${id}/runs?limit=200`)).body.items;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import type { InboxPage, RecordedRun } from "../../../../generated/gateway/types.ts";
-import { isOverload } from "../limits/finish-run.ts";
-import { AUTOMATIONS, AutomatedGateway, RUNS } from "../testing/automated-gateway.ts";
+import type { InboxPage, RecordedRun } from "../../../generated/gateway/types.ts";
+import { isOverload } from "./limits/finish-run.ts";
+import { AUTOMATIONS, AutomatedGateway, RUNS } from "./testing/automated-gateway.ts";
 
 const HOOKED = { prompt: "{{body.title}} at {{time}}", triggers: [{ type: "webhook", scheme: "none" }] };
 const send = async (url = "") =>

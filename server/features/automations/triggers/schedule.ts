@@ -1,5 +1,5 @@
-import type { AutomationTrigger, IntervalTrigger, ScheduleTrigger } from "../../../generated/gateway/types.ts";
-import { pauseIfBusy } from "../../core/util/time-slice.ts";
+import type { AutomationTrigger, IntervalTrigger, ScheduleTrigger } from "../../../../generated/gateway/types.ts";
+import { pauseIfBusy } from "../../../core/util/time-slice.ts";
 import { activeTimes } from "./active-hours.ts";
 import { cronSchedule } from "./cron-schedule.ts";
 

@@ -1,5 +1,5 @@
-import type { ErrorCode, TurnComplete } from "../../../generated/gateway/types.ts";
-import type { TurnEnd } from "../../sessions/history/history.ts";
+import type { ErrorCode, TurnComplete } from "../../../../generated/gateway/types.ts";
+import type { TurnEnd } from "../../../sessions/history/history.ts";
 
 /** Outcome of a turn that the gateway has run for a member. */
 export interface AgentTurnResult {
