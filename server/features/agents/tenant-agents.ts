@@ -15,7 +15,7 @@ import { permittedHost } from "../../core/security/restricted-fetch.ts";
 import type { OutdateAgents } from "../../sessions/agent/outdate-agents.ts";
 import type { CredentialUsers } from "../credentials/credential-users.ts";
 import type { Credentials } from "../credentials/credentials.ts";
-import { actorOf } from "../settings/actor.ts";
+import { storeActor } from "../settings/actor.ts";
 import type { AgentStore, StoredAgent } from "./agent-store.ts";
 import { checkAgent } from "./check-agent.ts";
 import { NEEDS_SANDBOX, resolveAgent } from "./resolve-agent.ts";
@@ -70,7 +70,7 @@ export class TenantAgents implements AgentWriter {
       }
       // The keys and the price come first, so that a failure leaves no agent without them.
       for (const [name, value] of unstored) {
-        await credentials.write(tenantId, name, value, { userId, actor: actorOf(membership), check: () => undefined });
+        await credentials.write(tenantId, name, value, { userId, actor: storeActor(membership), check: () => undefined });
         unstored.delete(name);
       }
       if (body.pricing !== undefined) await billing.setPrice({ membership, actor }, agentType, body.pricing);

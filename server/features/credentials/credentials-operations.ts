@@ -3,7 +3,7 @@ import type { Credential } from "../../../generated/gateway/types.ts";
 import type { Call } from "../../core/request/call.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import { checkPreconditions, created, found, versioned } from "../../core/request/resource.ts";
-import { actorOf } from "../settings/actor.ts";
+import { storeActor } from "../settings/actor.ts";
 import type { CredentialUsers } from "./credential-users.ts";
 import type { CredentialRecord, Credentials } from "./credentials.ts";
 import type { TenantsRotation } from "./tenants-rotation.ts";
@@ -44,7 +44,7 @@ export class CredentialsOperations implements rest.CredentialsOperations<Call> {
     checkValue(value);
     const { record, isNew } = await this.#options.credentials.write(membership.tenantId, name, value, {
       userId: membership.userId,
-      actor: actorOf(membership),
+      actor: storeActor(membership),
       check: (current) => checkPreconditions(preconditions, current?.revision ?? null, "credential"),
     });
     await this.#options.users.changed(membership.tenantId, [name]);
@@ -55,7 +55,7 @@ export class CredentialsOperations implements rest.CredentialsOperations<Call> {
   async delete({ name, ...preconditions }: rest.CredentialsDeleteInput, { membership }: Call) {
     await this.#options.credentials.delete(membership.tenantId, name, {
       userId: membership.userId,
-      actor: actorOf(membership),
+      actor: storeActor(membership),
       check: (current) => checkPreconditions(preconditions, found(current, "credential").revision, "credential"),
     });
     await this.#options.users.changed(membership.tenantId, [name]);

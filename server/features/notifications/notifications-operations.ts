@@ -6,7 +6,7 @@ import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { checkPreconditions, retryOnConflict, versioned } from "../../core/request/resource.ts";
 import { NOT_PERMITTED } from "../../core/security/restricted-fetch.ts";
-import { actorOf } from "../settings/actor.ts";
+import { storeActor } from "../settings/actor.ts";
 import type { EmailChannel } from "./channels/email-channel.ts";
 import type { Channel } from "./channels/message.ts";
 import type { PushChannel } from "./channels/push-channel.ts";
@@ -50,7 +50,7 @@ export class NotificationsOperations implements rest.NotificationsOperations<Cal
     return retryOnConflict(async () => {
       const { version } = await settings.read(tenantId, userId);
       checkPreconditions(preconditions, version, "notification settings");
-      return versioned(await settings.write(tenantId, userId, body, actorOf(membership), version), complete(body));
+      return versioned(await settings.write(tenantId, userId, body, storeActor(membership), version), complete(body));
     });
   }
 

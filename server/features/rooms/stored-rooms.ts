@@ -13,7 +13,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { isWriteConflict, retryOnConflict } from "../../core/request/resource.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
-import { actorOf } from "../settings/actor.ts";
+import { storeActor } from "../settings/actor.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import { roomsNamespace } from "../settings/namespaces.ts";
 import type { TenantConfiguration } from "../settings/tenant-configuration.ts";
@@ -209,5 +209,5 @@ export class StoredRooms implements DefinitionStore {
 function writeAs<Result>(by: RoomUser | null, write: (actor: string) => Promise<Result>): Promise<Result> {
   if (by === null) return write("gateway");
   const { auth, actor } = by as MemberUser;
-  return actor === undefined ? write(actorOf(auth)) : currentActor.run(actor, write, actorOf(auth));
+  return actor === undefined ? write(storeActor(auth)) : currentActor.run(actor, write, storeActor(auth));
 }

@@ -3,13 +3,13 @@ import type { Actor } from "../../core/storage/journal-entry.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
 
 /** Entry that is written. */
-interface Place {
+interface WrittenEntry {
   readonly namespace: string;
   readonly key: string;
 }
 
 /** Number of changes whose actors are kept. The journal needs them within moments. */
-const KEPT = 2000;
+const KEPT_CHANGES = 2000;
 
 /**
  * Remembers who made the latest changes of this gateway in the configuration store, for their entries in the journal. The store itself knows
@@ -17,7 +17,7 @@ const KEPT = 2000;
  */
 export class ChangeActors {
   /** By namespace, key and version. */
-  readonly #known = new BoundedMap<string, Actor>(KEPT);
+  readonly #known = new BoundedMap<string, Actor>(KEPT_CHANGES);
   /** Writes in progress. The store may report a change before it answers. */
   readonly #running = new Map<string, Promise<unknown>>();
 
@@ -27,7 +27,7 @@ export class ChangeActors {
    * @param versionsOf returns the new version of each place
    */
   async track<Result>(
-    places: readonly Place[],
+    places: readonly WrittenEntry[],
     write: () => Promise<Result>,
     versionsOf: (result: Result) => readonly number[],
   ): Promise<Result> {
@@ -37,7 +37,7 @@ export class ChangeActors {
       for (const [index, version] of versionsOf(result).entries()) this.#keep(places[index], version, actor);
       return result;
     });
-    const ids = places.map(({ namespace, key }) => idOf(namespace, key));
+    const ids = places.map(({ namespace, key }) => entryId(namespace, key));
     const settled = Promise.allSettled([running, ...ids.map((id) => this.#running.get(id))]);
     for (const id of ids) this.#running.set(id, settled);
     void settled.then(() => {
@@ -47,20 +47,20 @@ export class ChangeActors {
   }
 
   /** Returns the actor of a change; null if this gateway has not made it. */
-  async of({ namespace, key, version }: Place & { readonly version: number }): Promise<Actor | null> {
-    const id = idOf(namespace, key);
+  async of({ namespace, key, version }: WrittenEntry & { readonly version: number }): Promise<Actor | null> {
+    const id = entryId(namespace, key);
     const known = `${id}\n${version}`;
     if (!this.#known.has(known)) await this.#running.get(id);
     return this.#known.get(known) ?? null;
   }
 
-  #keep(place: Place | undefined, version: number, actor: Actor): void {
+  #keep(place: WrittenEntry | undefined, version: number, actor: Actor): void {
     if (place === undefined) return;
-    this.#known.set(`${idOf(place.namespace, place.key)}\n${version}`, actor);
+    this.#known.set(`${entryId(place.namespace, place.key)}\n${version}`, actor);
   }
 }
 
 /** Namespaces and keys contain no control characters. */
-function idOf(namespace: string, key: string): string {
+function entryId(namespace: string, key: string): string {
   return `${namespace}\n${key}`;
 }

@@ -15,7 +15,7 @@ import type { SessionFinder } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { Restriction } from "../../sessions/log/broadcaster.ts";
-import { actorOf } from "./actor.ts";
+import { storeActor } from "./actor.ts";
 import type { ConfigCaller, ConfigSubscriber } from "./config-caller.ts";
 import { noEntry } from "./config-errors.ts";
 import type { ConfigStore } from "./config-store.ts";
@@ -57,11 +57,11 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
     const { namespace, target } = await this.#find(params, membership, "write");
     const tenant = await this.#options.store.tenant(membership.tenantId);
     if (target.projectId !== undefined) {
-      const write = { op: "set", namespace, key, value, ...conditionOf(cas), ...expiryOf(expiresAt) } as const;
+      const write = { op: "set", namespace, key, value, ...casOption(cas), ...expiryOption(expiresAt) } as const;
       const { version = 0 } = await this.#writeToProject(tenant, target.projectId, write, membership);
       return { version };
     }
-    const { version } = await tenant.set(namespace, key, value, { cas, expiresAt, actor: actorOf(membership) });
+    const { version } = await tenant.set(namespace, key, value, { cas, expiresAt, actor: storeActor(membership) });
     return { version };
   }
 
@@ -71,11 +71,11 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
     const { namespace, target } = await this.#find(params, membership, "write");
     const tenant = await this.#options.store.tenant(membership.tenantId);
     if (target.projectId !== undefined) {
-      const write = { op: "delete", namespace, key, ...conditionOf(cas) } as const;
+      const write = { op: "delete", namespace, key, ...casOption(cas) } as const;
       const { deleted = false } = await this.#writeToProject(tenant, target.projectId, write, membership);
       return { deleted };
     }
-    const { deleted } = await tenant.delete(namespace, key, { cas, actor: actorOf(membership) });
+    const { deleted } = await tenant.delete(namespace, key, { cas, actor: storeActor(membership) });
     return { deleted };
   }
 
@@ -98,12 +98,12 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
       const id = target.projectId;
       if (id !== undefined && !projects.has(id)) projects.set(id, { id, at });
       const { op, key, cas } = operation;
-      if (op === "delete") steps.push({ op, namespace, key, ...conditionOf(cas) });
-      else steps.push({ op, namespace, key, value: operation.value, ...conditionOf(cas), ...expiryOf(operation.expiresAt) });
+      if (op === "delete") steps.push({ op, namespace, key, ...casOption(cas) });
+      else steps.push({ op, namespace, key, value: operation.value, ...casOption(cas), ...expiryOption(operation.expiresAt) });
     }
     const { tenantId } = membership;
     const tenant = await this.#options.store.tenant(tenantId);
-    const actor = actorOf(membership);
+    const actor = storeActor(membership);
     const results =
       projects.size === 0
         ? (await tenant.batch(steps, actor)).results
@@ -172,7 +172,7 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
   async #writeToProject(tenant: TenantConfiguration, id: string, write: Write, membership: Membership): Promise<Partial<OperationResult>> {
     try {
       const projects = [{ id, at: "" }];
-      const [result = {}] = await writeBesideProjects(tenant, membership.tenantId, projects, [write], actorOf(membership));
+      const [result = {}] = await writeBesideProjects(tenant, membership.tenantId, projects, [write], storeActor(membership));
       return result;
     } catch (error) {
       if (!(error instanceof GatewayError) || error.code !== "VERSION_CONFLICT") throw error;
@@ -183,10 +183,10 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
   }
 }
 
-function conditionOf(cas: number | undefined): { cas?: number } {
+function casOption(cas: number | undefined): { cas?: number } {
   return cas === undefined ? {} : { cas };
 }
 
-function expiryOf(expiresAt: number | undefined): { expiresAt?: number } {
+function expiryOption(expiresAt: number | undefined): { expiresAt?: number } {
   return expiresAt === undefined ? {} : { expiresAt };
 }

@@ -1,7 +1,7 @@
 import type { Change, Entry } from "#concordance-client";
 
 /** Last known version of a key. */
-type Seen = Pick<Entry, "key" | "version">;
+type SeenVersion = Pick<Entry, "key" | "version">;
 
 /** Versions of a namespace's entries as last sent to its subscribers. Compared with the store after missed changes. */
 export class KnownVersions {
@@ -29,7 +29,7 @@ export class KnownVersions {
   }
 
   /** Adds initial entries. Newer changes that arrived meanwhile take precedence. */
-  seed(entries: readonly Seen[]): void {
+  seed(entries: readonly SeenVersion[]): void {
     for (const { key, version } of entries) {
       const seen = this.#gone?.get(key) ?? this.#versions.get(key) ?? 0;
       if (version > seen) this.#versions.set(key, version);

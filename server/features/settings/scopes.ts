@@ -62,7 +62,7 @@ export function locate(target: ConfigTarget, membership: Membership, access: Acc
   for (const permission of access === "read" ? [readPermission] : [readPermission, writePermission]) {
     requirePermission(membership, permission);
   }
-  const id = own === null ? "" : idOf(own, target[own] ?? "");
+  const id = own === null ? "" : normalizedId(own, target[own] ?? "");
   const namespace = namespaceOf(scope, tenantId, userId, id);
   return { target: { scope, ...(own === null ? {} : { [own]: id }) }, namespace, readPermission };
 }
@@ -77,7 +77,7 @@ export function mustBeWritable({ scope }: ConfigTarget, key: string, at = ""): v
 }
 
 /** Returns UUIDs in lower case. Device ids are chosen by clients and stay unchanged. */
-function idOf(name: IdName, id: string): string {
+function normalizedId(name: IdName, id: string): string {
   return name === "deviceId" ? id : canonicalId(id);
 }
 

@@ -132,7 +132,7 @@ export class TenantConfiguration {
    */
   async read(namespace: string, key: string): Promise<ReadResult> {
     const { cache, isReachable, isShared } = this.#options;
-    const id = idOf(namespace, key);
+    const id = cacheKey(namespace, key);
     const known = cache.use(id);
     if (known !== undefined) {
       if (!isReachable() && known.epoch !== UNSURE) return this.#found(known, true);
@@ -303,7 +303,7 @@ export class TenantConfiguration {
     // Changes do not include the expiry time, so the entry is looked up before it is read.
     const epoch = entry === null ? this.#epoch : UNSURE;
     // The revision may contain further changes with higher versions.
-    this.#learn(idOf(namespace, key), { entry, version, asOf: revision - 1, epoch }, false);
+    this.#learn(cacheKey(namespace, key), { entry, version, asOf: revision - 1, epoch }, false);
     this.subscriptions.take(change);
     for (const observer of this.#observers) if (observer.namespace === namespace) observer.onChange(change);
     this.#options.onChanged();
@@ -313,7 +313,7 @@ export class TenantConfiguration {
   #wrote(namespace: string, key: string, revision: number, version: number, entry: KnownEntry | null): void {
     const reported = { entry: entry === null ? null : known(entry), version, asOf: revision, epoch: this.#epoch };
     // If the watch is ahead, it may have reported a newer change already.
-    this.#learn(idOf(namespace, key), reported, this.#watch.isOpen && this.#watch.position <= revision);
+    this.#learn(cacheKey(namespace, key), reported, this.#watch.isOpen && this.#watch.position <= revision);
     this.#options.onWritten();
   }
 
@@ -346,6 +346,6 @@ function known({ value, version, expiresAt }: KnownEntry): KnownEntry {
 }
 
 /** Returns the cache key. Namespaces and keys contain no control characters, so the separator is unambiguous. */
-function idOf(namespace: string, key: string): string {
+function cacheKey(namespace: string, key: string): string {
   return `${namespace}\n${key}`;
 }

@@ -2,9 +2,9 @@ import { ProjectsCreate_body } from "../../../../generated/gateway/body-validato
 import type { Project } from "../../../../generated/gateway/types.ts";
 import { canonicalId, requirePermission } from "../../../core/request/authorize.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
-import { actorOf } from "../../settings/actor.ts";
+import { storeActor } from "../../settings/actor.ts";
 import { listRecords, readRecord, writeRecord } from "../../settings/indexed-records.ts";
-import { placesOf } from "../../settings/projects/projects-operations.ts";
+import { projectPlaces } from "../../settings/projects/projects-operations.ts";
 import { TransferError } from "../transfer-error.ts";
 import { type ArchivePart, isInCatalogue } from "./archive-part.ts";
 
@@ -20,7 +20,7 @@ export const projects: ArchivePart<"projects"> = {
     const found: Project[] = [];
     let cursor: string | undefined;
     do {
-      const { records, nextCursor } = await listRecords(tenant, placesOf(membership), PAGE, cursor);
+      const { records, nextCursor } = await listRecords(tenant, projectPlaces(membership), PAGE, cursor);
       found.push(...records.map(({ value }) => known(value as Project)));
       cursor = nextCursor ?? undefined;
     } while (cursor !== undefined);
@@ -30,7 +30,7 @@ export const projects: ArchivePart<"projects"> = {
   async importer(context) {
     const { configStore, tenantId, membership, authorOf } = context;
     const tenant = await configStore.tenant(tenantId);
-    const places = placesOf(membership);
+    const places = projectPlaces(membership);
     return async (item, { warn }) => {
       requirePermission(membership, "project:write");
       const project = known({ ...item, id: canonicalId(item.id), createdBy: authorOf(item.createdBy) });
@@ -39,7 +39,7 @@ export const projects: ArchivePart<"projects"> = {
       if (!ProjectsCreate_body(project)) throw new TransferError("The metadata or settings of the project are too large.");
       if (agentType !== undefined && !(await isInCatalogue(context, agentType))) warn(`This gateway has no agent "${agentType}".`);
       context.projects.add(id);
-      return () => writeRecord(tenant, places, id, project, 0, actorOf(membership));
+      return () => writeRecord(tenant, places, id, project, 0, storeActor(membership));
     };
   },
 };

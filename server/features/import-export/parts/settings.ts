@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { ArchivedSetting } from "../../../../generated/gateway/types.ts";
 import { canonicalId, requirePermission } from "../../../core/request/authorize.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
-import { actorOf } from "../../settings/actor.ts";
+import { storeActor } from "../../settings/actor.ts";
 import { checkSetting } from "../../settings/known-settings.ts";
 import { projectsNamespace } from "../../settings/namespaces.ts";
 import { hasProject, writeBesideProjects } from "../../settings/project-checks.ts";
@@ -59,7 +59,7 @@ export const settings: ArchivePart<"settings"> = {
       if (expiresAt !== undefined && expiresAt <= now()) return async () => undefined;
       const write = { op: "set", namespace, key, value, cas: 0, ...omitUndefined({ expiresAt }) } as const;
       const projects = target.projectId === undefined ? [] : [{ id: target.projectId, at: "" }];
-      return () => writeBesideProjects(tenant, tenantId, projects, [write], actorOf(membership));
+      return () => writeBesideProjects(tenant, tenantId, projects, [write], storeActor(membership));
     };
   },
 };

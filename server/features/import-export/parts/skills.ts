@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ArchivedSkill, Skill } from "../../../../generated/gateway/types.ts";
 import { canonicalId, requirePermission } from "../../../core/request/authorize.ts";
-import { actorOf } from "../../settings/actor.ts";
+import { storeActor } from "../../settings/actor.ts";
 import { readSkill } from "../../skills/skill-tasks.ts";
 import { TransferError } from "../transfer-error.ts";
 import type { TransferRun } from "../transfer-services.ts";
@@ -30,7 +30,7 @@ export const skills: ArchivePart<"skills"> = {
     const present = await allSkills(context);
     const names = new Set(present.map(({ name }) => name));
     const extract = extractor(context);
-    const change = { tenantId, actor: actorOf(membership) };
+    const change = { tenantId, actor: storeActor(membership) };
     return async (item, { warn, wasBegun }) => {
       const id = canonicalId(item.id);
       knownEntries.push(entryOf(id));

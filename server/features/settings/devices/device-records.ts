@@ -16,7 +16,7 @@ export function devicePlaces({ tenantId, userId }: { readonly tenantId: string; 
 }
 
 /** Only the gateway writes these entries, so the value is valid. */
-export function deviceOf({ value }: Entry): Device {
+export function toDevice({ value }: Entry): Device {
   return value as Device;
 }
 
@@ -26,7 +26,7 @@ export async function allDevices(tenant: TenantConfiguration, places: RecordPlac
   let cursor: string | undefined;
   do {
     const { records, nextCursor } = await listRecords(tenant, places, PAGE, cursor);
-    found.push(...records.map((entry) => ({ device: deviceOf(entry), version: entry.version })));
+    found.push(...records.map((entry) => ({ device: toDevice(entry), version: entry.version })));
     cursor = nextCursor ?? undefined;
   } while (cursor !== undefined);
   return found;

@@ -5,12 +5,12 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Call } from "../../../core/request/call.ts";
 import type { Membership } from "../../../core/request/membership.ts";
 import { checkPreconditions, created, found, retryOnConflict, versioned } from "../../../core/request/resource.ts";
-import { actorOf } from "../actor.ts";
+import { storeActor } from "../actor.ts";
 import type { ConfigStore } from "../config-store.ts";
 import { patchDocument, patchOperations, readDocument } from "../entry-documents.ts";
 import { listRecords, readRecord, removeRecord, writeRecord } from "../indexed-records.ts";
 import { locate } from "../scopes.ts";
-import { deviceOf, devicePlaces } from "./device-records.ts";
+import { devicePlaces, toDevice } from "./device-records.ts";
 
 export interface MeOperationsOptions extends Pick<ModuleContext, "now"> {
   readonly store: ConfigStore;
@@ -41,7 +41,7 @@ export class MeOperations implements rest.MeOperations<Call> {
       await this.#tenant(membership),
       namespace,
       operations,
-      actorOf(membership),
+      storeActor(membership),
       preconditions,
     );
     return versioned(version, { preferences: values });
@@ -50,13 +50,13 @@ export class MeOperations implements rest.MeOperations<Call> {
   async listDevices({ limit, cursor }: rest.MeListDevicesInput, { membership }: Call) {
     locate({ scope: "user" }, membership, "read");
     const { records, nextCursor } = await listRecords(await this.#tenant(membership), devicePlaces(membership), limit, cursor);
-    return { status: 200, body: { items: records.map(deviceOf), nextCursor } } as const;
+    return { status: 200, body: { items: records.map(toDevice), nextCursor } } as const;
   }
 
   async readDevice({ deviceId }: rest.MeReadDeviceInput, { membership }: Call) {
     locate({ scope: "device", deviceId }, membership, "read");
     const entry = found(await readRecord(await this.#tenant(membership), devicePlaces(membership), deviceId), "device");
-    return versioned(entry.version, deviceOf(entry));
+    return versioned(entry.version, toDevice(entry));
   }
 
   async writeDevice({ deviceId, body, ...preconditions }: rest.MeWriteDeviceInput, { membership }: Call) {
@@ -75,7 +75,7 @@ export class MeOperations implements rest.MeOperations<Call> {
     return retryOnConflict(async () => {
       const before = await readRecord(tenant, places, deviceId);
       checkPreconditions(preconditions, before?.version ?? null, "device");
-      const version = await writeRecord(tenant, places, deviceId, device, before?.version ?? 0, actorOf(membership));
+      const version = await writeRecord(tenant, places, deviceId, device, before?.version ?? 0, storeActor(membership));
       return before === null ? created(`me/devices/${encodeURIComponent(deviceId)}`, version, device) : versioned(version, device);
     });
   }
@@ -87,7 +87,7 @@ export class MeOperations implements rest.MeOperations<Call> {
     await retryOnConflict(async () => {
       const { version } = found(await readRecord(tenant, places, deviceId), "device");
       checkPreconditions(preconditions, version, "device");
-      await removeRecord(tenant, places, deviceId, version, actorOf(membership));
+      await removeRecord(tenant, places, deviceId, version, storeActor(membership));
     });
     return { status: 204 } as const;
   }

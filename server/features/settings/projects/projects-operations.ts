@@ -11,7 +11,7 @@ import { checkPreconditions, created, found, isWriteConflict, retryOnConflict, v
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import { type Approvers, modeChoices } from "../../../sessions/approvers.ts";
 import { checkRepositoryChoice } from "../../../sessions/session-repositories.ts";
-import { actorOf } from "../actor.ts";
+import { storeActor } from "../actor.ts";
 import type { ConfigStore } from "../config-store.ts";
 import { listRecords, type RecordPlaces, readRecord, removeRecord, writeRecord } from "../indexed-records.ts";
 import { projectNamespace, projectsNamespace } from "../namespaces.ts";
@@ -32,15 +32,15 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
   }
 
   async list({ limit, cursor }: rest.ProjectsListInput, { membership }: Call) {
-    const { records, nextCursor } = await listRecords(await this.#tenant(membership), placesOf(membership), limit, cursor);
-    return { status: 200, body: { items: records.map(projectOf), nextCursor } } as const;
+    const { records, nextCursor } = await listRecords(await this.#tenant(membership), projectPlaces(membership), limit, cursor);
+    return { status: 200, body: { items: records.map(toProject), nextCursor } } as const;
   }
 
   async create({ body }: rest.ProjectsCreateInput, call: Call) {
     const { membership } = call;
     const id = await call.resourceId();
     const tenant = await this.#tenant(membership);
-    const places = placesOf(membership);
+    const places = projectPlaces(membership);
     const at = this.#instant();
     const { name, description, metadata = {}, agentType, repository, source, settings } = body;
     checkSettingFields(settings);
@@ -50,22 +50,22 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
     const defaults = omitUndefined({ agentType, repository, source, settings });
     const project: Project = { id, name, description, metadata, ...defaults, createdAt: at, createdBy: membership.userId, updatedAt: at };
     try {
-      return created(`projects/${id}`, await writeRecord(tenant, places, id, project, 0, actorOf(membership)), project);
+      return created(`projects/${id}`, await writeRecord(tenant, places, id, project, 0, storeActor(membership)), project);
     } catch (error) {
       // A request with the same key has created it, before the gateway was killed.
       const existing = isWriteConflict(error) ? await readRecord(tenant, places, id) : null;
       if (existing === null) throw error;
-      return created(`projects/${id}`, existing.version, projectOf(existing));
+      return created(`projects/${id}`, existing.version, toProject(existing));
     }
   }
 
   async read({ projectId }: rest.ProjectsReadInput, { membership }: Call) {
-    return respondWith(await find(await this.#tenant(membership), placesOf(membership), projectId));
+    return respondWith(await find(await this.#tenant(membership), projectPlaces(membership), projectId));
   }
 
   async update({ projectId: id, body, ...preconditions }: rest.ProjectsUpdateInput, { membership }: Call) {
     const tenant = await this.#tenant(membership);
-    const places = placesOf(membership);
+    const places = projectPlaces(membership);
     const { name, description, metadata, agentType, repository, source, settings } = body;
     checkSettingFields(settings);
     checkRepositoryChoice(body);
@@ -75,23 +75,23 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
     return retryOnConflict(async () => {
       const before = await find(tenant, places, id);
       checkPreconditions(preconditions, before.version, "project");
-      if (settings !== undefined) await this.#admitMode(membership, settings ?? undefined, projectOf(before).settings);
-      const changed = Object.entries({ ...projectOf(before), ...changes, updatedAt: this.#instant() });
+      if (settings !== undefined) await this.#admitMode(membership, settings ?? undefined, toProject(before).settings);
+      const changed = Object.entries({ ...toProject(before), ...changes, updatedAt: this.#instant() });
       const project = Object.fromEntries(changed.filter(([, value]) => value !== null));
       // The version also prevents that a project is created again that was deleted meanwhile.
       return respondWith(
-        await tenant.set(places.namespaceOf(id), places.key, project, { cas: before.version, actor: actorOf(membership) }),
+        await tenant.set(places.namespaceOf(id), places.key, project, { cas: before.version, actor: storeActor(membership) }),
       );
     });
   }
 
   async delete({ projectId: id, ...preconditions }: rest.ProjectsDeleteInput, { membership }: Call) {
     const tenant = await this.#tenant(membership);
-    const places = placesOf(membership);
+    const places = projectPlaces(membership);
     await retryOnConflict(async () => {
       const { version } = await find(tenant, places, id);
       checkPreconditions(preconditions, version, "project");
-      await removeRecord(tenant, places, id, version, actorOf(membership));
+      await removeRecord(tenant, places, id, version, storeActor(membership));
     });
     return { status: 204 } as const;
   }
@@ -112,7 +112,7 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
 }
 
 /** Returns the location of the projects of a caller's tenant. */
-export function placesOf({ tenantId }: Membership): RecordPlaces {
+export function projectPlaces({ tenantId }: Membership): RecordPlaces {
   return { index: projectsNamespace(tenantId), namespaceOf: (id) => projectNamespace(tenantId, id), key: "project" };
 }
 
@@ -122,10 +122,10 @@ async function find(tenant: TenantConfiguration, places: RecordPlaces, id: strin
 }
 
 function respondWith(entry: Entry) {
-  return versioned(entry.version, projectOf(entry));
+  return versioned(entry.version, toProject(entry));
 }
 
 /** Only this class writes these entries, so the value is valid. */
-function projectOf({ value }: Entry): Project {
+function toProject({ value }: Entry): Project {
   return value as Project;
 }

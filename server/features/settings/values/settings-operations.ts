@@ -2,7 +2,7 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { Call } from "../../../core/request/call.ts";
 import { versioned } from "../../../core/request/resource.ts";
-import { actorOf } from "../actor.ts";
+import { storeActor } from "../actor.ts";
 import type { ConfigStore } from "../config-store.ts";
 import { patchDocument, patchOperations, readDocument } from "../entry-documents.ts";
 import { locate } from "../scopes.ts";
@@ -28,7 +28,7 @@ export class TenantSettingsOperations implements rest.TenantSettingsOperations<C
       await this.#store.tenant(membership.tenantId),
       namespace,
       operations,
-      actorOf(membership),
+      storeActor(membership),
       preconditions,
     );
     return versioned(version, { settings: values });
