@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import { outcomeOf, stub } from "../core/request/testing/access-checks.ts";
 import { TransferClient } from "../features/import-export/testing/transfer-client.ts";
-import { approverLists } from "../features/settings/values/approver-lists.ts";
+import { approverLists } from "../features/settings/values/setting-readers.ts";
 import { useGateway } from "../test/fixtures/shared-gateway.ts";
 import { RawClient } from "../transports/acp/testing/raw-client.ts";
 import { type Approval, Approvers, isApproverList, isMode, modeChoices } from "./approvers.ts";

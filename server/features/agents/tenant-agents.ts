@@ -15,7 +15,7 @@ import { permittedHost } from "../../core/security/restricted-fetch.ts";
 import type { OutdateAgents } from "../../sessions/agent/outdate-agents.ts";
 import type { CredentialUsers } from "../credentials/credential-users.ts";
 import type { Credentials } from "../credentials/credentials.ts";
-import { storeActor } from "../settings/actor.ts";
+import { storeActor } from "../settings/config-caller.ts";
 import type { AgentStore, StoredAgent } from "./agent-store.ts";
 import { checkAgent } from "./check-agent.ts";
 import { NEEDS_SANDBOX, resolveAgent } from "./resolve-agent.ts";

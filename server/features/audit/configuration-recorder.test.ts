@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { CompactedError } from "#concordance-client";
 import { testLog } from "../../core/observability/testing/test-log.ts";
 import { openTestStorage } from "../../core/storage/testing/test-storage.ts";
-import type { ChangeSource } from "../settings/change-recorder.ts";
+import type { ChangeSource } from "../settings/store-connection.ts";
 import { ConfigurationRecorder } from "./configuration-recorder.ts";
 
 const registry = { kind: "registry", tenantId: "acme" } as const;

@@ -4,8 +4,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { BY_GATEWAY, eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
-import type { ChangeRecorder, ChangeSource } from "../settings/change-recorder.ts";
-import type { StoredChange } from "../settings/store-connection.ts";
+import type { ChangeRecorder, ChangeSource, StoredChange } from "../settings/store-connection.ts";
 import { type AuditedValue, changeEntry, recordedChange } from "./configuration-entries.ts";
 
 export type ConfigurationRecorderOptions = Pick<ModuleContext, "storage" | "log">;

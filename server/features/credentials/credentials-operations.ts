@@ -3,7 +3,7 @@ import type { Credential } from "../../../generated/gateway/types.ts";
 import type { Call } from "../../core/request/call.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import { checkPreconditions, created, found, versioned } from "../../core/request/resource.ts";
-import { storeActor } from "../settings/actor.ts";
+import { storeActor } from "../settings/config-caller.ts";
 import type { CredentialUsers } from "./credential-users.ts";
 import type { CredentialRecord, Credentials } from "./credentials.ts";
 import type { TenantsRotation } from "./tenants-rotation.ts";

@@ -6,7 +6,7 @@ import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { checkPreconditions, retryOnConflict, versioned } from "../../core/request/resource.ts";
 import { NOT_PERMITTED } from "../../core/security/restricted-fetch.ts";
-import { storeActor } from "../settings/actor.ts";
+import { storeActor } from "../settings/config-caller.ts";
 import type { EmailChannel } from "./channels/email-channel.ts";
 import type { Channel } from "./channels/message.ts";
 import type { PushChannel } from "./channels/push-channel.ts";

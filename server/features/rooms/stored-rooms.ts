@@ -13,7 +13,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { isWriteConflict, retryOnConflict } from "../../core/request/resource.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
-import { storeActor } from "../settings/actor.ts";
+import { storeActor } from "../settings/config-caller.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import { roomsNamespace } from "../settings/namespaces.ts";
 import type { TenantConfiguration } from "../settings/tenant-configuration.ts";

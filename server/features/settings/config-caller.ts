@@ -1,5 +1,8 @@
 import type { Membership } from "../../core/request/membership.ts";
 
+/** Characters that the store rejects in names. */
+const CONTROL_CHARACTERS = /\p{Cc}/gu;
+
 /** Receiver of configuration changes. */
 export interface ConfigSubscriber {
   /** Receives a `config/update` notification as JSON text. Must not throw. */
@@ -10,4 +13,9 @@ export interface ConfigSubscriber {
 export interface ConfigCaller {
   readonly membership: Membership;
   readonly subscriber: ConfigSubscriber;
+}
+
+/** Returns the actor that is recorded with a change: the user's id without control characters, cut to the store's limit. */
+export function storeActor({ userId }: Membership): string {
+  return userId.toWellFormed().replace(CONTROL_CHARACTERS, "\ufffd");
 }

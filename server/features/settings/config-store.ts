@@ -7,12 +7,11 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { ALONE, type Gateways } from "../../core/util/gateways.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import { CallGate } from "./call-gate.ts";
-import type { ChangeRecorder } from "./change-recorder.ts";
 import { inTime, unavailable } from "./config-errors.ts";
 import { tenantNamespace } from "./namespaces.ts";
 import type { OpenStore } from "./open-store.ts";
 import type { OwnConcordance } from "./own-concordance.ts";
-import type { ConnectStore } from "./store-connection.ts";
+import type { ChangeRecorder, ConnectStore } from "./store-connection.ts";
 import type { TenantConfiguration } from "./tenant-configuration.ts";
 
 export interface ConfigStoreOptions extends Pick<ModuleContext, "log" | "now"> {

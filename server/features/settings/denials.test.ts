@@ -12,8 +12,7 @@ import { MeOperations } from "./devices/me-operations.ts";
 import { checkSetting } from "./known-settings.ts";
 import { ProjectsOperations } from "./projects/projects-operations.ts";
 import { type ConfigTarget, locate } from "./scopes.ts";
-import { approverLists } from "./values/approver-lists.ts";
-import { defaultVisibilities } from "./values/default-visibilities.ts";
+import { approverLists, defaultVisibilities } from "./values/setting-readers.ts";
 
 const ID = "3f2b8c1e-6a4d-4f0a-9b7c-2d1e5a6b7c8d";
 const SESSION = { scope: "session", sessionId: ID } as const;

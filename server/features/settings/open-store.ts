@@ -1,10 +1,8 @@
 import type { ModuleContext } from "../../core/modules/module.ts";
-import { actorFinder } from "./actor-finder.ts";
-import { ChangeActors } from "./change-actors.ts";
-import type { ChangeRecorder, ChangeSource } from "./change-recorder.ts";
+import { actorFinder, ChangeActors } from "./change-actors.ts";
 import { EntryCache } from "./entry-cache.ts";
 import { tenantNamespace } from "./namespaces.ts";
-import type { ConnectStore, StoreConnection } from "./store-connection.ts";
+import type { ChangeRecorder, ChangeSource, ConnectStore, StoreConnection } from "./store-connection.ts";
 import { toGatewayError } from "./store-errors.ts";
 import { TenantConfiguration } from "./tenant-configuration.ts";
 

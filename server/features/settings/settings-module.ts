@@ -5,7 +5,6 @@ import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import type { UploadsOptions } from "../../files/uploads/uploads.ts";
 import type { ApproverSources } from "../../sessions/approvers.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
-import type { ChangeRecorder } from "./change-recorder.ts";
 import { ConfigStore } from "./config-store.ts";
 import { ConfigurationService } from "./configuration-service.ts";
 import { eraseUser } from "./devices/erase-user.ts";
@@ -13,10 +12,8 @@ import { MeOperations } from "./devices/me-operations.ts";
 import { hasProject } from "./project-checks.ts";
 import { projectDefaults } from "./projects/project-defaults.ts";
 import { ProjectsOperations } from "./projects/projects-operations.ts";
-import type { ConnectStore } from "./store-connection.ts";
-import { approverLists } from "./values/approver-lists.ts";
-import { defaultVisibilities } from "./values/default-visibilities.ts";
-import { fileQuotas } from "./values/file-quotas.ts";
+import type { ChangeRecorder, ConnectStore } from "./store-connection.ts";
+import { approverLists, defaultVisibilities, fileQuotas } from "./values/setting-readers.ts";
 import { TenantSettingsOperations } from "./values/settings-operations.ts";
 
 /** Services of the configuration store that other modules use. */

@@ -2,7 +2,7 @@ import { ProjectsCreate_body } from "../../../../generated/gateway/body-validato
 import type { Project } from "../../../../generated/gateway/types.ts";
 import { canonicalId, requirePermission } from "../../../core/request/authorize.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
-import { storeActor } from "../../settings/actor.ts";
+import { storeActor } from "../../settings/config-caller.ts";
 import { listRecords, readRecord, writeRecord } from "../../settings/indexed-records.ts";
 import { projectPlaces } from "../../settings/projects/projects-operations.ts";
 import { TransferError } from "../transfer-error.ts";

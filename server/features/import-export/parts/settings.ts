@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { ArchivedSetting } from "../../../../generated/gateway/types.ts";
 import { canonicalId, requirePermission } from "../../../core/request/authorize.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
-import { storeActor } from "../../settings/actor.ts";
+import { storeActor } from "../../settings/config-caller.ts";
 import { checkSetting } from "../../settings/known-settings.ts";
 import { projectsNamespace } from "../../settings/namespaces.ts";
 import { hasProject, writeBesideProjects } from "../../settings/project-checks.ts";

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ArchivedSkill, Skill } from "../../../../generated/gateway/types.ts";
 import { canonicalId, requirePermission } from "../../../core/request/authorize.ts";
-import { storeActor } from "../../settings/actor.ts";
+import { storeActor } from "../../settings/config-caller.ts";
 import { readSkill } from "../../skills/skill-tasks.ts";
 import { TransferError } from "../transfer-error.ts";
 import type { TransferRun } from "../transfer-services.ts";

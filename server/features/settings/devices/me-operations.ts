@@ -5,7 +5,7 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Call } from "../../../core/request/call.ts";
 import type { Membership } from "../../../core/request/membership.ts";
 import { checkPreconditions, created, found, retryOnConflict, versioned } from "../../../core/request/resource.ts";
-import { storeActor } from "../actor.ts";
+import { storeActor } from "../config-caller.ts";
 import type { ConfigStore } from "../config-store.ts";
 import { patchDocument, patchOperations, readDocument } from "../entry-documents.ts";
 import { listRecords, readRecord, removeRecord, writeRecord } from "../indexed-records.ts";

@@ -11,7 +11,7 @@ import { checkPreconditions, created, found, isWriteConflict, retryOnConflict, v
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import { type Approvers, modeChoices } from "../../../sessions/approvers.ts";
 import { checkRepositoryChoice } from "../../../sessions/session-repositories.ts";
-import { storeActor } from "../actor.ts";
+import { storeActor } from "../config-caller.ts";
 import type { ConfigStore } from "../config-store.ts";
 import { listRecords, type RecordPlaces, readRecord, removeRecord, writeRecord } from "../indexed-records.ts";
 import { projectNamespace, projectsNamespace } from "../namespaces.ts";

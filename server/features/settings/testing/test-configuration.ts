@@ -7,10 +7,10 @@ import { Member } from "../../../core/request/membership.ts";
 import { sessionNotFound } from "../../../sessions/session-not-found.ts";
 import type { SessionRuntime } from "../../../sessions/session-runtime.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import type { ChangeRecorder } from "../change-recorder.ts";
 import type { ConfigCaller } from "../config-caller.ts";
 import { ConfigStore } from "../config-store.ts";
 import { ConfigurationService } from "../configuration-service.ts";
+import type { ChangeRecorder } from "../store-connection.ts";
 
 export interface Update {
   readonly scope: string;

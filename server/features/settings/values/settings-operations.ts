@@ -2,7 +2,7 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { Call } from "../../../core/request/call.ts";
 import { versioned } from "../../../core/request/resource.ts";
-import { storeActor } from "../actor.ts";
+import { storeActor } from "../config-caller.ts";
 import type { ConfigStore } from "../config-store.ts";
 import { patchDocument, patchOperations, readDocument } from "../entry-documents.ts";
 import { locate } from "../scopes.ts";
