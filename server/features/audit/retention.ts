@@ -1,6 +1,6 @@
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
-import { RETENTION_DAYS, readSetting } from "../settings/known-settings.ts";
+import { RETENTION_DAYS, readSetting } from "../settings/values/known-settings.ts";
 
 export interface RetentionOptions extends Pick<ModuleContext, "storage" | "log" | "now" | "modules"> {
   store: Pick<ConfigStore, "tenant" | "mayHaveEntries">;

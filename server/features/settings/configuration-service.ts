@@ -20,9 +20,9 @@ import { storeActor } from "./config-caller.ts";
 import { noEntry } from "./config-errors.ts";
 import type { ConfigStore } from "./config-store.ts";
 import { sessionNamespace } from "./namespaces.ts";
-import { hasProject, noProject, type Write, type WrittenProject, writeBesideProjects } from "./project-checks.ts";
+import { hasProject, noProject, type Write, type WrittenProject, writeBesideProjects } from "./projects/project-checks.ts";
 import { type Access, type ConfigTarget, locate, mustBeWritable, type ResolvedScope } from "./scopes.ts";
-import { SubscriptionRegister } from "./subscription-register.ts";
+import { SubscriptionRegister } from "./subscriptions/subscription-register.ts";
 import type { TenantConfiguration } from "./tenant-configuration.ts";
 
 export interface ConfigurationServiceOptions extends Pick<ModuleContext, "log"> {

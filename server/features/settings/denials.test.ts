@@ -9,9 +9,9 @@ import { sessionNotFound } from "../../sessions/session-not-found.ts";
 import { ConfigurationService } from "./configuration-service.ts";
 import { eraseUser } from "./devices/erase-user.ts";
 import { MeOperations } from "./devices/me-operations.ts";
-import { checkSetting } from "./known-settings.ts";
 import { ProjectsOperations } from "./projects/projects-operations.ts";
 import { type ConfigTarget, locate } from "./scopes.ts";
+import { checkSetting } from "./values/known-settings.ts";
 import { approverLists, defaultVisibilities } from "./values/setting-readers.ts";
 
 const ID = "3f2b8c1e-6a4d-4f0a-9b7c-2d1e5a6b7c8d";

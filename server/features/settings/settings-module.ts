@@ -9,7 +9,7 @@ import { ConfigStore } from "./config-store.ts";
 import { ConfigurationService } from "./configuration-service.ts";
 import { eraseUser } from "./devices/erase-user.ts";
 import { MeOperations } from "./devices/me-operations.ts";
-import { hasProject } from "./project-checks.ts";
+import { hasProject } from "./projects/project-checks.ts";
 import { projectDefaults } from "./projects/project-defaults.ts";
 import { ProjectsOperations } from "./projects/projects-operations.ts";
 import type { ChangeRecorder, ConnectStore } from "./store-connection.ts";

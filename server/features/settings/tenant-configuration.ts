@@ -17,13 +17,13 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { ChangeActors } from "./change-actors.ts";
 import { inTime } from "./config-errors.ts";
 import type { CachedKey, EntryCache, KnownEntry } from "./entry-cache.ts";
-import { checkSetting } from "./known-settings.ts";
 import { type NamespaceEntries, readNamespace, readRevision } from "./namespace-reading.ts";
 import { tenantNamespace } from "./namespaces.ts";
 import type { StoreClient, StoreHistory } from "./store-connection.ts";
 import { toGatewayError } from "./store-errors.ts";
-import { TenantSubscriptions } from "./tenant-subscriptions.ts";
-import { TenantWatch } from "./tenant-watch.ts";
+import { TenantSubscriptions } from "./subscriptions/tenant-subscriptions.ts";
+import { TenantWatch } from "./subscriptions/tenant-watch.ts";
+import { checkSetting } from "./values/known-settings.ts";
 
 export interface TenantConfigurationOptions extends Pick<ModuleContext, "log" | "now"> {
   readonly client: StoreClient;

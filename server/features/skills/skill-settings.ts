@@ -1,6 +1,6 @@
 import type { Skill } from "../../../generated/gateway/types.ts";
 import { projectNamespace, sessionNamespace } from "../settings/namespaces.ts";
-import { writeBesideProjects } from "../settings/project-checks.ts";
+import { writeBesideProjects } from "../settings/projects/project-checks.ts";
 import type { TenantConfiguration } from "../settings/tenant-configuration.ts";
 import type { SkillRecord } from "./skill-store.ts";
 

@@ -10,7 +10,7 @@ import type { Membership } from "../../core/request/membership.ts";
 import { checkPreconditions, created, versioned } from "../../core/request/resource.ts";
 import { FairQueue } from "../../core/threads/fair-queue.ts";
 import { storeActor } from "../settings/config-caller.ts";
-import { noProject } from "../settings/project-checks.ts";
+import { noProject } from "../settings/projects/project-checks.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import { listPacked, readPacked } from "./archive.ts";
 import { SKILL_FILE } from "./file-rules.ts";

@@ -1,5 +1,5 @@
 import type { ConfigStore } from "../../features/settings/config-store.ts";
-import { RATE_LIMITS, readSetting } from "../../features/settings/known-settings.ts";
+import { RATE_LIMITS, readSetting } from "../../features/settings/values/known-settings.ts";
 import type { Limits } from "./request-limits.ts";
 
 /** Time after which the settings of a tenant are read again, in ms. */

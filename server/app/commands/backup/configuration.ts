@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { namesIn, nullIfAbsent } from "../../../core/util/missing-files.ts";
-import { COMMANDS, NODE_ID } from "../../../features/settings/own-concordance.ts";
+import { COMMANDS, NODE_ID } from "../../../features/settings/concordance/own-concordance.ts";
 import { CommandFailure } from "../operator/command-failure.ts";
 
 /** The embedded node announces its real address when it starts. */

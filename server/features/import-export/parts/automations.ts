@@ -8,7 +8,7 @@ import type { Definition, StoredAutomation } from "../../automations/automation.
 import { insertAutomation } from "../../automations/automation-store.ts";
 import { unlimitedAgents } from "../../automations/check-cost-limit.ts";
 import { checkDefinition } from "../../automations/check-definition.ts";
-import { hasProject } from "../../settings/project-checks.ts";
+import { hasProject } from "../../settings/projects/project-checks.ts";
 import { projectDefaults } from "../../settings/projects/project-defaults.ts";
 import { TransferError } from "../transfer-error.ts";
 import { type ArchivePart, type ImportContext, isInCatalogue, timeIn } from "./archive-part.ts";

@@ -3,10 +3,10 @@ import type { ArchivedSetting } from "../../../../generated/gateway/types.ts";
 import { canonicalId, requirePermission } from "../../../core/request/authorize.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import { storeActor } from "../../settings/config-caller.ts";
-import { checkSetting } from "../../settings/known-settings.ts";
 import { projectsNamespace } from "../../settings/namespaces.ts";
-import { hasProject, writeBesideProjects } from "../../settings/project-checks.ts";
+import { hasProject, writeBesideProjects } from "../../settings/projects/project-checks.ts";
 import { type ConfigTarget, locate, mustBeWritable } from "../../settings/scopes.ts";
+import { checkSetting } from "../../settings/values/known-settings.ts";
 import { TransferError } from "../transfer-error.ts";
 import { type ArchivePart, type ImportContext, readEntries } from "./archive-part.ts";
 

@@ -2,7 +2,7 @@ import type { SessionVisibility } from "../../../../generated/gateway/types.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { ApproverList } from "../../../sessions/approvers.ts";
 import type { ConfigStore } from "../config-store.ts";
-import { APPROVERS, DEFAULT_VISIBILITY, FILE_QUOTA, readSetting } from "../known-settings.ts";
+import { APPROVERS, DEFAULT_VISIBILITY, FILE_QUOTA, readSetting } from "./known-settings.ts";
 
 /**
  * Returns a function that reads who approves in a tenant; null for everybody. While the store is unavailable, the list that was read last

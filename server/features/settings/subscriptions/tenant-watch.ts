@@ -1,7 +1,7 @@
 import type { Change } from "#concordance-client";
-import { Backoff } from "../../../packages/async/backoff.ts";
-import type { ModuleContext } from "../../core/modules/module.ts";
-import type { StoreClient, StoreWatch } from "./store-connection.ts";
+import { Backoff } from "../../../../packages/async/backoff.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
+import type { StoreClient, StoreWatch } from "../store-connection.ts";
 
 export interface TenantWatchOptions extends Pick<ModuleContext, "log"> {
   readonly client: StoreClient;

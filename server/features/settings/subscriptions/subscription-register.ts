@@ -1,7 +1,7 @@
-import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { ConfigCaller, ConfigSubscriber } from "./config-caller.ts";
-import type { ResolvedScope } from "./scopes.ts";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import type { ConfigCaller, ConfigSubscriber } from "../config-caller.ts";
+import type { ResolvedScope } from "../scopes.ts";
 import type { Subscription } from "./subscription.ts";
 import type { TenantSubscriptions } from "./tenant-subscriptions.ts";
 

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { LIMITS as STORE } from "../../../generated/concordance/limits.ts";
-import { useSample } from "../../../scripts/test/sample.ts";
-import { ConcordanceCluster, ConcordanceProcess, until } from "../../test/fixtures/concordance-process.ts";
-import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { refusal, type TestCaller, testCaller, testConfiguration } from "./testing/test-configuration.ts";
+import { LIMITS as STORE } from "../../../../generated/concordance/limits.ts";
+import { useSample } from "../../../../scripts/test/sample.ts";
+import { ConcordanceCluster, ConcordanceProcess, until } from "../../../test/fixtures/concordance-process.ts";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { refusal, type TestCaller, testCaller, testConfiguration } from "../testing/test-configuration.ts";
 
 const USER = { scope: "user" } as const;
 const TENANT = { scope: "tenant" } as const;

@@ -1,8 +1,8 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { CompactedError } from "#concordance-client";
-import type { ModuleContext } from "../../core/modules/module.ts";
-import { readPages } from "./namespace-reading.ts";
-import type { Changes, StoreClient, StoreHistory } from "./store-connection.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
+import { readPages } from "../namespace-reading.ts";
+import type { Changes, StoreClient, StoreHistory } from "../store-connection.ts";
 import type { Subscription } from "./subscription.ts";
 import type { WatchedNamespace } from "./watched-namespace.ts";
 

@@ -3,9 +3,9 @@ import { rm } from "node:fs/promises";
 import { pipeline } from "node:stream/promises";
 import Database from "better-sqlite3";
 import type { ConcordanceClient, EntryAddress } from "#concordance-client";
-import { LIMITS } from "../../../generated/concordance/limits.ts";
-import { directFetch } from "../../../packages/network/fetch.ts";
-import { unavailable } from "./config-errors.ts";
+import { LIMITS } from "../../../../generated/concordance/limits.ts";
+import { directFetch } from "../../../../packages/network/fetch.ts";
+import { unavailable } from "../config-errors.ts";
 
 export interface DeleteTreeOptions {
   readonly client: ConcordanceClient;

@@ -1,6 +1,6 @@
-import type { Permission } from "../../../generated/gateway/types.ts";
-import type { Membership } from "../../core/request/membership.ts";
-import type { ConfigSubscriber } from "./config-caller.ts";
+import type { Permission } from "../../../../generated/gateway/types.ts";
+import type { Membership } from "../../../core/request/membership.ts";
+import type { ConfigSubscriber } from "../config-caller.ts";
 
 /** Maximum number, and total length, of notifications that are queued until a subscription is live. */
 const MAX_WAITING = 10_000;

@@ -3,11 +3,11 @@ import { createInterface } from "node:readline";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { directFetch } from "../../../packages/network/fetch.ts";
-import type { ModuleContext } from "../../core/modules/module.ts";
-import type { Logger } from "../../core/observability/logger.ts";
-import { KeptProcess } from "../../core/util/kept-process.ts";
-import { parsedRecord } from "../../core/util/parsed-json.ts";
+import { directFetch } from "../../../../packages/network/fetch.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
+import { KeptProcess } from "../../../core/util/kept-process.ts";
+import { parsedRecord } from "../../../core/util/parsed-json.ts";
 import type { OwnKeys } from "./own-keys.ts";
 
 export interface OwnConcordanceOptions extends Pick<ModuleContext, "log"> {
@@ -17,9 +17,9 @@ export interface OwnConcordanceOptions extends Pick<ModuleContext, "log"> {
 }
 
 /** The program, flag and variables that `concordance/main.ts` starts; run directly, it spares every gateway a second start. */
-const PROGRAM = ["--max-semi-space-size=2", fileURLToPath(new URL("../../../concordance/serve.js", import.meta.url))];
+const PROGRAM = ["--max-semi-space-size=2", fileURLToPath(new URL("../../../../concordance/serve.js", import.meta.url))];
 /** The program that runs the commands of Concordance. */
-export const COMMANDS = fileURLToPath(new URL("../../../concordance/main.ts", import.meta.url));
+export const COMMANDS = fileURLToPath(new URL("../../../../concordance/main.ts", import.meta.url));
 export const NODE_ID = "gateway";
 const ALLOCATOR = { MALLOC_ARENA_MAX: "2", MALLOC_MMAP_THRESHOLD_: "131072", MALLOC_TRIM_THRESHOLD_: "131072" };
 const LISTENS = / listens on http:\/\/(\S+)/;

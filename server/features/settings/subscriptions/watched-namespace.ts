@@ -1,9 +1,9 @@
 import { type Change, ConcordanceError, type Entry } from "#concordance-client";
-import { frameConfigUpdate } from "../../../generated/gateway/notifications.ts";
-import type { ConfigUpdate } from "../../../generated/gateway/types.ts";
-import { readPages } from "./namespace-reading.ts";
-import type { ConfigTarget } from "./scopes.ts";
-import type { StoreClient } from "./store-connection.ts";
+import { frameConfigUpdate } from "../../../../generated/gateway/notifications.ts";
+import type { ConfigUpdate } from "../../../../generated/gateway/types.ts";
+import { readPages } from "../namespace-reading.ts";
+import type { ConfigTarget } from "../scopes.ts";
+import type { StoreClient } from "../store-connection.ts";
 import type { Subscription } from "./subscription.ts";
 
 /** Actor of changes whose author is unknown. */

@@ -1,8 +1,8 @@
-import type { SessionVisibility } from "../../../generated/gateway/types.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
-import { APPROVERS_FORM, type ApproverList, isApproverList } from "../../sessions/approvers.ts";
-import type { KnownEntry } from "./entry-cache.ts";
-import { settingsNamespace } from "./namespaces.ts";
+import type { SessionVisibility } from "../../../../generated/gateway/types.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { APPROVERS_FORM, type ApproverList, isApproverList } from "../../../sessions/approvers.ts";
+import type { KnownEntry } from "../entry-cache.ts";
+import { settingsNamespace } from "../namespaces.ts";
 
 /** A setting of the tenant that the gateway itself uses. */
 interface KnownSetting<Value> {

@@ -1,9 +1,9 @@
 import { randomBytes } from "node:crypto";
 import { mkdir, readFile } from "node:fs/promises";
 import { dirname } from "node:path";
-import { replaceFile } from "../../core/util/replace-file.ts";
-import { syncPath } from "../../core/util/sync-files.ts";
-import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
+import { replaceFile } from "../../../core/util/replace-file.ts";
+import { syncPath } from "../../../core/util/sync-files.ts";
+import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
 
 /** API keys of the embedded Concordance. */
 export interface OwnKeys {

@@ -1,13 +1,13 @@
 import { expect, onTestFinished, test } from "vitest";
 import { ConcordanceClient } from "#concordance-client";
-import { LIMITS as STORE } from "../../../generated/concordance/limits.ts";
-import { createLogger } from "../../core/observability/logger.ts";
-import { Member } from "../../core/request/membership.ts";
-import { ConcordanceCluster, until } from "../../test/fixtures/concordance-process.ts";
+import { LIMITS as STORE } from "../../../../generated/concordance/limits.ts";
+import { createLogger } from "../../../core/observability/logger.ts";
+import { Member } from "../../../core/request/membership.ts";
+import { ConcordanceCluster, until } from "../../../test/fixtures/concordance-process.ts";
+import { ChangeReader } from "../concordance/change-reader.ts";
+import { type TestCaller, testCaller, testConfiguration, type Update } from "../testing/test-configuration.ts";
 import { CatchUp } from "./catch-up.ts";
-import { ChangeReader } from "./change-reader.ts";
 import { Subscription } from "./subscription.ts";
-import { type TestCaller, testCaller, testConfiguration, type Update } from "./testing/test-configuration.ts";
 import { WatchedNamespace } from "./watched-namespace.ts";
 
 const NAMESPACE = "tenant:acme/settings";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Member } from "../../core/request/membership.ts";
+import { Member } from "../../../core/request/membership.ts";
 import { Subscription } from "./subscription.ts";
 
 function subscribed(): { subscription: Subscription; told: string[] } {

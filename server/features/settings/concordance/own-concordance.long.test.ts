@@ -1,10 +1,10 @@
 import { mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { useSample } from "../../../scripts/test/sample.ts";
-import { until } from "../../test/fixtures/concordance-process.ts";
-import { GatewayProcess } from "../../test/fixtures/gateway-process.ts";
-import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { useSample } from "../../../../scripts/test/sample.ts";
+import { until } from "../../../test/fixtures/concordance-process.ts";
+import { GatewayProcess } from "../../../test/fixtures/gateway-process.ts";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { ownKeys } from "./own-keys.ts";
 
 const sample = useSample();

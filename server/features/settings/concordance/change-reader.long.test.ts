@@ -2,9 +2,9 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import { CompactedError, ConnectionError } from "#concordance-client";
-import { ConcordanceCluster, until } from "../../test/fixtures/concordance-process.ts";
+import { ConcordanceCluster, until } from "../../../test/fixtures/concordance-process.ts";
+import { testCaller, testConfiguration } from "../testing/test-configuration.ts";
 import { ChangeReader } from "./change-reader.ts";
-import { testCaller, testConfiguration } from "./testing/test-configuration.ts";
 
 const NAMESPACE = "tenant:acme/user:ada/preferences";
 

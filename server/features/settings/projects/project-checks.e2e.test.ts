@@ -1,10 +1,10 @@
 import { randomUUID } from "node:crypto";
 import { expect, test } from "vitest";
-import { LIMITS } from "../../../generated/concordance/limits.ts";
-import { type RecordPlaces, removeRecord, writeRecord } from "./indexed-records.ts";
-import { projectNamespace, projectsNamespace } from "./namespaces.ts";
-import { useSharedStore } from "./testing/shared-store.ts";
-import { refusal, testCaller, testConfiguration } from "./testing/test-configuration.ts";
+import { LIMITS } from "../../../../generated/concordance/limits.ts";
+import { type RecordPlaces, removeRecord, writeRecord } from "../indexed-records.ts";
+import { projectNamespace, projectsNamespace } from "../namespaces.ts";
+import { useSharedStore } from "../testing/shared-store.ts";
+import { refusal, testCaller, testConfiguration } from "../testing/test-configuration.ts";
 
 const shared = useSharedStore();
 

@@ -1,10 +1,10 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { CompactedError, ConnectionError } from "#concordance-client";
-import { LIMITS as STORE } from "../../../generated/concordance/limits.ts";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { directFetch } from "../../../packages/network/fetch.ts";
-import { unavailable } from "./config-errors.ts";
-import type { Changes, StoreHistory } from "./store-connection.ts";
+import { LIMITS as STORE } from "../../../../generated/concordance/limits.ts";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { directFetch } from "../../../../packages/network/fetch.ts";
+import { unavailable } from "../config-errors.ts";
+import type { Changes, StoreHistory } from "../store-connection.ts";
 
 export interface ChangeReaderOptions {
   /** Nodes of the cluster as `host:port`. They are tried in turn. */

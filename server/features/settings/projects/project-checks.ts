@@ -1,8 +1,8 @@
 import type { BatchResult, CheckOperation, Operation } from "#concordance-client";
-import { LIMITS } from "../../../generated/concordance/limits.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
-import { projectsNamespace } from "./namespaces.ts";
-import type { TenantConfiguration } from "./tenant-configuration.ts";
+import { LIMITS } from "../../../../generated/concordance/limits.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { projectsNamespace } from "../namespaces.ts";
+import type { TenantConfiguration } from "../tenant-configuration.ts";
 
 /** A write to the configuration store. */
 export type Write = Exclude<Operation, { op: "check" }>;

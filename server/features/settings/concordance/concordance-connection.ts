@@ -1,7 +1,7 @@
 import { ConcordanceClient } from "#concordance-client";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { ConnectStore } from "../store-connection.ts";
 import { ChangeReader, type ChangeReaderOptions } from "./change-reader.ts";
-import type { ConnectStore } from "./store-connection.ts";
 
 /** Connects to Concordance with the first call. */
 export function concordanceAt({ addresses, apiKey }: ChangeReaderOptions): ConnectStore {
