@@ -67,7 +67,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
     const settings = { name: body.name ?? defaultName(location), credential, ...storedCloneSettings(body) };
     const repository = { id: randomUUID(), kind, location, ...settings, createdBy, createdAt: now(), version: 1 };
     const status = { state: "mirroring", progress: 0 } as const;
-    const answer = created(`repositories/${repository.id}`, versionOf(repository, status), toView(repository, status));
+    const answer = created(`repositories/${repository.id}`, etagVersion(repository, status), toView(repository, status));
     await retryOnConflict(async () => {
       const others = await store.all(tenantId);
       expectUnregistered(repository, others);
@@ -171,7 +171,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
   async #respondWith(repository: RepositoryFields, { membership }: Call) {
     const origin = this.#options.origins.of(membership.tenantId, repository);
     const status = await (origin.kind === "folder" ? this.#statusOfFolder(origin) : this.#statusOf(origin));
-    return versioned(versionOf(repository, status), toView(repository, status));
+    return versioned(etagVersion(repository, status), toView(repository, status));
   }
 
   /** Returns the state of a folder as it is now, rather than at the last refresh. */
@@ -223,7 +223,7 @@ function expectUnregistered({ id, kind, location }: RepositoryFields, registered
 }
 
 /** The ETag includes the state, which changes by itself. */
-function versionOf({ version }: RepositoryFields, status: MirrorStatus): string {
+function etagVersion({ version }: RepositoryFields, status: MirrorStatus): string {
   return `${version}.${hashVersion(status)}`;
 }
 

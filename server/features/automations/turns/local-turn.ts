@@ -18,7 +18,7 @@ import type { SessionRuntime } from "../../../sessions/session-runtime.ts";
 import { stopTurn } from "../../../sessions/stop-turns.ts";
 import { TurnFollower } from "../../../sessions/turn-follower.ts";
 import type { TurnsService } from "../../../sessions/turns-service.ts";
-import { failedPushOf } from "../../repositories/origins/failed-pushes.ts";
+import { readFailedPush } from "../../repositories/origins/failed-pushes.ts";
 import { answerRequests, type RequestPolicy } from "../../turn-calls/request-policy.ts";
 import { type AgentTurnResult, turnOutcome } from "./turn-outcome.ts";
 
@@ -111,7 +111,7 @@ export async function runLocalTurn(options: LocalTurnOptions, session: SessionRu
 
 /** Returns a complete turn as failed if a push of its agent has failed, whatever the agent has answered. */
 async function withPushOutcome({ storage }: LocalTurnOptions, result: AgentTurnResult): Promise<AgentTurnResult> {
-  const failure = await failedPushOf(storage.layout, result.sessionId, result.turnId);
+  const failure = await readFailedPush(storage.layout, result.sessionId, result.turnId);
   if (failure === null) return result;
   const message = safeMessage(`A push of the agent has failed. ${failure.reason}`);
   return { ...result, outcome: "failed", error: { code: "OUTPUT_INVALID", message } };

@@ -4,7 +4,7 @@ import { changedPaths, type TreeChange, type TreeFile } from "../../../sessions/
 import { absentPaths, type Checkpoint, commitOf, encodeCheckpoint } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import type { Git } from "../../../sessions/git/git.ts";
-import { someOf } from "../../repositories/clones/git-data.ts";
+import { abbreviatedPaths } from "../../repositories/clones/git-data.ts";
 import { overlayTree } from "../../repositories/deliveries/overlay-tree.ts";
 import { readTexts } from "../changes/read-texts.ts";
 import { testPathMatcher } from "../verdicts/test-paths.ts";
@@ -70,5 +70,5 @@ function writeObject(git: Git, type: "blob" | "commit", input: string | Buffer):
 }
 
 function noteOn(sentence: string, paths: string[]): string[] {
-  return paths.length === 0 ? [] : [`${sentence}: ${someOf(paths)}.`];
+  return paths.length === 0 ? [] : [`${sentence}: ${abbreviatedPaths(paths)}.`];
 }

@@ -20,10 +20,10 @@ import { openWorkTree } from "../../../sessions/git/work-tree.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { SessionRepositories } from "../../../sessions/session-repositories.ts";
-import { recordsOf } from "../../repositories/clones/git-data.ts";
+import { splitRecords } from "../../repositories/clones/git-data.ts";
 import { type CommandExit, type RepositoryCommand, runCommand } from "../../repositories/clones/run-command.ts";
 import type { WorkspaceFiller } from "../../repositories/clones/workspace-filler.ts";
-import { setEntries } from "../../repositories/deliveries/overlay-tree.ts";
+import { setIndexEntries } from "../../repositories/deliveries/overlay-tree.ts";
 import { affectsSetup, type SetupInputs, watchInputs } from "./setup-inputs.ts";
 import type { TestRunRequest } from "./test-run.ts";
 
@@ -87,7 +87,7 @@ export class RunWorkspace {
 
   /** Runs the set-up command, and saves its result if other runs can use it. */
   async setUp(setup: RepositoryCommand): Promise<CommandExit> {
-    const files = recordsOf(await this.#store.git.bytes(["ls-tree", "-r", "-z", "--name-only", this.#checkpoint.tree]));
+    const files = splitRecords(await this.#store.git.bytes(["ls-tree", "-r", "-z", "--name-only", this.#checkpoint.tree]));
     const readInputs = await watchInputs(this.#workspace, files);
     const exit = await this.run(setup);
     const inputs = exit.exitCode === 0 && !setup.signal.aborted ? await readInputs() : null;
@@ -121,7 +121,7 @@ export class RunWorkspace {
       });
       const receive = (input: AsyncIterable<Uint8Array>) => git.bytes(["index-pack", "--stdin"], { input, signal });
       await copyObjects({ from: this.#store.git, to: git, revisions: [tree, `^${this.#checkpoint.tree}`], receive, signal });
-      await setEntries(git, changes);
+      await setIndexEntries(git, changes);
       const input = joinRecords(changes.flatMap(({ bytes, after }) => (after === null ? [] : [bytes])));
       await git.bytes(["checkout-index", "--force", "--index", "-z", "--stdin"], { input, signal });
     });

@@ -6,7 +6,7 @@ import { git } from "../../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { moveClone } from "./clone.ts";
 import { isUnconfigured, readConfig, writeConfig, writeRefs } from "./clone-config.ts";
-import { someOf } from "./git-data.ts";
+import { abbreviatedPaths } from "./git-data.ts";
 
 const CORE = "[core]\n\trepositoryformatversion = 0\n\tfilemode = true\n\tbare = false\n\tlogallrefupdates = true\n";
 const REFS = new Map(Object.entries({ "refs/heads/main": "1", "refs/heads/topic": "2", "refs/tags/v1": "3" }));
@@ -83,5 +83,5 @@ test("a clone replaces an empty workspace, gives another one only its repository
 });
 
 test("a message names three paths, and counts the others", () => {
-  expect([someOf([..."abc"]), someOf([..."abcd"])]).toEqual(["a, b, c", "a, b, c and 1 more"]);
+  expect([abbreviatedPaths([..."abc"]), abbreviatedPaths([..."abcd"])]).toEqual(["a, b, c", "a, b, c and 1 more"]);
 });

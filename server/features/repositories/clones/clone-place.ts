@@ -4,7 +4,7 @@ import { Git, NO_HOOKS } from "../../../sessions/git/git.ts";
 import { folderGit } from "../origins/folder-git.ts";
 
 /** A repository that is being cloned, in which no agent has worked yet. */
-export interface ClonePlace {
+export interface CloneTarget {
   readonly sandbox: Pick<Sandbox, "start">;
   /** Absolute path of its working files. */
   readonly root: string;
@@ -20,24 +20,29 @@ export interface ClonePlace {
 }
 
 /** In the form of `GIT_CONFIG_PARAMETERS`, because the variables of the proxy use `GIT_CONFIG_COUNT`. */
-const SETTINGS = [...NO_HOOKS, ["gc.auto", "0"], ["maintenance.auto", "false"], ["checkout.workers", "2"]]
+const CLONE_GIT_SETTINGS = [...NO_HOOKS, ["gc.auto", "0"], ["maintenance.auto", "false"], ["checkout.workers", "2"]]
   .map(([key, value]) => `'${key}=${value}'`)
   .join(" ");
 
 /** Returns git for a repository that is being cloned. It runs no hooks, and never finds a repository above it. */
-export function gitIn({ sandbox, root, environment }: ClonePlace): Git {
-  return new Git(sandbox, root, { ...environment, GIT_CONFIG_PARAMETERS: SETTINGS, GIT_DIR: `${root}/.git`, GIT_WORK_TREE: root });
+export function gitIn({ sandbox, root, environment }: CloneTarget): Git {
+  return new Git(sandbox, root, {
+    ...environment,
+    GIT_CONFIG_PARAMETERS: CLONE_GIT_SETTINGS,
+    GIT_DIR: `${root}/.git`,
+    GIT_WORK_TREE: root,
+  });
 }
 
 /** Copies objects from a user's folder, to which the sandbox has no access. @param revisions arguments of `git rev-list` */
-export async function copyFromFolder(folder: string, place: ClonePlace, revisions: readonly string[]): Promise<void> {
+export async function copyFromFolder(folder: string, place: CloneTarget, revisions: readonly string[]): Promise<void> {
   const [to, { signal }] = [gitIn(place), place];
   const receive = (pack: AsyncIterable<Uint8Array>) => to.bytes(["index-pack", "--stdin"], { input: pack, signal });
   await copyObjects({ from: folderGit(folder), to, revisions, receive, signal });
 }
 
 /** Whether git reaches a URL through the proxy. The gateway follows no other URL that a repository names. */
-export async function isProxied(place: ClonePlace, url: string): Promise<boolean> {
+export async function isProxied(place: CloneTarget, url: string): Promise<boolean> {
   const used = await gitIn(place).text(["ls-remote", "--get-url", "--", url], { signal: place.signal });
   const origin = `http://127.0.0.1:${place.proxyPort}/`;
   return place.proxyPort !== undefined && used.startsWith(origin);

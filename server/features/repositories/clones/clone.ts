@@ -6,7 +6,7 @@ import { ALTERNATES } from "../../../sessions/git/checkpoint-store.ts";
 import { GitError, OUTSIDE } from "../../../sessions/git/git.ts";
 import { joined } from "../../../sessions/git/work-tree.ts";
 import { borrowObjects, borrows, refsOf, writeRefs } from "./clone-config.ts";
-import { type ClonePlace, copyFromFolder, gitIn } from "./clone-place.ts";
+import { type CloneTarget, copyFromFolder, gitIn } from "./clone-place.ts";
 import { textOrNull } from "./git-data.ts";
 import type { readUncommitted } from "./uncommitted.ts";
 
@@ -26,7 +26,7 @@ export interface CloneStart {
  * @param isMounted whether the sandbox has the mirror. Otherwise git runs outside of it, and copies the objects
  * @throws GitError
  */
-export async function cloneMirror(given: ClonePlace, { mirror, ref, branch, uncommitted }: CloneStart, isMounted: boolean): Promise<void> {
+export async function cloneMirror(given: CloneTarget, { mirror, ref, branch, uncommitted }: CloneStart, isMounted: boolean): Promise<void> {
   const place = isMounted ? given : { ...given, sandbox: OUTSIDE };
   const [git, { root, folder, signal }] = [gitIn(place), place];
   const refs = await refsOf(mirror, signal);
@@ -59,7 +59,7 @@ export async function cloneMirror(given: ClonePlace, { mirror, ref, branch, unco
 }
 
 /** Copies the borrowed objects into a clone, so that it no longer needs the mirror. */
-export async function dissociate(place: ClonePlace): Promise<void> {
+export async function dissociate(place: CloneTarget): Promise<void> {
   if (!(await borrows(place.root))) return;
   await gitIn(place).bytes(["repack", "-a", "-d", "--quiet"], { signal: place.signal });
   await removeTreeInside(place.root, ALTERNATES);

@@ -7,7 +7,7 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { OUTSIDE } from "../../../sessions/git/git.ts";
 import { commitFiles, createRepository, GitServer, git, registerRepository } from "../../../test/fixtures/git-repository.ts";
 import { sh } from "../deliveries/testing/test-review.ts";
-import type { ClonePlace } from "./clone-place.ts";
+import type { CloneTarget } from "./clone-place.ts";
 import { addLargeFiles } from "./large-files.ts";
 import { readSetup } from "./setup-record.ts";
 import { addSubmodules } from "./submodules.ts";
@@ -122,7 +122,7 @@ test("the set-up command runs again after a stop, but not after a failure, and i
 
 const AUTHOR = { name: "Ada", email: "ada@example.com" };
 
-function placeOf(root: string, fields: Partial<ClonePlace>): ClonePlace {
+function placeOf(root: string, fields: Partial<CloneTarget>): CloneTarget {
   const signal = new AbortController().signal;
   return { sandbox: OUTSIDE, root, folder: null, url: null, environment: {}, proxyPort: undefined, signal, ...fields };
 }
@@ -242,7 +242,7 @@ testWith("git-lfs")("files of LFS whose content is missing are named, and only t
   });
   const url = `${server.url}/acme/site`;
   await git(root, "remote", "add", "origin", url);
-  const notesOf = async (fields: Partial<ClonePlace>) => (await addLargeFiles(placeOf(root, fields))).join();
+  const notesOf = async (fields: Partial<CloneTarget>) => (await addLargeFiles(placeOf(root, fields))).join();
   const note = "These files are pointers of Git LFS: a.bin.";
   expect(await notesOf({ folder: root })).toBe(`${note} The folder lacks their content: run git lfs pull there.`);
   expect(await notesOf({ url })).toBe(`${note} The repository is not available.`);

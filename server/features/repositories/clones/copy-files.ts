@@ -6,7 +6,7 @@ import { IgnoreRules } from "../../../files/workspace/ignore-rules.ts";
 import { PERMISSIONS, statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside, withEntry } from "../../../files/workspace/workspace-path.ts";
 import { folderGit } from "../origins/folder-git.ts";
-import { recordsOf, someOf } from "./git-data.ts";
+import { abbreviatedPaths, splitRecords } from "./git-data.ts";
 
 /**
  * Copies the ignored files of a folder that some patterns name, and hides them from git in the clone. Keeps the files that the clone has. A
@@ -42,8 +42,10 @@ export async function copyFiles(
   await excludeFiles(clone, paths.filter((path) => !left.has(path)).slice(0, LIMITS.copiedFiles));
   const limits = `${LIMITS.copiedFiles} files and ${LIMITS.copiedBytes / 1024 ** 2} MiB`;
   return [
-    ...(unreadable.length === 0 ? [] : [`Not copied, because they are not readable files within the folder: ${someOf(unreadable)}.`]),
-    ...(excess.length === 0 ? [] : [`Not copied, because copyFiles is limited to ${limits}: ${someOf(excess)}.`]),
+    ...(unreadable.length === 0
+      ? []
+      : [`Not copied, because they are not readable files within the folder: ${abbreviatedPaths(unreadable)}.`]),
+    ...(excess.length === 0 ? [] : [`Not copied, because copyFiles is limited to ${limits}: ${abbreviatedPaths(excess)}.`]),
   ];
 }
 
@@ -52,7 +54,7 @@ async function ignoredFiles(folder: string, patterns: readonly string[], signal:
   const named = await IgnoreRules.parse(patterns.join("\n"));
   const args = ["ls-files", "--others", "--ignored", "--exclude-standard", "-z"];
   const paths: string[] = [];
-  for (const path of recordsOf(await folderGit(folder).bytes(args, { signal }))) if (await named.ignores(path)) paths.push(path);
+  for (const path of splitRecords(await folderGit(folder).bytes(args, { signal }))) if (await named.ignores(path)) paths.push(path);
   return paths;
 }
 

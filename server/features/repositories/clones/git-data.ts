@@ -7,12 +7,12 @@ export async function textOrNull(git: Git, args: readonly string[], signal?: Abo
 }
 
 /** Splits the output of a command with `-z`. Pure. */
-export function recordsOf(output: Buffer): string[] {
+export function splitRecords(output: Buffer): string[] {
   return output.toString().split("\0").slice(0, -1);
 }
 
 /** Names the first of some paths in a message. Pure. */
-export function someOf(paths: readonly string[]): string {
+export function abbreviatedPaths(paths: readonly string[]): string {
   const shown = paths.slice(0, 3).join(", ");
   return paths.length > 3 ? `${shown} and ${paths.length - 3} more` : shown;
 }

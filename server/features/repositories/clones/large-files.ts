@@ -5,8 +5,8 @@ import { LARGE_FILES_MARK } from "../../../sessions/git/work-tree.ts";
 import { folderGit } from "../origins/folder-git.ts";
 import { dissociate } from "./clone.ts";
 import { addSections } from "./clone-config.ts";
-import { type ClonePlace, gitIn, isProxied } from "./clone-place.ts";
-import { recordsOf, someOf, textOrNull } from "./git-data.ts";
+import { type CloneTarget, gitIn, isProxied } from "./clone-place.ts";
+import { abbreviatedPaths, splitRecords, textOrNull } from "./git-data.ts";
 
 const FILTER = { clean: "git-lfs clean -- %f", smudge: "git-lfs smudge -- %f", process: "git-lfs filter-process", required: "true" };
 
@@ -15,13 +15,13 @@ const FILTER = { clean: "git-lfs clean -- %f", smudge: "git-lfs smudge -- %f", p
  *
  * @returns sentences about the files that stay pointers
  */
-export async function addLargeFiles(place: ClonePlace): Promise<string[]> {
+export async function addLargeFiles(place: CloneTarget): Promise<string[]> {
   const { root, folder, url, signal } = place;
   const git = gitIn(place);
-  const tracked = recordsOf(await git.bytes(["ls-files", "-z", "--", ":(attr:filter=lfs)"], { signal }));
+  const tracked = splitRecords(await git.bytes(["ls-files", "-z", "--", ":(attr:filter=lfs)"], { signal }));
   if (tracked.length === 0) return [];
   if ((await textOrNull(git, ["lfs", "version"], signal)) === null) {
-    return [`Git LFS is not installed on the gateway's machine, so these files are pointers: ${someOf(tracked)}.`];
+    return [`Git LFS is not installed on the gateway's machine, so these files are pointers: ${abbreviatedPaths(tracked)}.`];
   }
   // Git LFS 3.3 does not find objects that are borrowed by a relative path.
   await dissociate(place);
@@ -43,10 +43,10 @@ export async function addLargeFiles(place: ClonePlace): Promise<string[]> {
   }
   await git.run(["lfs", "checkout"], { signal });
   const missing = (await pointersOf(place)).map(({ path }) => path);
-  return missing.length === 0 ? [] : [`These files are pointers of Git LFS: ${someOf(missing)}. ${reason}`];
+  return missing.length === 0 ? [] : [`These files are pointers of Git LFS: ${abbreviatedPaths(missing)}. ${reason}`];
 }
 
-async function copyContent(place: ClonePlace, folder: string): Promise<void> {
+async function copyContent(place: CloneTarget, folder: string): Promise<void> {
   const objects = resolve(folder, await folderGit(folder).text(["rev-parse", "--git-common-dir"]), "lfs", "objects");
   for (const { id } of await pointersOf(place)) {
     place.signal.throwIfAborted();
@@ -57,7 +57,7 @@ async function copyContent(place: ClonePlace, folder: string): Promise<void> {
 }
 
 /** Returns the working files that are still pointers. */
-async function pointersOf(place: ClonePlace): Promise<{ id: string; path: string }[]> {
+async function pointersOf(place: CloneTarget): Promise<{ id: string; path: string }[]> {
   const listed = await gitIn(place).text(["lfs", "ls-files", "--long"], { signal: place.signal });
   return [...listed.matchAll(/^([0-9a-f]{64}) - (.*)$/gm)].map(([, id = "", path = ""]) => ({ id, path }));
 }

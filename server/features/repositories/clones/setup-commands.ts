@@ -92,7 +92,7 @@ export class SetupCommands {
       throw stopped;
     }
     await filesPlaced("");
-    const report = exit.exitCode === 0 ? "" : reportOf(secrets.remove(command), exit, output.tail);
+    const report = exit.exitCode === 0 ? "" : setupReport(secrets.remove(command), exit, output.tail);
     await writeSetup(layout, session.id, { command, report });
     runtime.append([{ type: "process.exited", processId, ...exit }]);
     return report;
@@ -122,7 +122,7 @@ export class SetupCommands {
   }
 }
 
-function reportOf(command: string, { exitCode, message }: Exit, output: string): string {
+function setupReport(command: string, { exitCode, message }: Exit, output: string): string {
   const end = output.slice(-REPORTED_LENGTH).toWellFormed().trim();
   return [
     `The set-up command of this repository failed when the session began, so dependencies may be missing: ${command}`,

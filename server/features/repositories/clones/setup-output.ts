@@ -25,7 +25,7 @@ export class SetupOutput {
   }
 
   add(text: string): void {
-    this.tail = endOf(this.tail + text);
+    this.tail = outputTail(this.tail + text);
     this.#recent.add(text);
     if (this.#recent.isFull) this.#keep(this.#recent.take());
   }
@@ -35,7 +35,7 @@ export class SetupOutput {
     this.#pending += text.slice(0, kept);
     this.#left = kept < text.length ? 0 : this.#left - kept;
     const excess = this.#excess + text.slice(kept);
-    this.#excess = endOf(excess);
+    this.#excess = outputTail(excess);
     this.#omitted += excess.length - this.#excess.length;
   }
 
@@ -57,6 +57,6 @@ function boundary(text: string, max: number): number {
   return max > 0 && (text.charCodeAt(max) & 0xfc00) === 0xdc00 ? max - 1 : max;
 }
 
-function endOf(text: string): string {
+function outputTail(text: string): string {
   return text.slice(boundary(text, Math.max(0, text.length - TAIL_LENGTH)));
 }

@@ -7,8 +7,8 @@ import { folderGit } from "../origins/folder-git.ts";
 import { urlAtServer } from "../origins/git-address.ts";
 import type { Author } from "../origins/user-git.ts";
 import { addSections } from "./clone-config.ts";
-import { type ClonePlace, copyFromFolder, gitIn, isProxied } from "./clone-place.ts";
-import { recordsOf, textOrNull } from "./git-data.ts";
+import { type CloneTarget, copyFromFolder, gitIn, isProxied } from "./clone-place.ts";
+import { splitRecords, textOrNull } from "./git-data.ts";
 import { addLargeFiles } from "./large-files.ts";
 
 interface Submodule {
@@ -27,7 +27,7 @@ const MAX_DEPTH = 5;
  * @param prefix path of this repository in the workspace
  * @returns sentences about the submodules that stay empty
  */
-export async function addSubmodules(place: ClonePlace, author: Author, prefix = "", depth = 1): Promise<string[]> {
+export async function addSubmodules(place: CloneTarget, author: Author, prefix = "", depth = 1): Promise<string[]> {
   if (!(await statWorkspaceEntry(place.root, ".gitmodules"))?.isFile()) return [];
   const notes: string[] = [];
   for (const submodule of await submodulesOf(place)) {
@@ -47,14 +47,14 @@ export async function addSubmodules(place: ClonePlace, author: Author, prefix = 
   return notes;
 }
 
-async function submodulesOf(place: ClonePlace): Promise<Submodule[]> {
+async function submodulesOf(place: CloneTarget): Promise<Submodule[]> {
   const [git, { signal }] = [gitIn(place), place];
-  const links = recordsOf(await git.bytes(["ls-files", "--stage", "-z"], { signal })).filter((line) => line.startsWith("160000 "));
+  const links = splitRecords(await git.bytes(["ls-files", "--stage", "-z"], { signal })).filter((line) => line.startsWith("160000 "));
   // Resolves relative URLs. It fails for a submodule without a URL, which only matters for that one.
   for (const line of links) await git.run(["--literal-pathspecs", "submodule", "--quiet", "init", "--", pathOf(line)], { signal });
   const settings = async (args: string[]) => {
     const { output } = await git.run(["config", "-z", ...args], { signal });
-    return recordsOf(output).map((line) => [line.slice(0, line.indexOf("\n")), line.slice(line.indexOf("\n") + 1)] as const);
+    return splitRecords(output).map((line) => [line.slice(0, line.indexOf("\n")), line.slice(line.indexOf("\n") + 1)] as const);
   };
   const paths = await settings(["--file=.gitmodules", "--get-regexp", String.raw`^submodule\..*\.path$`]);
   const urls = new Map(await settings(["--local", "--get-regexp", String.raw`^submodule\..*\.url$`]));
@@ -68,7 +68,7 @@ function pathOf(indexLine: string): string {
   return indexLine.slice(indexLine.indexOf("\t") + 1);
 }
 
-async function checkOut(outer: ClonePlace, { path, commit, url: named }: Submodule, author: Author): Promise<ClonePlace> {
+async function checkOut(outer: CloneTarget, { path, commit, url: named }: Submodule, author: Author): Promise<CloneTarget> {
   const url = outer.url === null || named === null ? named : (urlAtServer(outer.url, named) ?? named);
   const folder = outer.folder === null ? null : await folderOf(outer.folder, path);
   if (folder === null && (url === null || !(await isProxied(outer, url)))) {
@@ -89,7 +89,7 @@ async function checkOut(outer: ClonePlace, { path, commit, url: named }: Submodu
 }
 
 /** @throws GitError with the remedy if the gateway has no access */
-async function fetchCommit(place: ClonePlace, commit: string): Promise<void> {
+async function fetchCommit(place: CloneTarget, commit: string): Promise<void> {
   const { url, proxyPort, signal } = place;
   const { exitCode, lines } = await gitIn(place).run(["fetch", "--quiet", "--depth=1", "--no-tags", "origin", commit], { signal });
   if (exitCode === 0) return;

@@ -9,7 +9,7 @@ import { replaceFile } from "../../../core/util/replace-file.ts";
 import { expectSuccess, type Git, GitError } from "../../../sessions/git/git.ts";
 import { fields, joined, toText } from "../../../sessions/git/work-tree.ts";
 import { folderGit } from "../origins/folder-git.ts";
-import { someOf, textOrNull } from "./git-data.ts";
+import { abbreviatedPaths, textOrNull } from "./git-data.ts";
 
 /** State of a user's folder at the creation of a session. Its new objects are in a pack beside it. */
 export interface Uncommitted {
@@ -96,5 +96,5 @@ async function addWorkingFiles(git: Git, folder: string, signal: AbortSignal): P
   if (bytes > LIMITS.cloneBytes) throw new GitError(`The untracked files are larger than ${LIMITS.cloneBytes / 1024 ** 2} MiB.`);
   await update(["--add", "--remove", "--replace"], added);
   const note = `Untracked repositories and files above ${LIMITS.checkpointFileBytes / 1024 ** 2} MiB are not included`;
-  return { intended: paths(/A/), notes: omitted.length === 0 ? [] : [`${note}: ${someOf(omitted.map(toText))}.`] };
+  return { intended: paths(/A/), notes: omitted.length === 0 ? [] : [`${note}: ${abbreviatedPaths(omitted.map(toText))}.`] };
 }

@@ -20,7 +20,7 @@ import type { Remotes } from "../origins/remotes.ts";
 import { type Author, folderAuthor } from "../origins/user-git.ts";
 import { cloneMirror, moveClone } from "./clone.ts";
 import { borrowObjects, borrows, isUnconfigured, refsOf, writeConfig, writeRefs } from "./clone-config.ts";
-import type { ClonePlace } from "./clone-place.ts";
+import type { CloneTarget } from "./clone-place.ts";
 import { copyFiles } from "./copy-files.ts";
 import { copyHooksPath, copyIgnoreRules, missingHooks } from "./folder-rules.ts";
 import { addLargeFiles } from "./large-files.ts";
@@ -108,7 +108,7 @@ export class WorkspaceFiller {
         const root = isRestored ? workspace : join(scratch, "clone");
         const hidden = new SecretValues(secrets);
         await limitedDownload(limits, root, async (limited) => {
-          const place: ClonePlace = { sandbox, root, folder, url, environment, proxyPort: gitProxy?.port, signal: limited };
+          const place: CloneTarget = { sandbox, root, folder, url, environment, proxyPort: gitProxy?.port, signal: limited };
           if (!isRestored)
             await cloneMirror(place, { mirror: base.mirror, ref, branch: session.source?.branch ?? null, uncommitted }, mirror !== null);
           else if (mirror !== null && (await borrows(root))) await writeRefs(root, mirror, await refsOf(mirror, limited), ref);

@@ -13,7 +13,7 @@ import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
-import { someOf } from "../clones/git-data.ts";
+import { abbreviatedPaths } from "../clones/git-data.ts";
 import type { Author } from "../origins/user-git.ts";
 import { overlayTree } from "./overlay-tree.ts";
 import { commitInWorkspace, type PlannedCommit } from "./workspace-commit.ts";
@@ -97,7 +97,7 @@ async function planTrees(
   for (const { path } of chosen) changes.delete(path);
   if (changes.size === 0) return all;
   if (chosen.length === 0 && checkpoint.merging === undefined) {
-    const summary = `There is nothing to commit but personal files: ${someOf([...omitted])}. To commit one, name its path.`;
+    const summary = `There is nothing to commit but personal files: ${abbreviatedPaths([...omitted])}. To commit one, name its path.`;
     throw new GatewayError("INVALID_STATE", safeMessage(summary));
   }
   const omitsWork = [...changes.keys()].some((path) => !personal.has(path));

@@ -8,8 +8,8 @@ import { NO_PROGRAMS } from "../origins/user-git.ts";
 import { FolderFiles } from "./folder-files.ts";
 import { copyLfsContent } from "./lfs-objects.ts";
 import { expectNoNewFilters } from "./new-filters.ts";
-import { overlayTree, setEntries } from "./overlay-tree.ts";
-import { type States, withSharedCommits } from "./shared-commits.ts";
+import { overlayTree, setIndexEntries } from "./overlay-tree.ts";
+import { type SessionStates, withSharedCommits } from "./shared-commits.ts";
 import { filesConflict, type Staging } from "./staging.ts";
 import { writeFolder } from "./write-folder.ts";
 
@@ -29,7 +29,7 @@ const TEMPORARY_INDEX = ["core.splitIndex", "core.sparseCheckout", "core.ignoreS
  * @returns whether a file has changed
  * @throws GatewayError CONFLICT
  */
-export async function deliverApply(staging: Staging, states: States): Promise<boolean> {
+export async function deliverApply(staging: Staging, states: SessionStates): Promise<boolean> {
   const { bare, scratch } = staging;
   const { bases, target } = await withSharedCommits(staging, states);
   const candidates = await withoutIgnored(await candidatesOf(bare, bases, target), new FolderFiles(staging.workspace));
@@ -88,7 +88,7 @@ async function readFolder(git: Git, files: FolderFiles, candidates: readonly Can
   for (const candidate of candidates) if (await files.hasFile(candidate.bytes)) present.push(candidate);
   // Git takes the mode from the earlier entry if the file system has none, and keeps CRLF if that entry has it.
   const earlier = present.map(({ bytes, versions, after }) => ({ bytes, after: versions.find((file) => file !== null) ?? after }));
-  await setEntries(git, earlier);
+  await setIndexEntries(git, earlier);
   await git.bytes(["update-index", "--add", "-z", "--stdin"], { input: joinRecords(present.map(({ bytes }) => bytes)) });
   return git.text(["write-tree"]);
 }

@@ -5,7 +5,7 @@ import { decodePath } from "../../../sessions/git/git-text.ts";
 import { FolderFiles } from "./folder-files.ts";
 
 /** A file, link or folder as it was. */
-interface Saved {
+interface SavedEntry {
   readonly stats: Stats;
   /** Creates it again. */
   readonly create: (path: Buffer) => Promise<void>;
@@ -15,9 +15,9 @@ interface Saved {
 export class FolderBackup {
   readonly #folder: string;
   /** By path as in `FolderFiles`, each folder before its content. Null if the path did not exist. */
-  readonly #entries: ReadonlyMap<string, Saved | null>;
+  readonly #entries: ReadonlyMap<string, SavedEntry | null>;
 
-  private constructor(folder: string, entries: ReadonlyMap<string, Saved | null>) {
+  private constructor(folder: string, entries: ReadonlyMap<string, SavedEntry | null>) {
     this.#folder = folder;
     this.#entries = entries;
   }
@@ -25,7 +25,7 @@ export class FolderBackup {
   /** Saves paths and the folders above them. @param scratch folder that takes the copies */
   static async take(folder: string, paths: readonly Buffer[], scratch: string): Promise<FolderBackup> {
     const files = new FolderFiles(folder);
-    const entries = new Map<string, Saved | null>();
+    const entries = new Map<string, SavedEntry | null>();
     for (const path of new Set(paths.flatMap((bytes) => withParents(bytes.toString("latin1"))))) {
       const copy = join(scratch, `${entries.size}.saved`);
       entries.set(path, (await files.kindAt(path)) === "absent" ? null : await save(files.absolute(path), copy));
@@ -49,7 +49,7 @@ function withParents(path: string): string[] {
   return path.split("/").map((_, depth, names) => names.slice(0, depth + 1).join("/"));
 }
 
-async function save(source: Buffer, copy: string): Promise<Saved> {
+async function save(source: Buffer, copy: string): Promise<SavedEntry> {
   const stats = await lstat(source);
   if (stats.isSymbolicLink()) {
     const target = await readlink(source, "buffer");
@@ -64,7 +64,7 @@ async function save(source: Buffer, copy: string): Promise<Saved> {
   return { stats, create };
 }
 
-async function removeNew(files: FolderFiles, path: string, saved: Saved | null): Promise<void> {
+async function removeNew(files: FolderFiles, path: string, saved: SavedEntry | null): Promise<void> {
   const kind = await files.kindAt(path);
   if (kind === "folder" && !saved?.stats.isDirectory()) return rmdir(files.absolute(path));
   if (kind !== "file") return;
@@ -72,7 +72,7 @@ async function removeNew(files: FolderFiles, path: string, saved: Saved | null):
   if (ino !== saved?.stats.ino || ctimeMs !== saved.stats.ctimeMs) await unlink(files.absolute(path));
 }
 
-async function createMissing(files: FolderFiles, path: string, saved: Saved): Promise<void> {
+async function createMissing(files: FolderFiles, path: string, saved: SavedEntry): Promise<void> {
   if ((await files.kindAt(path)) !== "absent") return;
   const parent = withParents(path).at(-2);
   if (parent !== undefined && (await files.kindAt(parent)) !== "folder") throw new Error("The folder of the file is missing.");

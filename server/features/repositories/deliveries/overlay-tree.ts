@@ -2,12 +2,12 @@ import type { TreeChange } from "../../../sessions/changes/tree-diff.ts";
 import type { Git } from "../../../sessions/git/git.ts";
 import { joinRecords } from "../../../sessions/git/git-text.ts";
 
-type Entry = Pick<TreeChange, "bytes" | "after">;
+type IndexEntry = Pick<TreeChange, "bytes" | "after">;
 
 const NO_FILE = { mode: "0", id: "0".repeat(40) };
 
 /** Sets and removes entries in the index of `git`. Reads no working file. */
-export async function setEntries(git: Git, entries: readonly Entry[]): Promise<void> {
+export async function setIndexEntries(git: Git, entries: readonly IndexEntry[]): Promise<void> {
   const records = entries.map(({ bytes, after }) => {
     const { mode, id } = after ?? NO_FILE;
     return Buffer.concat([Buffer.from(`${mode} ${id}\t`), bytes]);
@@ -16,9 +16,9 @@ export async function setEntries(git: Git, entries: readonly Entry[]): Promise<v
 }
 
 /** Returns a tree with some of its files replaced or removed. @param index path of a temporary file */
-export async function overlayTree(git: Git, index: string, tree: string, entries: readonly Entry[]): Promise<string> {
+export async function overlayTree(git: Git, index: string, tree: string, entries: readonly IndexEntry[]): Promise<string> {
   const indexed = git.with({ GIT_INDEX_FILE: index });
   await indexed.bytes(["read-tree", tree]);
-  await setEntries(indexed, entries);
+  await setIndexEntries(indexed, entries);
   return indexed.text(["write-tree"]);
 }

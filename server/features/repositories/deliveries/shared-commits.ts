@@ -6,7 +6,7 @@ import { overlayTree } from "./overlay-tree.ts";
 import { filesConflict, type Staging } from "./staging.ts";
 
 /** States of a session, as commits or checkpoints. */
-export interface States {
+export interface SessionStates {
   /** Commits that were applied, newest first, and last the first checkpoint. */
   readonly bases: readonly string[];
   readonly target: string;
@@ -18,7 +18,7 @@ export interface States {
  *
  * @throws GatewayError CONFLICT
  */
-export async function withSharedCommits(staging: Staging, { bases, target }: States): Promise<States> {
+export async function withSharedCommits(staging: Staging, { bases, target }: SessionStates): Promise<SessionStates> {
   const shared = await sharedCommits(staging, { bases, target });
   const merged: string[] = [];
   for (const base of bases) merged.push((await mergeAll(staging, base, shared)).commit);
@@ -35,7 +35,7 @@ export async function withSharedCommits(staging: Staging, { bases, target }: Sta
 }
 
 /** Returns the newest commits that the folder's HEAD shares with any state, unless the session began with them. */
-async function sharedCommits({ git, bare }: Staging, { bases, target }: States): Promise<string[]> {
+async function sharedCommits({ git, bare }: Staging, { bases, target }: SessionStates): Promise<string[]> {
   const [head = null] = await resolveRevisions(git, ["HEAD"]);
   const first = bases.at(-1);
   if (head === null || first === undefined) return [];

@@ -7,7 +7,7 @@ import { Layout } from "../../../core/storage/layout.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import { GitServer } from "../../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import { FailedPushes, failedPushOf } from "./failed-pushes.ts";
+import { FailedPushes, readFailedPush } from "./failed-pushes.ts";
 import { GitProxy } from "./git-proxy.ts";
 import type { Origin, Remote } from "./origin.ts";
 import { packetLine } from "./ref-updates.ts";
@@ -73,7 +73,7 @@ async function prepared(server: GitServer, options: Partial<RemotesOptions> = {}
       logins: server.arrived.splice(0).map(({ authorization }) => authorization),
     };
   };
-  const failure = async (id = "session", turnId = "turn") => (await failedPushOf(layout, id, turnId))?.reason;
+  const failure = async (id = "session", turnId = "turn") => (await readFailedPush(layout, id, turnId))?.reason;
   return { origin, remotes, pushes, branches, failure, forSession, send };
 }
 

@@ -16,7 +16,7 @@ interface PushFailure {
 const NOT_SENT = "Git did not send the commits, for example because the branch has other commits at the server, or a hook failed.";
 
 /** Returns the failure that the pushes of a turn have left; null if there is none. */
-export async function failedPushOf(layout: Pick<Layout, "failedPush">, sessionId: string, turnId: string): Promise<PushFailure | null> {
+export async function readFailedPush(layout: Pick<Layout, "failedPush">, sessionId: string, turnId: string): Promise<PushFailure | null> {
   const stored: PushFailure & { readonly turnId?: string } = Object(parsedJson((await readIfExists(layout.failedPush(sessionId))) ?? ""));
   return stored.turnId === turnId ? stored : null;
 }
@@ -51,7 +51,7 @@ export class FailedPushes {
   set(tenantId: string, sessionId: string, failure: PushFailure | null): Promise<void> {
     return this.#queue.run(sessionId, async () => {
       const turnId = await this.#turnOf(tenantId, sessionId);
-      if (turnId === undefined || (await failedPushOf(this.#layout, sessionId, turnId))?.isFinal) return;
+      if (turnId === undefined || (await readFailedPush(this.#layout, sessionId, turnId))?.isFinal) return;
       const file = this.#layout.failedPush(sessionId);
       if (failure === null) await rm(file, { force: true });
       else await replaceFile(file, JSON.stringify({ ...failure, turnId }));

@@ -21,7 +21,7 @@ export async function checkRepositoryFolder(access: Pick<FolderAccess, "check">,
     git.run(["config", "--get-regexp", "^(extensions\\.partialclone|remote\\..*\\.promisor)$"]),
   ]);
   const [isShallow, format, hasFiles, gitDir = "", commonDir = "", top] = output.toString().split("\n");
-  if (commonDir === "") throw unsuitable(causeOf(lines));
+  if (commonDir === "") throw unsuitable(failureCause(lines));
   if ((hasFiles === "true" ? top : gitDir) !== folder || (top !== "" && top !== folder)) {
     throw unsuitable("The folder is not the top folder of its repository. Register the folder that git rev-parse --show-toplevel prints.");
   }
@@ -45,7 +45,7 @@ export async function checkRepositoryFolder(access: Pick<FolderAccess, "check">,
   return folder;
 }
 
-function causeOf(lines: readonly string[]): string {
+function failureCause(lines: readonly string[]): string {
   const text = lines.join("\n");
   if (/dubious ownership|unsafe repository/.test(text)) {
     return "The repository belongs to another user than the gateway's, so git does not trust it. Change its owner, or register its URL.";

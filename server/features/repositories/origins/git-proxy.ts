@@ -10,7 +10,7 @@ import { readIfExists } from "../../../core/util/missing-files.ts";
 import { parsedJson } from "../../../core/util/parsed-json.ts";
 import { replaceFile } from "../../../core/util/replace-file.ts";
 import { GitError } from "../../../sessions/git/git.ts";
-import { type GitRequest, gitRequestOf, Rejection } from "./git-request.ts";
+import { classifyRequest, type GitRequest, Rejection } from "./git-request.ts";
 
 /** Access to the proxy for one holder. */
 export interface Grant {
@@ -92,12 +92,12 @@ export class GitProxy {
       const found = [...this.#grants.values()].find((each) => each.key === key);
       if (found === undefined) throw new Rejection(403, "The session of this key has ended.");
       const proxyUrl = `http://${request.headers.host}/git/${key}`;
-      await found.grant.answer({ ...gitRequestOf(request.method, path, searchParams), proxyUrl, request, response });
+      await found.grant.answer({ ...classifyRequest(request.method, path, searchParams), proxyUrl, request, response });
     } catch (error) {
       if (response.headersSent) return void response.destroy();
       // Git shows a text, and Git LFS the message of a JSON object.
       const isLfs = request.headers.accept?.includes("git-lfs") ?? false;
-      const message = reasonOf(error);
+      const message = gitErrorMessage(error);
       response
         .writeHead(error instanceof Rejection ? error.status : 502, {
           "content-type": isLfs ? "application/vnd.git-lfs+json" : "text/plain; charset=utf-8",
@@ -128,7 +128,7 @@ function parsed(text: string | null): { readonly port: number; readonly secret: 
 }
 
 /** Returns the message that git shows for an error. Pure. */
-export function reasonOf(error: unknown): string {
+export function gitErrorMessage(error: unknown): string {
   if (error instanceof Rejection || error instanceof GatewayError || error instanceof GitError) return error.message;
   if (error instanceof HostNotPermittedError) return `${error.message} The operator can permit the network with INTEGRATION_NETWORKS.`;
   return `The server cannot be reached: ${safeMessage(error instanceof Error ? error.message : String(error))}`;

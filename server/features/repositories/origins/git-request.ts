@@ -41,7 +41,7 @@ export function isPush({ action }: GitAction): boolean {
 }
 
 /** Classifies a request. Pure. @throws Rejection unless it is part of a fetch or a push */
-export function gitRequestOf(method: string | undefined, path: string, query: URLSearchParams): GitAction {
+export function classifyRequest(method: string | undefined, path: string, query: URLSearchParams): GitAction {
   const [, repository = "", end = ""] = PATH.exec(path) ?? [];
   const suffix = end === "info/refs" ? `${end}?service=${query.get("service")}` : end;
   const action = end.startsWith("info/lfs/transfers/") ? "lfs-transfer" : ACTIONS[`${method} ${suffix}`];

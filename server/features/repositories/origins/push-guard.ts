@@ -1,5 +1,5 @@
 import type { FailedPushes } from "./failed-pushes.ts";
-import { BRANCHES, isDeletion, type PushCommands, type RefUpdate, reportOf } from "./ref-updates.ts";
+import { BRANCHES, isDeletion, type PushCommands, parsePushReport, type RefUpdate } from "./ref-updates.ts";
 import type { PushHooks } from "./server-relay.ts";
 import { type BranchHolder, type BranchSources, mayPushTo, ownBranchOf, type SessionBranches } from "./session-branches.ts";
 
@@ -19,7 +19,7 @@ export function pushGuard(options: PushGuardOptions, tenantId: string, session: 
       const { updates } = commands;
       // Git tests the connection with an empty push.
       if (updates.length === 0) return null;
-      const rejection = await rejectionOf(options, tenantId, session, commands);
+      const rejection = await firstRejectedRef(options, tenantId, session, commands);
       if (rejection === null) {
         await onPush(tenantId, id, updates);
         return null;
@@ -32,11 +32,11 @@ export function pushGuard(options: PushGuardOptions, tenantId: string, session: 
     async onAnswer(body, commands) {
       if (commands === null) return failures.begin(tenantId, id, body);
       if (commands.updates.length === 0) return;
-      const report = reportOf(commands, body);
+      const report = parsePushReport(commands, body);
       const accepted = commands.updates.filter(({ ref }) => report.get(ref) === null);
       const [created, deleted] = [accepted.filter(({ isCreation }) => isCreation), accepted.filter(isDeletion)];
-      if (session.repository !== null && created.length > 0) await branches.add(id, created.map(branchOf));
-      if (session.repository !== null && deleted.length > 0) await branches.remove(id, deleted.map(branchOf));
+      if (session.repository !== null && created.length > 0) await branches.add(id, created.map(branchName));
+      if (session.repository !== null && deleted.length > 0) await branches.remove(id, deleted.map(branchName));
       const failed = commands.updates.find(({ ref }) => report.get(ref) !== null);
       const failure = failed && { reason: `The server did not accept ${failed.ref}: ${report.get(failed.ref) ?? "it gave no reason"}` };
       await failures.set(tenantId, id, failure ?? null);
@@ -45,19 +45,19 @@ export function pushGuard(options: PushGuardOptions, tenantId: string, session: 
 }
 
 /** Returns the first ref that a session must not push, with the reason that git shows; null if there is none. */
-async function rejectionOf(sources: BranchSources, tenantId: string, session: BranchHolder, { updates, capabilities }: PushCommands) {
+async function firstRejectedRef(sources: BranchSources, tenantId: string, session: BranchHolder, { updates, capabilities }: PushCommands) {
   const others = session.repository === null ? "" : " and branches that it creates";
   const reason = `this session can push only its own branch${others}: git push origin HEAD:${BRANCHES}${ownBranchOf(session)}`;
   for (const update of updates) {
     const { ref, isCreation } = update;
     // At GitLab, options can merge a branch without a review.
     if (capabilities.includes("push-options")) return { ref, reason: "this session cannot push with options" };
-    const branch = { name: branchOf(update), isNew: isCreation };
+    const branch = { name: branchName(update), isNew: isCreation };
     if (!ref.startsWith(BRANCHES) || !(await mayPushTo(sources, tenantId, session, branch))) return { ref, reason };
   }
   return null;
 }
 
-function branchOf({ ref }: RefUpdate): string {
+function branchName({ ref }: RefUpdate): string {
   return ref.slice(BRANCHES.length);
 }

@@ -2,9 +2,9 @@ import type { ProvisionSource } from "../../../sessions/agent/provisions.ts";
 import { configVariables } from "../../../sessions/git/git.ts";
 
 /** Git takes this for a transport, and names it when it does not find it. */
-const DEAD_END = "this-session-is-read-only::";
-const SERVERS = ["https://", "http://", "ssh://", "git://", "git@"];
-const INSTRUCTIONS = "Git is read-only in this session: you can fetch and commit, but not push.";
+const READ_ONLY_TRANSPORT = "this-session-is-read-only::";
+const SERVER_PREFIXES = ["https://", "http://", "ssh://", "git://", "git@"];
+const READ_ONLY_INSTRUCTIONS = "Git is read-only in this session: you can fetch and commit, but not push.";
 
 /**
  * Keeps git in a read-only session from pushing with a login that it finds on the machine. A program can undo this, unlike the rejection
@@ -20,6 +20,6 @@ export const readOnlyGit: ProvisionSource = async ({ session }, { environment })
   const proxied = earlier.flatMap(([key, value]): [string, string][] =>
     key.endsWith(".insteadOf") && key !== `url.${value}.insteadOf` ? [[key.replace(/insteadOf$/, "pushInsteadOf"), value]] : [],
   );
-  const others = SERVERS.map((start): [string, string] => [`url.${DEAD_END}.pushInsteadOf`, start]);
-  return { environment: configVariables([...earlier, ...proxied, ...others]), instructions: INSTRUCTIONS };
+  const others = SERVER_PREFIXES.map((start): [string, string] => [`url.${READ_ONLY_TRANSPORT}.pushInsteadOf`, start]);
+  return { environment: configVariables([...earlier, ...proxied, ...others]), instructions: READ_ONLY_INSTRUCTIONS };
 };

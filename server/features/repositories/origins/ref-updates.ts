@@ -31,7 +31,7 @@ const SHALLOW = /^shallow [0-9a-f]{40}\n?$/;
  *
  * @throws Rejection for anything else, such as a signed push, because the server might find other commands in it
  */
-export function pushCommandsOf(bytes: Buffer): PushCommands | null {
+export function parsePushCommands(bytes: Buffer): PushCommands | null {
   const [updates, capabilities]: [RefUpdate[], string[]] = [[], []];
   for (let offset = 0; offset < MAX_COMMAND_BYTES; ) {
     if (offset + LENGTH_BYTES > bytes.length) return null;
@@ -62,7 +62,7 @@ export async function readPush(request: AsyncIterable<Buffer>): Promise<PushComm
   }
   for (let next = await chunks.next(); next.done !== true; next = await chunks.next()) {
     head = Buffer.concat([head, next.value]);
-    const commands = pushCommandsOf(head);
+    const commands = parsePushCommands(head);
     if (commands !== null) return { ...commands, body: body() };
   }
   throw unreadable();
@@ -81,7 +81,7 @@ export function rejectionReport({ updates, capabilities }: PushCommands, reason:
 }
 
 /** Reads a server's answer to a push. Returns for each ref that it names the reason of the rejection, or null if it is accepted. Pure. */
-export function reportOf({ capabilities }: PushCommands, answer: Buffer): Map<string, string | null> {
+export function parsePushReport({ capabilities }: PushCommands, answer: Buffer): Map<string, string | null> {
   const hasBands = capabilities.some((name) => name.startsWith("side-band"));
   // The other bands have the output of hooks.
   const report = hasBands ? Buffer.concat(packetsOf(answer).flatMap((data) => (data[0] === 1 ? [data.subarray(1)] : []))) : answer;

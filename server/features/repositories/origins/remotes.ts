@@ -3,7 +3,7 @@ import type { OpenRequest } from "../../../../packages/network/fetch.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { basicAuthorization, gitEnvironment, isSameRepository, withoutEnding } from "./git-address.ts";
-import { type GitProxy, reasonOf } from "./git-proxy.ts";
+import { type GitProxy, gitErrorMessage } from "./git-proxy.ts";
 import { type GitRequest, isPush, Rejection } from "./git-request.ts";
 import { serveMirror } from "./mirror-server.ts";
 import type { Origin, Remote } from "./origin.ts";
@@ -65,7 +65,7 @@ export class Remotes {
     };
     const answer = (git: GitRequest) =>
       serve(git).catch(async (error: unknown) => {
-        if (isPush(git)) await failures.set(origin.tenantId, sessionId, { reason: reasonOf(error) });
+        if (isPush(git)) await failures.set(origin.tenantId, sessionId, { reason: gitErrorMessage(error) });
         throw error;
       });
     const access = await proxy.open(sessionId, { isValid: () => this.serves(origin.tenantId, sessionId), answer });

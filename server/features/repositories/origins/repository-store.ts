@@ -82,7 +82,7 @@ export class RepositoryStore {
       sql: `INSERT INTO repositories (${names}) SELECT ${placeholders} WHERE (SELECT count(*) FROM repositories) < ? ON CONFLICT DO NOTHING`,
       params: [...values, LIMITS.repositories],
     };
-    await this.#change(tenantId, statement, actor, entryOf("repository.created", null, repository), then);
+    await this.#change(tenantId, statement, actor, repositoryEntry("repository.created", null, repository), then);
   }
 
   /** @throws StorageError `condition` if the repository has changed since it was read, or if another one has the location */
@@ -93,13 +93,13 @@ export class RepositoryStore {
         AND NOT EXISTS (SELECT 1 FROM repositories AS other WHERE other.location = ? AND other.id <> ?)`,
       params: [...values, repository.id, repository.version, settings.location, repository.id],
     };
-    await this.#change(tenantId, statement, actor, entryOf("repository.changed", repository, { ...repository, ...settings }));
+    await this.#change(tenantId, statement, actor, repositoryEntry("repository.changed", repository, { ...repository, ...settings }));
   }
 
   /** @throws StorageError `condition` if the repository has changed since it was read */
   async delete(tenantId: string, repository: RepositoryFields, actor: Actor): Promise<void> {
     const statement = { sql: "DELETE FROM repositories WHERE id = ? AND version = ?", params: [repository.id, repository.version] };
-    await this.#change(tenantId, statement, actor, entryOf("repository.deleted", repository, null));
+    await this.#change(tenantId, statement, actor, repositoryEntry("repository.deleted", repository, null));
   }
 
   async #change(tenantId: string, statement: Statement, actor: Actor, entry: EntryDraft, then: readonly Statement[] = []) {
@@ -112,7 +112,7 @@ export class RepositoryStore {
   }
 }
 
-function entryOf(
+function repositoryEntry(
   type: "repository.created" | "repository.changed" | "repository.deleted",
   before: RepositoryFields | null,
   after: RepositoryFields | null,

@@ -27,7 +27,7 @@ export async function withChecks(
  * @param outdated a commit that has just been replaced. Hosts report it for some seconds after a push
  * @throws GatewayError NOT_FOUND if the repository has moved, and the number is that of another pull request there
  */
-export async function readAgain(host: CodeHost, known: SessionPullRequest, outdated?: string): Promise<SessionPullRequest> {
+export async function readCurrentState(host: CodeHost, known: SessionPullRequest, outdated?: string): Promise<SessionPullRequest> {
   const found = await host.read(known.number);
   if (found.url !== known.url && found.head !== known.head) {
     throw new GatewayError("NOT_FOUND", "The pull request is at a former location of the repository. Open a new one.");

@@ -10,7 +10,7 @@ import { writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { CheckoutsOperations } from "./checkouts-operations.ts";
 import type { CodeHost, HostedPullRequest } from "./hosts/code-host.ts";
-import { readAgain, withChecks } from "./pull-request-state.ts";
+import { readCurrentState, withChecks } from "./pull-request-state.ts";
 import { watch, watchJob } from "./pull-request-watch.ts";
 import { PullRequests } from "./pull-requests.ts";
 import { PullRequestsOperations } from "./pull-requests-operations.ts";
@@ -235,12 +235,12 @@ test.each([
   [{ commit: NEW, state: "merged" }, NEW, NEW],
 ] as const)("a host's report %j, with the replaced commit %s, gives %s", async (change, outdated, commit) => {
   const host = { read: async () => hosted(change), checks: async () => [] };
-  expect((await readAgain(stub(host), KNOWN, outdated)).commit).toBe(commit);
+  expect((await readCurrentState(stub(host), KNOWN, outdated)).commit).toBe(commit);
 });
 
 test("after a repository has moved, the same number counts only for the same branch", async () => {
   const url = "https://new.example/pull/1";
-  const read = (head: string) => readAgain(stub({ read: async () => hosted({ url, head }), checks: async () => [] }), KNOWN);
+  const read = (head: string) => readCurrentState(stub({ read: async () => hosted({ url, head }), checks: async () => [] }), KNOWN);
   expect(await read(KNOWN.head)).toMatchObject({ url });
   await expect(read("of-a-stranger")).rejects.toMatchObject({ code: "NOT_FOUND" });
 });

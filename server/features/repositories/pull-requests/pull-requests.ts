@@ -16,7 +16,7 @@ import type { Origin } from "../origins/origin.ts";
 import type { Origins } from "../origins/origins.ts";
 import type { CodeHost, HostedPullRequest, PullRequestFields } from "./hosts/code-host.ts";
 import type { CodeHosts } from "./hosts/code-hosts.ts";
-import { readAgain, withChecks } from "./pull-request-state.ts";
+import { readCurrentState, withChecks } from "./pull-request-state.ts";
 import { watch } from "./pull-request-watch.ts";
 import { expandedUrl, folderRemoteUrl } from "./push/folder-remote.ts";
 import type { Pusher } from "./push/pusher.ts";
@@ -117,7 +117,7 @@ export class PullRequests {
   async read(tenantId: string, record: SessionRecord, known: SessionPullRequest): Promise<SessionPullRequest> {
     const host = await this.#hostOf(await this.#originOf(tenantId, record), record);
     const replaced = this.#replaced.use(record.id);
-    return readAgain(host, known, replaced !== undefined && replaced.until > this.#options.now() ? replaced.commit : undefined);
+    return readCurrentState(host, known, replaced !== undefined && replaced.until > this.#options.now() ? replaced.commit : undefined);
   }
 
   #alone<Result>({ record: { id } }: SessionRuntime, work: () => Promise<Result>): Promise<Result> {

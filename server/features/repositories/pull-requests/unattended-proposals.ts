@@ -11,7 +11,7 @@ import type { OwnerCalls, SessionKey, SessionOperation } from "../../../sessions
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import { sessionMadePrivate } from "../../../sessions/session-not-found.ts";
 import type { SessionRuntime } from "../../../sessions/session-runtime.ts";
-import { someOf } from "../clones/git-data.ts";
+import { abbreviatedPaths } from "../clones/git-data.ts";
 import type { CommitsOperations } from "../deliveries/commits-operations.ts";
 import type { PullRequests } from "./pull-requests.ts";
 import { recordProposal } from "./pull-requests-operations.ts";
@@ -68,7 +68,7 @@ export function unattendedProposals({ owners, diffs, commits, pullRequests, stor
         const { uncommitted, committed } = await diffs.personalFiles(session, diff);
         const headTree = await treeOf(store.git, head);
         const mixed = [...committed.keys(), ...[...uncommitted.keys()].filter((path) => uncommitted.get(path) === "edited")];
-        if (mixed.length > 0) throw needsReview(`The work contains uncommitted changes of the folder: ${someOf(mixed)}.`);
+        if (mixed.length > 0) throw needsReview(`The work contains uncommitted changes of the folder: ${abbreviatedPaths(mixed)}.`);
         const isCommitted = (await changedPaths(store.git, headTree, tree)).every(({ path }) => uncommitted.has(path));
         if (isCommitted && headTree === from) return null;
         if (unpushed !== undefined) throw needsReview("The work builds on commits of the folder that are not pushed.");

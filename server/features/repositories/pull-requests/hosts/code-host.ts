@@ -29,6 +29,6 @@ export interface CodeHost {
 export const MAX_PAGES = 20;
 
 /** Returns a check. Anybody who can report a check chooses its URL, so only that of a web page is kept. */
-export function checkOf(name: string, state: PullRequestCheck["state"], url: string | null | undefined): PullRequestCheck {
+export function toCheck(name: string, state: PullRequestCheck["state"], url: string | null | undefined): PullRequestCheck {
   return { name, state, ...(typeof url === "string" && /^https?:\/\//i.test(url) ? { url } : {}) };
 }

@@ -4,7 +4,7 @@ import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import { outcomeOf, stub } from "../../../../core/request/testing/access-checks.ts";
 import { GitServer } from "../../../../test/fixtures/git-repository.ts";
 import type { Origin } from "../../origins/origin.ts";
-import { checkOf } from "./code-host.ts";
+import { toCheck } from "./code-host.ts";
 import { CodeHosts } from "./code-hosts.ts";
 import { GITEA_DRAFT, GITLAB_DRAFT, joinTitle, splitTitle } from "./draft-title.ts";
 import { GiteaHost } from "./gitea-host.ts";
@@ -31,7 +31,7 @@ test("a draft is marked once in its title, and a check links only to a web page"
     { title: "No WIP: Fix", draft: false },
   ]);
   const urls = [PAGE, "HTTP://a", "javascript:'https://a'", null];
-  expect(urls.map((url) => checkOf("test", "passed", url).url)).toEqual([PAGE, "HTTP://a", undefined, undefined]);
+  expect(urls.map((url) => toCheck("test", "passed", url).url)).toEqual([PAGE, "HTTP://a", undefined, undefined]);
 });
 
 test("the API and the server of a repository follow from its address", () => {

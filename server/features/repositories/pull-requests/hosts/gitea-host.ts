@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { PullRequestCheck } from "../../../../../generated/gateway/types.ts";
-import { type CodeHost, checkOf, type HostedPullRequest, type PullRequestFields } from "./code-host.ts";
+import { type CodeHost, type HostedPullRequest, type PullRequestFields, toCheck } from "./code-host.ts";
 import { GITEA_DRAFT, joinTitle, splitTitle } from "./draft-title.ts";
 import type { HostApi } from "./host-api.ts";
 
@@ -45,19 +45,19 @@ export class GiteaHost implements CodeHost {
   async openFor(head: string): Promise<HostedPullRequest[]> {
     // The list has no filter for the head. A push counts as an update.
     const open = await this.#api.list(z.array(PULL_REQUEST), `${this.#url}/pulls?state=open&sort=recentupdate&${PAGE}`);
-    return open.filter((found) => found.head.ref === head && found.head.repo_id === found.base.repo_id).map(pullRequestOf);
+    return open.filter((found) => found.head.ref === head && found.head.repo_id === found.base.repo_id).map(toHostedPullRequest);
   }
 
   async read(number: number): Promise<HostedPullRequest> {
-    return pullRequestOf(await this.#api.request(PULL_REQUEST, "GET", `${this.#url}/pulls/${number}`));
+    return toHostedPullRequest(await this.#api.request(PULL_REQUEST, "GET", `${this.#url}/pulls/${number}`));
   }
 
   async create(head: string, fields: PullRequestFields): Promise<HostedPullRequest> {
-    return pullRequestOf(await this.#api.request(PULL_REQUEST, "POST", `${this.#url}/pulls`, { head, ...bodyOf(fields) }));
+    return toHostedPullRequest(await this.#api.request(PULL_REQUEST, "POST", `${this.#url}/pulls`, { head, ...requestBody(fields) }));
   }
 
   async update({ number }: HostedPullRequest, fields: PullRequestFields): Promise<HostedPullRequest> {
-    await this.#api.request(PULL_REQUEST, "PATCH", `${this.#url}/pulls/${number}`, bodyOf(fields));
+    await this.#api.request(PULL_REQUEST, "PATCH", `${this.#url}/pulls/${number}`, requestBody(fields));
     return this.read(number);
   }
 
@@ -66,16 +66,16 @@ export class GiteaHost implements CodeHost {
     const reports = (await this.#api.list(STATUSES, `${this.#url}/statuses/${commit}?${PAGE}`)).sort((one, other) => one.id - other.id);
     return [...new Map(reports.map((report) => [report.context, report])).values()].map(({ context, status, target_url: url }) =>
       // The links of Actions are paths.
-      checkOf(context, CHECK_STATES[status] ?? "pending", url?.startsWith("/") ? new URL(this.#root).origin + url : url),
+      toCheck(context, CHECK_STATES[status] ?? "pending", url?.startsWith("/") ? new URL(this.#root).origin + url : url),
     );
   }
 }
 
-function bodyOf(fields: PullRequestFields) {
+function requestBody(fields: PullRequestFields) {
   return { title: joinTitle(GITEA_DRAFT, fields), body: fields.body, base: fields.base };
 }
 
-function pullRequestOf(found: z.infer<typeof PULL_REQUEST>): HostedPullRequest {
+function toHostedPullRequest(found: z.infer<typeof PULL_REQUEST>): HostedPullRequest {
   const { title, draft } = splitTitle(GITEA_DRAFT, found.title);
   const ended = found.merged ? "merged" : "closed";
   return {

@@ -3,7 +3,7 @@ import { GatewayError, invalidField } from "../../../../core/request/gateway-err
 import { safeMessage } from "../../../../core/security/error-message.ts";
 import type { GithubRequest } from "../../../integrations/github/github-client.ts";
 import { pullRequestOf } from "../../../integrations/github/github-views.ts";
-import { type CodeHost, checkOf, type HostedPullRequest, MAX_PAGES, type PullRequestFields } from "./code-host.ts";
+import { type CodeHost, type HostedPullRequest, MAX_PAGES, type PullRequestFields, toCheck } from "./code-host.ts";
 
 /** Sends a request with a token. */
 export type AskGithub = <Answer>(request: GithubRequest<Answer>) => Promise<Answer>;
@@ -32,15 +32,15 @@ export class GithubHost implements CodeHost {
   async openFor(head: string): Promise<HostedPullRequest[]> {
     const query = { ...this.#repository, state: "open", head: `${this.#repository.owner}:${head}`, per_page: PER_PAGE } as const;
     const open = await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/pulls", query));
-    return open.map(hostedOf).filter((found) => found.head === head && found.state === "open");
+    return open.map(toHostedPullRequest).filter((found) => found.head === head && found.state === "open");
   }
 
   async read(number: number): Promise<HostedPullRequest> {
-    return hostedOf(await this.#read(number));
+    return toHostedPullRequest(await this.#read(number));
   }
 
   async create(head: string, fields: PullRequestFields): Promise<HostedPullRequest> {
-    return hostedOf(
+    return toHostedPullRequest(
       await this.#ask((octokit) => octokit.request("POST /repos/{owner}/{repo}/pulls", { ...this.#repository, head, ...fields })),
     );
   }
@@ -48,7 +48,7 @@ export class GithubHost implements CodeHost {
   async update(current: HostedPullRequest, { draft, title, body, base }: PullRequestFields): Promise<HostedPullRequest> {
     if (draft !== current.draft) await this.#setDraft(current.number, draft);
     const change = { ...this.#repository, pull_number: current.number, title, body, ...(base !== current.base && { base }) };
-    return hostedOf(await this.#ask((octokit) => octokit.request("PATCH /repos/{owner}/{repo}/pulls/{pull_number}", change)));
+    return toHostedPullRequest(await this.#ask((octokit) => octokit.request("PATCH /repos/{owner}/{repo}/pulls/{pull_number}", change)));
   }
 
   async checks({ commit }: { commit: string }): Promise<PullRequestCheck[]> {
@@ -66,7 +66,7 @@ export class GithubHost implements CodeHost {
         octokit.request("GET /repos/{owner}/{repo}/commits/{ref}/check-runs", { ...this.#repository, ref, ...paging }),
       );
       return runs.map(({ name, status, conclusion, html_url: url }) =>
-        checkOf(name, status === "completed" ? (CONCLUSIONS[conclusion ?? ""] ?? "failed") : "pending", url),
+        toCheck(name, status === "completed" ? (CONCLUSIONS[conclusion ?? ""] ?? "failed") : "pending", url),
       );
     });
   }
@@ -76,7 +76,7 @@ export class GithubHost implements CodeHost {
       const { statuses } = await this.#askForChecks((octokit) =>
         octokit.request("GET /repos/{owner}/{repo}/commits/{ref}/status", { ...this.#repository, ref, ...paging }),
       );
-      return statuses.map(({ context, state, target_url: url }) => checkOf(context, STATES[state] ?? "failed", url));
+      return statuses.map(({ context, state, target_url: url }) => toCheck(context, STATES[state] ?? "failed", url));
     });
   }
 
@@ -108,6 +108,6 @@ async function allPages<Item>(read: (paging: { page: number; per_page: number })
   return items;
 }
 
-function hostedOf(found: Parameters<typeof pullRequestOf>[0] & { readonly head: { readonly sha?: string } }): HostedPullRequest {
+function toHostedPullRequest(found: Parameters<typeof pullRequestOf>[0] & { readonly head: { readonly sha?: string } }): HostedPullRequest {
   return { ...pullRequestOf(found), commit: found.head.sha ?? null };
 }

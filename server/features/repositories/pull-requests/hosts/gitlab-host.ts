@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { PullRequestCheck } from "../../../../../generated/gateway/types.ts";
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
-import { type CodeHost, checkOf, type HostedPullRequest, type PullRequestFields } from "./code-host.ts";
+import { type CodeHost, type HostedPullRequest, type PullRequestFields, toCheck } from "./code-host.ts";
 import { GITLAB_DRAFT, joinTitle, splitTitle } from "./draft-title.ts";
 import type { HostApi } from "./host-api.ts";
 
@@ -69,20 +69,20 @@ export class GitlabHost implements CodeHost {
   async openFor(head: string): Promise<HostedPullRequest[]> {
     const query = `state=opened&source_branch=${encodeURIComponent(head)}&${PAGE}`;
     const open = await this.#api.list(z.array(MERGE_REQUEST), `${this.#url}/merge_requests?${query}`);
-    return open.filter((found) => found.source_project_id === found.target_project_id).map(pullRequestOf);
+    return open.filter((found) => found.source_project_id === found.target_project_id).map(toHostedPullRequest);
   }
 
   async read(number: number): Promise<HostedPullRequest> {
-    return pullRequestOf(await this.#read(number));
+    return toHostedPullRequest(await this.#read(number));
   }
 
   async create(head: string, fields: PullRequestFields): Promise<HostedPullRequest> {
-    const body = { source_branch: head, ...bodyOf(fields) };
-    return pullRequestOf(await this.#api.request(MERGE_REQUEST, "POST", `${this.#url}/merge_requests`, body));
+    const body = { source_branch: head, ...requestBody(fields) };
+    return toHostedPullRequest(await this.#api.request(MERGE_REQUEST, "POST", `${this.#url}/merge_requests`, body));
   }
 
   async update({ number }: HostedPullRequest, fields: PullRequestFields): Promise<HostedPullRequest> {
-    return pullRequestOf(await this.#api.request(MERGE_REQUEST, "PUT", `${this.#url}/merge_requests/${number}`, bodyOf(fields)));
+    return toHostedPullRequest(await this.#api.request(MERGE_REQUEST, "PUT", `${this.#url}/merge_requests/${number}`, requestBody(fields)));
   }
 
   async checks({ number, commit }: { number: number; commit: string }): Promise<PullRequestCheck[]> {
@@ -93,10 +93,10 @@ export class GitlabHost implements CodeHost {
     const url = `${this.#projects}/${pipeline.project_id}/pipelines/${pipeline.id}`;
     const jobs = [...(await this.#api.list(JOBS, `${url}/jobs?${PAGE}`)), ...(await this.#api.list(JOBS, `${url}/bridges?${PAGE}`))];
     const checks = jobs.map(({ name, status, allow_failure: isOptional, web_url: page }) =>
-      checkOf(name, status === "manual" && isOptional ? "skipped" : (CHECK_STATES[status] ?? "pending"), page),
+      toCheck(name, status === "manual" && isOptional ? "skipped" : (CHECK_STATES[status] ?? "pending"), page),
     );
     // No job explains the state of a pipeline whose configuration is invalid, or to which another service reports.
-    const whole = checkOf("pipeline", CHECK_STATES[pipeline.status] ?? "pending", pipeline.web_url);
+    const whole = toCheck("pipeline", CHECK_STATES[pipeline.status] ?? "pending", pipeline.web_url);
     return checks.some(({ state }) => state === whole.state) ? checks : [...checks, whole];
   }
 
@@ -105,7 +105,7 @@ export class GitlabHost implements CodeHost {
   }
 }
 
-function bodyOf(fields: PullRequestFields) {
+function requestBody(fields: PullRequestFields) {
   return { title: joinTitle(GITLAB_DRAFT, fields), description: withoutQuickActions(fields.body), target_branch: fields.base };
 }
 
@@ -117,7 +117,7 @@ function withoutQuickActions(text: string): string {
   return text.replaceAll("\r", "").replace(/^\/\w+(?=\s|$)/gm, " $&");
 }
 
-function pullRequestOf(found: z.infer<typeof MERGE_REQUEST>): HostedPullRequest {
+function toHostedPullRequest(found: z.infer<typeof MERGE_REQUEST>): HostedPullRequest {
   return {
     number: found.iid,
     url: found.web_url,

@@ -66,7 +66,9 @@ export class HostApi {
 
   #failure({ status, headers }: Response, content: unknown): GatewayError {
     const { service } = this.#options;
-    const reason = safeMessage(isRecord(content) ? textOf(content["message"] ?? content["error_description"] ?? content["error"]) : "");
+    const reason = safeMessage(
+      isRecord(content) ? flattenMessage(content["message"] ?? content["error_description"] ?? content["error"]) : "",
+    );
     if (status === 429) {
       const seconds = Number(headers.get("retry-after"));
       this.#blockedUntil = Date.now() + Math.min(seconds > 0 ? seconds : DEFAULT_WAIT_S, MAX_WAIT_S) * 1000;
@@ -97,8 +99,8 @@ function unreachable(service: string, error: unknown): string {
 }
 
 /** Flattens a message. GitLab sends a text, a list of texts, or such lists by field. */
-function textOf(message: unknown): string {
-  if (Array.isArray(message)) return message.map(textOf).join("; ");
-  if (isRecord(message)) return textOf(Object.entries(message).map(([field, each]) => `${field} ${textOf(each)}`));
+function flattenMessage(message: unknown): string {
+  if (Array.isArray(message)) return message.map(flattenMessage).join("; ");
+  if (isRecord(message)) return flattenMessage(Object.entries(message).map(([field, each]) => `${field} ${flattenMessage(each)}`));
   return typeof message === "string" ? message : "";
 }
