@@ -17,7 +17,6 @@ import { reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import { MAX_NAMED_PATHS } from "../../sessions/changes/store-queries.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import type { Credentials } from "../credentials/credentials.ts";
-import { presentCloneSettings, storedCloneSettings } from "./clone-settings.ts";
 import { listUncommitted } from "./origins/folder-git.ts";
 import { isSameRepository } from "./origins/git-address.ts";
 import { branchesOf } from "./origins/mirror-git.ts";
@@ -27,7 +26,7 @@ import type { Origin } from "./origins/origin.ts";
 import { committedPaths, workingPaths } from "./origins/origin-paths.ts";
 import type { Origins } from "./origins/origins.ts";
 import type { RepositoryFields, RepositoryStore } from "./origins/repository-store.ts";
-import { checkSettings, defaultName, type Registration } from "./registration.ts";
+import { checkSettings, defaultName, presentCloneSettings, type Registration, storedCloneSettings } from "./registration.ts";
 
 export interface RepositoriesOptions extends Pick<ModuleContext, "now"> {
   readonly store: RepositoryStore;

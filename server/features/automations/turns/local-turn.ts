@@ -18,7 +18,7 @@ import type { SessionRuntime } from "../../../sessions/session-runtime.ts";
 import { stopTurn } from "../../../sessions/stop-turns.ts";
 import { TurnFollower } from "../../../sessions/turn-follower.ts";
 import type { TurnsService } from "../../../sessions/turns-service.ts";
-import { readFailedPush } from "../../repositories/origins/failed-pushes.ts";
+import { readFailedPush } from "../../repositories/origins/session-pushes.ts";
 import { answerRequests, type RequestPolicy } from "../../turn-calls/request-policy.ts";
 import { type AgentTurnResult, turnOutcome } from "./turn-outcome.ts";
 

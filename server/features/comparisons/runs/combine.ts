@@ -5,7 +5,7 @@ import { absentPaths, type Checkpoint, commitOf, encodeCheckpoint } from "../../
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import type { Git } from "../../../sessions/git/git.ts";
 import { abbreviatedPaths } from "../../repositories/clones/git-data.ts";
-import { overlayTree } from "../../repositories/deliveries/overlay-tree.ts";
+import { overlayTree } from "../../repositories/deliveries/trees.ts";
 import { readTexts } from "../changes/read-texts.ts";
 import { testPathMatcher } from "../verdicts/test-paths.ts";
 import { isRunnerFile, mayAffectRunner, settingsMerge } from "./runner-settings.ts";

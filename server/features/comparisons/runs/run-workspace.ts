@@ -23,7 +23,7 @@ import type { SessionRepositories } from "../../../sessions/session-repositories
 import { splitRecords } from "../../repositories/clones/git-data.ts";
 import { type CommandExit, type RepositoryCommand, runCommand } from "../../repositories/clones/run-command.ts";
 import type { WorkspaceFiller } from "../../repositories/clones/workspace-filler.ts";
-import { setIndexEntries } from "../../repositories/deliveries/overlay-tree.ts";
+import { setIndexEntries } from "../../repositories/deliveries/trees.ts";
 import { affectsSetup, type SetupInputs, watchInputs } from "./setup-inputs.ts";
 import type { TestRunRequest } from "./test-run.ts";
 

@@ -1,10 +1,9 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { canonicalId, requirePermission } from "../../../core/request/authorize.ts";
 import { isoTime } from "../../../core/util/iso-time.ts";
-import { presentCloneSettings, storedCloneSettings } from "../../repositories/clone-settings.ts";
 import { isSameRepository } from "../../repositories/origins/git-address.ts";
 import type { RepositoryFields } from "../../repositories/origins/repository-store.ts";
-import { checkSettings, defaultName } from "../../repositories/registration.ts";
+import { checkSettings, defaultName, presentCloneSettings, storedCloneSettings } from "../../repositories/registration.ts";
 import { listEntry } from "../archive/archive-format.ts";
 import { TransferError } from "../transfer-error.ts";
 import { type ArchivePart, timeIn } from "./archive-part.ts";

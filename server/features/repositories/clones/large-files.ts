@@ -3,9 +3,8 @@ import { copyToWorkspace, statWorkspaceEntry, writeWorkspaceFile } from "../../.
 import { gitFailure } from "../../../sessions/git/git.ts";
 import { LARGE_FILES_MARK } from "../../../sessions/git/work-tree.ts";
 import { folderGit } from "../origins/folder-git.ts";
-import { dissociate } from "./clone.ts";
+import { type CloneTarget, dissociate, gitIn, isProxied } from "./clone.ts";
 import { addSections } from "./clone-config.ts";
-import { type CloneTarget, gitIn, isProxied } from "./clone-place.ts";
 import { abbreviatedPaths, splitRecords, textOrNull } from "./git-data.ts";
 
 const FILTER = { clean: "git-lfs clean -- %f", smudge: "git-lfs smudge -- %f", process: "git-lfs filter-process", required: "true" };

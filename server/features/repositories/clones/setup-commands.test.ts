@@ -5,8 +5,7 @@ import { testLog } from "../../../core/observability/testing/test-log.ts";
 import { Layout } from "../../../core/storage/layout.ts";
 import type { StartingSession } from "../../../sessions/agent/provisions.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import { SetupCommands } from "./setup-commands.ts";
-import { planSetup, readSetup, writeSetup } from "./setup-record.ts";
+import { planSetup, readSetup, SetupCommands, writeSetup } from "./setup-commands.ts";
 import { recordOf, useLimits } from "./testing/clone-records.ts";
 
 const FAILED = "The set-up command of this repository failed when the session began, so dependencies may be missing:";

@@ -6,12 +6,13 @@ import { AgentError, type AgentProvisions } from "../../../agents/runtime/agent-
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { SecretValues } from "../../../core/security/secret-values.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
+import { readIfExists } from "../../../core/util/missing-files.ts";
+import { replaceFile } from "../../../core/util/replace-file.ts";
 import { SerialQueue } from "../../../core/util/serial-queue.ts";
 import type { StartingSession } from "../../../sessions/agent/provisions.ts";
 import type { SessionDirectory } from "../../../sessions/session-directory.ts";
 import { runCommand } from "./run-command.ts";
 import { SetupOutput } from "./setup-output.ts";
-import { readSetup, writeSetup } from "./setup-record.ts";
 
 export interface SetupCommandsOptions extends Pick<ModuleContext, "log"> {
   readonly layout: Layout;
@@ -129,4 +130,28 @@ function setupReport(command: string, { exitCode, message }: Exit, output: strin
     message ?? `Its exit code was ${exitCode}.`,
     ...(end === "" ? [] : [`Its output ended with:\n${end}`]),
   ].join("\n");
+}
+
+/** State of the set-up command of a session. */
+interface SetupRecord {
+  readonly command: string;
+  /** The run that has begun and not ended. */
+  readonly processId?: string;
+  /** Present once the command has ended by itself: the instructions for the agent, which are empty after a success. */
+  readonly report?: string;
+}
+
+/** Records the command that is to run before the first turn, unless the session has one. */
+export async function planSetup(layout: Layout, sessionId: string, command: string): Promise<void> {
+  if ((await readSetup(layout, sessionId)) === null) await writeSetup(layout, sessionId, { command });
+}
+
+export function writeSetup(layout: Layout, sessionId: string, record: SetupRecord): Promise<void> {
+  return replaceFile(layout.setupRecord(sessionId), JSON.stringify(record));
+}
+
+/** Returns null if the session has no set-up command. */
+export async function readSetup(layout: Layout, sessionId: string): Promise<SetupRecord | null> {
+  const text = await readIfExists(layout.setupRecord(sessionId));
+  return text === null ? null : (JSON.parse(text) as SetupRecord);
 }

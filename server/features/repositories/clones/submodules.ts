@@ -6,8 +6,8 @@ import { GitError, gitFailure } from "../../../sessions/git/git.ts";
 import { folderGit } from "../origins/folder-git.ts";
 import { urlAtServer } from "../origins/git-address.ts";
 import type { Author } from "../origins/user-git.ts";
+import { type CloneTarget, copyFromFolder, gitIn, isProxied } from "./clone.ts";
 import { addSections } from "./clone-config.ts";
-import { type CloneTarget, copyFromFolder, gitIn, isProxied } from "./clone-place.ts";
 import { splitRecords, textOrNull } from "./git-data.ts";
 import { addLargeFiles } from "./large-files.ts";
 

@@ -15,7 +15,7 @@ import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import { abbreviatedPaths } from "../clones/git-data.ts";
 import type { Author } from "../origins/user-git.ts";
-import { overlayTree } from "./overlay-tree.ts";
+import { overlayTree } from "./trees.ts";
 import { commitInWorkspace, type PlannedCommit } from "./workspace-commit.ts";
 
 type Parts = Pick<SessionParts, "git" | "catalogues" | "sandboxPolicy">;

@@ -9,9 +9,9 @@ import { decodePath, splitBytes } from "../../../sessions/git/git-text.ts";
 import { NO_PROGRAMS } from "../origins/user-git.ts";
 import { FolderFiles } from "./folder-files.ts";
 import { copyLfsContent } from "./lfs-objects.ts";
-import { mergeTree } from "./merge-tree.ts";
 import { expectNoNewFilters } from "./new-filters.ts";
 import { addObjects, filesConflict, newObjects, type Staging } from "./staging.ts";
+import { mergeTree } from "./trees.ts";
 import { writeFolder } from "./write-folder.ts";
 
 /** The folder's branch after a merge. */

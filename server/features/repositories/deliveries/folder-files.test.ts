@@ -4,11 +4,10 @@ import { expect, test, vi } from "vitest";
 import { SUBMODULE, type TreeChange } from "../../../sessions/changes/tree-diff.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import { FolderBackup } from "./folder-backup.ts";
 import { FolderFiles } from "./folder-files.ts";
 import { filesConflict } from "./staging.ts";
 import { sh } from "./testing/test-review.ts";
-import { type FolderWrite, writeFolder } from "./write-folder.ts";
+import { FolderBackup, type FolderWrite, writeFolder } from "./write-folder.ts";
 
 const FILE = "100644";
 

@@ -7,12 +7,12 @@ import { Layout } from "../../../core/storage/layout.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import { GitServer } from "../../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import { FailedPushes, readFailedPush } from "./failed-pushes.ts";
 import { GitProxy } from "./git-proxy.ts";
 import type { Origin, Remote } from "./origin.ts";
 import { packetLine } from "./ref-updates.ts";
 import { Remotes, type RemotesOptions } from "./remotes.ts";
 import { SessionBranches } from "./session-branches.ts";
+import { FailedPushes, readFailedPush } from "./session-pushes.ts";
 
 /** A path below a repository, and the body of a POST. */
 type GitCall = readonly [suffix: string, body?: string];

@@ -3,7 +3,6 @@ import { restrictedRequest } from "../../../core/security/restricted-fetch.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import type { Integrations } from "../../integrations/integrations-module.ts";
 import { FolderAccess } from "../folders/folder-access.ts";
-import { FailedPushes } from "./failed-pushes.ts";
 import { GitProxy } from "./git-proxy.ts";
 import { MirrorRemoval } from "./mirror-removal.ts";
 import { Mirrors } from "./mirrors.ts";
@@ -11,7 +10,7 @@ import { Origins, type OriginsOptions } from "./origins.ts";
 import { Remotes } from "./remotes.ts";
 import { RepositoryStore } from "./repository-store.ts";
 import { SessionBranches } from "./session-branches.ts";
-import { recordPush } from "./session-pushes.ts";
+import { FailedPushes, recordPush } from "./session-pushes.ts";
 
 /** Creates the services that find, reach and mirror origins. */
 export function createOriginParts(

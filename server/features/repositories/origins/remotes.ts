@@ -1,14 +1,16 @@
 import { randomUUID } from "node:crypto";
+import { pipeline } from "node:stream/promises";
+import { createGunzip } from "node:zlib";
 import type { OpenRequest } from "../../../../packages/network/fetch.ts";
-import { GitError } from "../../../sessions/git/git.ts";
+import { Git, GitError } from "../../../sessions/git/git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { basicAuthorization, gitEnvironment, isSameRepository, withoutEnding } from "./git-address.ts";
 import { type GitProxy, gitErrorMessage } from "./git-proxy.ts";
 import { type GitRequest, isPush, Rejection } from "./git-request.ts";
-import { serveMirror } from "./mirror-server.ts";
 import type { Origin, Remote } from "./origin.ts";
 import type { Origins } from "./origins.ts";
 import { type PushGuardOptions, pushGuard } from "./push-guard.ts";
+import { packetLine } from "./ref-updates.ts";
 import { ServerRelay, type Target } from "./server-relay.ts";
 import type { BranchHolder } from "./session-branches.ts";
 
@@ -129,4 +131,23 @@ export class Remotes {
       },
     };
   }
+}
+
+/** Lets the agent of a folder fetch from its mirror, which stands in for the folder. See gitprotocol-http(5). @throws Rejection */
+async function serveMirror({ action, request, response }: GitRequest, mirror: string): Promise<void> {
+  if (action !== "fetch-refs" && action !== "fetch") {
+    throw new Rejection(403, "The user's folder can only be fetched. Commit your work; the user brings it into the folder.");
+  }
+  const isListing = action === "fetch-refs";
+  const isVersion2 = request.headers["git-protocol"] === "version=2";
+  const closed = new AbortController();
+  response.on("close", () => closed.abort());
+  response.writeHead(200, { "content-type": `application/x-git-upload-pack-${isListing ? "advertisement" : "result"}` });
+  if (isListing && !isVersion2) response.write(`${packetLine("# service=git-upload-pack\n")}0000`);
+  const input = request.headers["content-encoding"] === "gzip" ? request.pipe(createGunzip()) : request;
+  await Git.outside(mirror, isVersion2 ? { GIT_PROTOCOL: "version=2" } : {}).read(
+    ["upload-pack", "--stateless-rpc", ...(isListing ? ["--advertise-refs"] : []), "."],
+    { input, signal: closed.signal },
+    (output) => pipeline(output, response),
+  );
 }

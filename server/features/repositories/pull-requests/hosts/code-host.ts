@@ -1,5 +1,9 @@
 import type { PullRequestCheck, SessionPullRequest } from "../../../../../generated/gateway/types.ts";
 
+export const GITLAB_DRAFT: DraftMarker = { prefix: "Draft: ", pattern: /^(?:(?:\[draft\]|\(draft\)|draft:)\s*)+/i };
+/** The defaults of `WORK_IN_PROGRESS_PREFIXES`. */
+export const GITEA_DRAFT: DraftMarker = { prefix: "WIP: ", pattern: /^(?:(?:\[wip\]|wip:)\s*)+/i };
+
 /** A pull request as its host reports it. */
 export interface HostedPullRequest extends Omit<SessionPullRequest, "checks" | "commit"> {
   /** Null while the host has not determined it. */
@@ -31,4 +35,22 @@ export const MAX_PAGES = 20;
 /** Returns a check. Anybody who can report a check chooses its URL, so only that of a web page is kept. */
 export function toCheck(name: string, state: PullRequestCheck["state"], url: string | null | undefined): PullRequestCheck {
   return { name, state, ...(typeof url === "string" && /^https?:\/\//i.test(url) ? { url } : {}) };
+}
+
+/** The way in which a host marks drafts in their titles. */
+interface DraftMarker {
+  /** Prefix that the gateway writes. */
+  readonly prefix: string;
+  /** All prefixes that the host recognizes. */
+  readonly pattern: RegExp;
+}
+
+/** Returns the title to send. A prefix that the user has written stays, and makes the pull request a draft. */
+export function joinTitle({ prefix, pattern }: DraftMarker, { title, draft }: { title: string; draft: boolean }): string {
+  return draft && !pattern.test(title) ? prefix + title : title;
+}
+
+/** Splits a title that was received. */
+export function splitTitle({ pattern }: DraftMarker, title: string): { title: string; draft: boolean } {
+  return { title: title.replace(pattern, "") || title, draft: pattern.test(title) };
 }

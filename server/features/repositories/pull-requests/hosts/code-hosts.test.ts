@@ -4,13 +4,11 @@ import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import { outcomeOf, stub } from "../../../../core/request/testing/access-checks.ts";
 import { GitServer } from "../../../../test/fixtures/git-repository.ts";
 import type { Origin } from "../../origins/origin.ts";
-import { toCheck } from "./code-host.ts";
-import { CodeHosts } from "./code-hosts.ts";
-import { GITEA_DRAFT, GITLAB_DRAFT, joinTitle, splitTitle } from "./draft-title.ts";
+import { GITEA_DRAFT, GITLAB_DRAFT, joinTitle, splitTitle, toCheck } from "./code-host.ts";
+import { CodeHosts, githubApiOf, type KnownServer, serverOfRemote, splitLocation } from "./code-hosts.ts";
 import { GiteaHost } from "./gitea-host.ts";
 import { type AskGithub, GithubHost } from "./github-host.ts";
 import { GitlabHost } from "./gitlab-host.ts";
-import { githubApiOf, type KnownServer, serverOfRemote, splitLocation } from "./host-address.ts";
 import { HostApi } from "./host-api.ts";
 
 const PAGE = "https://git.example/page";

@@ -1,7 +1,6 @@
 import { z } from "zod";
 import type { PullRequestCheck } from "../../../../../generated/gateway/types.ts";
-import { type CodeHost, type HostedPullRequest, type PullRequestFields, toCheck } from "./code-host.ts";
-import { GITEA_DRAFT, joinTitle, splitTitle } from "./draft-title.ts";
+import { type CodeHost, GITEA_DRAFT, type HostedPullRequest, joinTitle, type PullRequestFields, splitTitle, toCheck } from "./code-host.ts";
 import type { HostApi } from "./host-api.ts";
 
 const BRANCH = z.object({ ref: z.string(), label: z.string(), sha: z.string(), repo_id: z.number() });

@@ -1,8 +1,15 @@
 import { z } from "zod";
 import type { PullRequestCheck } from "../../../../../generated/gateway/types.ts";
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
-import { type CodeHost, type HostedPullRequest, type PullRequestFields, toCheck } from "./code-host.ts";
-import { GITLAB_DRAFT, joinTitle, splitTitle } from "./draft-title.ts";
+import {
+  type CodeHost,
+  GITLAB_DRAFT,
+  type HostedPullRequest,
+  joinTitle,
+  type PullRequestFields,
+  splitTitle,
+  toCheck,
+} from "./code-host.ts";
 import type { HostApi } from "./host-api.ts";
 
 const PIPELINE = z.object({ id: z.int(), project_id: z.int(), sha: z.string(), ref: z.string(), status: z.string(), web_url: z.string() });

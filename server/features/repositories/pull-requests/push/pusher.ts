@@ -1,4 +1,4 @@
-import { resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import type { NewPush } from "../../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../../core/modules/module.ts";
@@ -7,8 +7,8 @@ import type { Layout } from "../../../../core/storage/layout.ts";
 import { isAncestor, isSessionCommit, resolveRevisions } from "../../../../sessions/changes/store-queries.ts";
 import type { CheckpointStore } from "../../../../sessions/git/checkpoint-store.ts";
 import type { Checkpoints } from "../../../../sessions/git/checkpoints.ts";
-import { Git, GitError } from "../../../../sessions/git/git.ts";
-import type { GitSandboxes } from "../../../../sessions/git/git-sandboxes.ts";
+import { configVariables, Git, GitError, NO_HOOKS } from "../../../../sessions/git/git.ts";
+import type { GitPlace, GitSandboxes } from "../../../../sessions/git/git-sandboxes.ts";
 import type { SessionRuntime } from "../../../../sessions/session-runtime.ts";
 import type { Origin } from "../../origins/origin.ts";
 import type { Remotes } from "../../origins/remotes.ts";
@@ -17,7 +17,6 @@ import { folderRemote, folderRemoteUrl } from "./folder-remote.ts";
 import { pushLfsContent } from "./lfs-push.ts";
 import { divergedBranch, type PushRemote, pushBranch, remoteBranches } from "./remote-branches.ts";
 import { checkSubmodules } from "./submodule-check.ts";
-import { updateTrackingBranch } from "./tracking-branch.ts";
 
 /** Maximum duration of a push, in ms. */
 const PUSH_MS = 3 * LIMITS.cloneTimeout;
@@ -166,4 +165,15 @@ async function checkBase({ store, branches, commit }: Attempt, base: string): Pr
   if (known === tip && (await isAncestor(store.git, commit, tip))) {
     throw new GatewayError("INVALID_STATE", `There is nothing to propose: ${base} contains the commit. Commit the changes first.`);
   }
+}
+
+/**
+ * Moves `origin/BRANCH` in a workspace, as its own `git push` would. Does nothing if the workspace lacks the commit or its repository.
+ *
+ * @throws GitError
+ */
+async function updateTrackingBranch({ sandbox, workspace }: GitPlace, branch: string, commit: string): Promise<void> {
+  const git = new Git(sandbox, workspace, { GIT_DIR: join(workspace, ".git"), GIT_ALLOW_PROTOCOL: "none", ...configVariables(NO_HOOKS) });
+  const args = ["update-ref", "--no-deref", "-m", "update by push", `refs/remotes/origin/${branch}`, commit];
+  await git.run(args, { signal: AbortSignal.timeout(LIMITS.checkpointTimeout) });
 }
