@@ -5,7 +5,7 @@ import { GatewayError, invalidField } from "../../core/request/gateway-error.ts"
 import { truncate } from "../../core/security/error-message.ts";
 import { permittedHost } from "../../core/security/restricted-fetch.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
-import { checkRepositoryFolder } from "./origins/folder-check.ts";
+import { checkRepositoryFolder } from "./folders/folder-check.ts";
 import { serverLocation, withoutEnding } from "./origins/git-address.ts";
 import type { RepositorySettings, RepositoryStore } from "./origins/repository-store.ts";
 

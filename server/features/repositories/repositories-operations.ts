@@ -17,7 +17,7 @@ import { reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import { MAX_NAMED_PATHS } from "../../sessions/changes/store-queries.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import type { Credentials } from "../credentials/credentials.ts";
-import { listUncommitted } from "./origins/folder-git.ts";
+import { listUncommitted } from "./folders/folder-git.ts";
 import { isSameRepository } from "./origins/git-address.ts";
 import { branchesOf } from "./origins/mirror-git.ts";
 import type { MirrorRemoval } from "./origins/mirror-removal.ts";

@@ -5,7 +5,7 @@ import { statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace
 import { readInside } from "../../../files/workspace/workspace-path.ts";
 import { ALTERNATES, alternatesLine } from "../../../sessions/git/checkpoint-store.ts";
 import { Git } from "../../../sessions/git/git.ts";
-import type { Author } from "../origins/user-git.ts";
+import type { Author } from "../folders/user-git.ts";
 
 /* The files of `.git` are written without git, which would run programs that an existing configuration names. */
 

@@ -7,7 +7,7 @@ import { ALTERNATES } from "../../../sessions/git/checkpoint-store.ts";
 import { copyObjects } from "../../../sessions/git/copy-objects.ts";
 import { Git, GitError, NO_HOOKS, OUTSIDE } from "../../../sessions/git/git.ts";
 import { joined } from "../../../sessions/git/work-tree.ts";
-import { folderGit } from "../origins/folder-git.ts";
+import { folderGit } from "../folders/folder-git.ts";
 import { borrowObjects, borrows, refsOf, writeRefs } from "./clone-config.ts";
 import { textOrNull } from "./git-data.ts";
 import type { readUncommitted } from "./uncommitted.ts";

@@ -5,7 +5,7 @@ import { excludeFiles } from "../../../files/workspace/git-exclusions.ts";
 import { IgnoreRules } from "../../../files/workspace/ignore-rules.ts";
 import { PERMISSIONS, statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside, withEntry } from "../../../files/workspace/workspace-path.ts";
-import { folderGit } from "../origins/folder-git.ts";
+import { folderGit } from "../folders/folder-git.ts";
 import { abbreviatedPaths, splitRecords } from "./git-data.ts";
 
 /**

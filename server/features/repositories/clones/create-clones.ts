@@ -2,7 +2,7 @@ import type { Module, ModuleContext } from "../../../core/modules/module.ts";
 import { isResponsible } from "../../../core/util/responsible.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import { tenantsUsingRepository } from "../../../sessions/session-store.ts";
-import { readOnlyGit } from "../origins/push-guard.ts";
+import { readOnlyGit } from "../origins/proxy/push-guard.ts";
 import { CloneQueue } from "./clone-queue.ts";
 import { SessionClones, type SessionClonesOptions } from "./session-clones.ts";
 import { SetupCommands } from "./setup-commands.ts";

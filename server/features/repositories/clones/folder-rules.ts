@@ -4,7 +4,7 @@ import { join, resolve } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { prependExclusions } from "../../../files/workspace/git-exclusions.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
-import { folderHooksPath, userGit } from "../origins/user-git.ts";
+import { folderHooksPath, userGit } from "../folders/user-git.ts";
 import { addSections, readConfig } from "./clone-config.ts";
 import { textOrNull } from "./git-data.ts";
 

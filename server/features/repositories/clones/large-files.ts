@@ -2,7 +2,7 @@ import { join, resolve } from "node:path";
 import { copyToWorkspace, statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { gitFailure } from "../../../sessions/git/git.ts";
 import { LARGE_FILES_MARK } from "../../../sessions/git/work-tree.ts";
-import { folderGit } from "../origins/folder-git.ts";
+import { folderGit } from "../folders/folder-git.ts";
 import { type CloneTarget, dissociate, gitIn, isProxied } from "./clone.ts";
 import { addSections } from "./clone-config.ts";
 import { abbreviatedPaths, splitRecords, textOrNull } from "./git-data.ts";

@@ -4,7 +4,7 @@ import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { SessionSource, SourceReference } from "../../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { Git, GitError } from "../../../sessions/git/git.ts";
-import { folderGit } from "../origins/folder-git.ts";
+import { folderGit } from "../folders/folder-git.ts";
 import type { Mirrors } from "../origins/mirrors.ts";
 import type { Origin } from "../origins/origin.ts";
 import type { Origins } from "../origins/origins.ts";

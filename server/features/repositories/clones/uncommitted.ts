@@ -8,7 +8,7 @@ import { nullIfAbsent, readIfExists } from "../../../core/util/missing-files.ts"
 import { replaceFile } from "../../../core/util/replace-file.ts";
 import { expectSuccess, type Git, GitError } from "../../../sessions/git/git.ts";
 import { fields, joined, toText } from "../../../sessions/git/work-tree.ts";
-import { folderGit } from "../origins/folder-git.ts";
+import { folderGit } from "../folders/folder-git.ts";
 import { abbreviatedPaths, textOrNull } from "./git-data.ts";
 
 /** State of a user's folder at the creation of a session. Its new objects are in a pack beside it. */

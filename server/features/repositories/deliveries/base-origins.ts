@@ -1,9 +1,9 @@
 import { projectOf } from "../../../files/workspace/project-folder.ts";
 import type { BaseOrigins } from "../../../sessions/changes/branch-bases.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
+import { folderHooksPath } from "../folders/user-git.ts";
 import type { Mirrors } from "../origins/mirrors.ts";
 import type { Origins } from "../origins/origins.ts";
-import { folderHooksPath } from "../origins/user-git.ts";
 
 type FolderReader = (folder: string, branch: string, store: string, commit: string) => ReturnType<BaseOrigins["unpushed"]>;
 

@@ -9,7 +9,7 @@ import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts"
 import type { Checkpoints } from "../../../sessions/git/checkpoints.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionRuntime } from "../../../sessions/session-runtime.ts";
-import type { Author } from "../origins/user-git.ts";
+import type { Author } from "../folders/user-git.ts";
 import { deliverApply } from "./deliver-apply.ts";
 import { deliverBranch } from "./deliver-branch.ts";
 import { deliverMerge } from "./deliver-merge.ts";

@@ -7,8 +7,8 @@ import { CheckpointHistory } from "../../../sessions/changes/checkpoint-history.
 import { expectCloned, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
+import { type Author, folderAuthor } from "../folders/user-git.ts";
 import type { Origins } from "../origins/origins.ts";
-import { type Author, folderAuthor } from "../origins/user-git.ts";
 import { CommitDelivery } from "./commit-delivery.ts";
 import { Committer } from "./committer.ts";
 

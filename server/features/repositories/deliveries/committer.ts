@@ -14,7 +14,7 @@ import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts"
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import { abbreviatedPaths } from "../clones/git-data.ts";
-import type { Author } from "../origins/user-git.ts";
+import type { Author } from "../folders/user-git.ts";
 import { overlayTree } from "./trees.ts";
 import { commitInWorkspace, type PlannedCommit } from "./workspace-commit.ts";
 

@@ -5,7 +5,7 @@ import { changedPaths, SUBMODULE, type TreeChange, type TreeFile } from "../../.
 import { EMPTY_TREE } from "../../../sessions/git/checkpoint.ts";
 import { configVariables, expectSuccess, type Git } from "../../../sessions/git/git.ts";
 import { joinRecords } from "../../../sessions/git/git-text.ts";
-import { NO_PROGRAMS } from "../origins/user-git.ts";
+import { NO_PROGRAMS } from "../folders/user-git.ts";
 import { FolderFiles } from "./folder-files.ts";
 import { copyLfsContent } from "./lfs-objects.ts";
 import { expectNoNewFilters } from "./new-filters.ts";

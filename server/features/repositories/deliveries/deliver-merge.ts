@@ -6,7 +6,7 @@ import { changedPaths, type TreeChange } from "../../../sessions/changes/tree-di
 import { EMPTY_TREE } from "../../../sessions/git/checkpoint.ts";
 import { configVariables } from "../../../sessions/git/git.ts";
 import { decodePath, splitBytes } from "../../../sessions/git/git-text.ts";
-import { NO_PROGRAMS } from "../origins/user-git.ts";
+import { NO_PROGRAMS } from "../folders/user-git.ts";
 import { FolderFiles } from "./folder-files.ts";
 import { copyLfsContent } from "./lfs-objects.ts";
 import { expectNoNewFilters } from "./new-filters.ts";

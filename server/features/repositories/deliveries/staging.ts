@@ -5,7 +5,7 @@ import { removeTree } from "../../../core/storage/remove-tree.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
 import { outputOf } from "../../../sessions/changes/tree-diff.ts";
 import { Git } from "../../../sessions/git/git.ts";
-import { type Author, authorVariables, userGit } from "../origins/user-git.ts";
+import { type Author, authorVariables, userGit } from "../folders/user-git.ts";
 
 /** A user's folder, and a temporary repository in which a delivery is prepared without changing the folder. */
 export interface Staging {

@@ -7,7 +7,7 @@ import { resolveRevisions } from "../../../sessions/changes/store-queries.ts";
 import { copyObjects } from "../../../sessions/git/copy-objects.ts";
 import { configVariables, Git } from "../../../sessions/git/git.ts";
 import type { GitPlace } from "../../../sessions/git/git-sandboxes.ts";
-import { type Author, authorVariables, NO_PROGRAMS } from "../origins/user-git.ts";
+import { type Author, authorVariables, NO_PROGRAMS } from "../folders/user-git.ts";
 
 /** A commit whose trees are in the session's store. */
 export interface PlannedCommit {

@@ -12,7 +12,7 @@ import {
   serverLocation,
   urlAtServer,
 } from "./git-address.ts";
-import { readOnlyGit } from "./push-guard.ts";
+import { readOnlyGit } from "./proxy/push-guard.ts";
 
 const PROXY = "http://127.0.0.1:4000/git/key";
 

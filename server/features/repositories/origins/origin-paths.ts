@@ -1,6 +1,6 @@
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { Git, GitError } from "../../../sessions/git/git.ts";
-import { folderGit } from "./folder-git.ts";
+import { folderGit } from "../folders/folder-git.ts";
 import type { Origin } from "./origin.ts";
 
 /** Time after which a listing is given up, in ms. */

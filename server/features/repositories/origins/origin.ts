@@ -1,5 +1,5 @@
 import type { NewRepository } from "../../../../generated/gateway/types.ts";
-import type { ProxyAccess } from "./git-proxy.ts";
+import type { ProxyAccess } from "./proxy/git-proxy.ts";
 
 /** The folder or server that a repository comes from: a registered repository, or one of the tenant's GitHub integration. */
 export interface Origin {

@@ -12,14 +12,14 @@ import { createRepository } from "../../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { NotInstalledError } from "../../integrations/github/app/app-errors.ts";
 import { sh } from "../deliveries/testing/test-review.ts";
-import { checkRepositoryFolder } from "./folder-check.ts";
-import { listUncommitted } from "./folder-git.ts";
+import { checkRepositoryFolder } from "../folders/folder-check.ts";
+import { listUncommitted } from "../folders/folder-git.ts";
+import { folderAuthor, folderHooksPath } from "../folders/user-git.ts";
 import type { Origin } from "./origin.ts";
 import { committedPaths } from "./origin-paths.ts";
 import { Origins } from "./origins.ts";
 import { type RepositoryFields, RepositoryStore } from "./repository-store.ts";
 import { recordPush } from "./session-pushes.ts";
-import { folderAuthor, folderHooksPath } from "./user-git.ts";
 
 const REGISTRY = { kind: "registry", tenantId: "acme" } as const;
 const repository = (id: string): RepositoryFields => ({

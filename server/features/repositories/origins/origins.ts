@@ -10,7 +10,7 @@ import { NotInstalledError } from "../../integrations/github/app/app-errors.ts";
 import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
 import type { RejectedGitRequest } from "../../integrations/github/github-login.ts";
 import type { FolderAccess } from "../folders/folder-access.ts";
-import { checkRepositoryFolder } from "./folder-check.ts";
+import { checkRepositoryFolder } from "../folders/folder-check.ts";
 import { cloneUrl, gitHostOf, repositoryAt } from "./git-address.ts";
 import { urlsOf } from "./mirror-git.ts";
 import type { Origin } from "./origin.ts";

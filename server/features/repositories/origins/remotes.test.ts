@@ -12,9 +12,9 @@ import { restrictedRequest } from "../../../core/security/restricted-fetch.ts";
 import { SerialQueue } from "../../../core/util/serial-queue.ts";
 import { commitFiles, createRepository, GitServer, git } from "../../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import { GitProxy } from "./git-proxy.ts";
 import { Mirrors } from "./mirrors.ts";
 import type { Origin, Remote } from "./origin.ts";
+import { GitProxy } from "./proxy/git-proxy.ts";
 import { Remotes } from "./remotes.ts";
 
 const TOKEN = "token-of-the-tenant";

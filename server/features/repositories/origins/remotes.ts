@@ -5,13 +5,13 @@ import type { OpenRequest } from "../../../../packages/network/fetch.ts";
 import { Git, GitError } from "../../../sessions/git/git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { basicAuthorization, gitEnvironment, isSameRepository, withoutEnding } from "./git-address.ts";
-import { type GitProxy, gitErrorMessage } from "./git-proxy.ts";
-import { type GitRequest, isPush, Rejection } from "./git-request.ts";
 import type { Origin, Remote } from "./origin.ts";
 import type { Origins } from "./origins.ts";
-import { type PushGuardOptions, pushGuard } from "./push-guard.ts";
-import { packetLine } from "./ref-updates.ts";
-import { ServerRelay, type Target } from "./server-relay.ts";
+import { type GitProxy, gitErrorMessage } from "./proxy/git-proxy.ts";
+import { type GitRequest, isPush, Rejection } from "./proxy/git-request.ts";
+import { type PushGuardOptions, pushGuard } from "./proxy/push-guard.ts";
+import { packetLine } from "./proxy/ref-updates.ts";
+import { ServerRelay, type Target } from "./proxy/server-relay.ts";
 import type { BranchHolder } from "./session-branches.ts";
 
 export interface RemotesOptions extends PushGuardOptions {

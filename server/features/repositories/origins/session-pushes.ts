@@ -6,7 +6,7 @@ import { parsedJson } from "../../../core/util/parsed-json.ts";
 import { replaceFile } from "../../../core/util/replace-file.ts";
 import { SerialQueue } from "../../../core/util/serial-queue.ts";
 import { readHead } from "../../../sessions/git/read-head.ts";
-import type { RefUpdate } from "./ref-updates.ts";
+import type { RefUpdate } from "./proxy/ref-updates.ts";
 
 /** Time for which a push is kept, in ms. GitHub can deliver its webhook again for 3 days. */
 const PUSH_KEPT_MS = 4 * 86_400_000;

@@ -4,7 +4,7 @@ import { expect } from "vitest";
 import type { ChangedFilePage, ProblemDetails, SourceReference } from "../../../../../generated/gateway/types.ts";
 import { registerRepository } from "../../../../test/fixtures/git-repository.ts";
 import { startClones } from "../../clones/testing/test-clones.ts";
-import { authorVariables } from "../../origins/user-git.ts";
+import { authorVariables } from "../../folders/user-git.ts";
 
 const USER = { ...authorVariables({ name: "Ada", email: "ada@example.com" }), GIT_CONFIG_GLOBAL: "/dev/null", GIT_CONFIG_NOSYSTEM: "1" };
 

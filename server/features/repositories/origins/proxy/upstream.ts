@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { pipeline } from "node:stream/promises";
-import type { OpenRequest } from "../../../../packages/network/fetch.ts";
+import type { OpenRequest } from "../../../../../packages/network/fetch.ts";
 import type { GitRequest } from "./git-request.ts";
 
 /** A request to the server of a repository. */

@@ -1,10 +1,10 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { HostNotPermittedError } from "../../../core/security/restricted-fetch.ts";
-import { GitError } from "../../../sessions/git/git.ts";
-import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { GatewayError } from "../../../../core/request/gateway-error.ts";
+import { HostNotPermittedError } from "../../../../core/security/restricted-fetch.ts";
+import { GitError } from "../../../../sessions/git/git.ts";
+import { temporaryFolder } from "../../../../test/fixtures/temporary-folder.ts";
 import { GitProxy, type Grant } from "./git-proxy.ts";
 
 async function prepared() {

@@ -2,14 +2,14 @@ import { createHmac } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { safeMessage } from "../../../core/security/error-message.ts";
-import { newToken } from "../../../core/security/random-token.ts";
-import { HostNotPermittedError } from "../../../core/security/restricted-fetch.ts";
-import { readIfExists } from "../../../core/util/missing-files.ts";
-import { parsedJson } from "../../../core/util/parsed-json.ts";
-import { replaceFile } from "../../../core/util/replace-file.ts";
-import { GitError } from "../../../sessions/git/git.ts";
+import { GatewayError } from "../../../../core/request/gateway-error.ts";
+import { safeMessage } from "../../../../core/security/error-message.ts";
+import { newToken } from "../../../../core/security/random-token.ts";
+import { HostNotPermittedError } from "../../../../core/security/restricted-fetch.ts";
+import { readIfExists } from "../../../../core/util/missing-files.ts";
+import { parsedJson } from "../../../../core/util/parsed-json.ts";
+import { replaceFile } from "../../../../core/util/replace-file.ts";
+import { GitError } from "../../../../sessions/git/git.ts";
 import { classifyRequest, type GitRequest, Rejection } from "./git-request.ts";
 
 /** Access to the proxy for one holder. */

@@ -1,9 +1,9 @@
-import type { ProvisionSource } from "../../../sessions/agent/provisions.ts";
-import { configVariables } from "../../../sessions/git/git.ts";
+import type { ProvisionSource } from "../../../../sessions/agent/provisions.ts";
+import { configVariables } from "../../../../sessions/git/git.ts";
+import { type BranchHolder, type BranchSources, mayPushTo, ownBranchOf, type SessionBranches } from "../session-branches.ts";
+import type { FailedPushes } from "../session-pushes.ts";
 import { BRANCHES, isDeletion, type PushCommands, parsePushReport, type RefUpdate } from "./ref-updates.ts";
 import type { PushHooks } from "./server-relay.ts";
-import { type BranchHolder, type BranchSources, mayPushTo, ownBranchOf, type SessionBranches } from "./session-branches.ts";
-import type { FailedPushes } from "./session-pushes.ts";
 
 /** Git takes this for a transport, and names it when it does not find it. */
 const READ_ONLY_TRANSPORT = "this-session-is-read-only::";

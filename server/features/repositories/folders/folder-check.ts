@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { readIfExists } from "../../../core/util/missing-files.ts";
 import { Git, gitFailure } from "../../../sessions/git/git.ts";
-import type { FolderAccess } from "../folders/folder-access.ts";
+import type { FolderAccess } from "./folder-access.ts";
 
 const FACTS = ["--is-shallow-repository", "--show-object-format", "--is-inside-work-tree", "--git-dir", "--git-common-dir"];
 
