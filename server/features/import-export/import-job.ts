@@ -144,7 +144,7 @@ async function importPart(part: ArchivePart, context: ImportContext, items: Impo
       }
       tally.count(name, write !== null || wasBegun ? "done" : "existing");
     } catch (error) {
-      tally.fail(name, at, rejectionOf(error));
+      tally.fail(name, at, rejectionReason(error));
     }
   }
 }
@@ -156,7 +156,7 @@ async function checkStillAllowed({ signal, members, tenantId, by }: ImportContex
 }
 
 /** Returns the reason for which an item was rejected. Throws errors again that another attempt may not meet. */
-function rejectionOf(error: unknown): string {
+function rejectionReason(error: unknown): string {
   if (error instanceof TransferError) return error.message;
   if (!(error instanceof GatewayError) || (ERROR_CODES[error.code].status >= 500 && error.code !== "QUOTA_EXCEEDED")) throw error;
   const [detail] = error.data.details ?? [];

@@ -4,11 +4,11 @@ import type { ArchiveImport, ImportRequest } from "./archive/archive-import.ts";
 import { type ArchiveThreadOptions, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
 import { Tally } from "./tally.ts";
 
-type Thread = ThreadCall<ArchiveImport>;
-type Work = (thread: Thread) => Promise<void>;
+type ImportThread = ThreadCall<ArchiveImport>;
+type HelperWork = (thread: ImportThread) => Promise<void>;
 
 /** Runs a function with the second thread of an import, which has opened the file. */
-export type WithHelper = (work: Work) => Promise<void>;
+export type WithHelper = (work: HelperWork) => Promise<void>;
 
 /** Size of a file from which the second thread starts together with the first, although it may not be needed. */
 export const EARLY_HELPER_BYTES = 4 * 1024 * 1024;
@@ -17,10 +17,10 @@ export const EARLY_HELPER_BYTES = 4 * 1024 * 1024;
 export async function withImportThreads<Result>(
   request: ImportRequest,
   options: ArchiveThreadOptions,
-  use: (call: Thread, withHelper: WithHelper) => Promise<Result>,
+  use: (call: ImportThread, withHelper: WithHelper) => Promise<Result>,
 ): Promise<Result> {
   const tally = new Tally();
-  const help = async (helper: Thread, work: Work) => {
+  const help = async (helper: ImportThread, work: HelperWork) => {
     await helper("giveWay");
     await helper("open");
     // The first thread has reported the problems of the archive as a whole.
@@ -28,7 +28,7 @@ export async function withImportThreads<Result>(
     await work(helper);
     options.tally.add(tally.take());
   };
-  const withSecond = <Value>(run: (helper: Thread) => Promise<Value>) =>
+  const withSecond = <Value>(run: (helper: ImportThread) => Promise<Value>) =>
     withArchiveThread<ArchiveImport, Value>(request, { ...options, tally }, run);
   const startsEarly = availableParallelism() > 1 && (await stat(request.path)).size >= EARLY_HELPER_BYTES;
   return withArchiveThread<ArchiveImport, Result>(request, options, (call) => {

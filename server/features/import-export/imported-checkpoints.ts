@@ -8,7 +8,7 @@ import { GitError } from "../../sessions/git/git.ts";
 import { isSessionBranch, sessionBranch } from "../../sessions/git/session-branch.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import { sessionEntries, waitingPack } from "./archive/archive-format.ts";
-import { hasRoom } from "./archive/disk-room.ts";
+import { hasDiskSpace } from "./archive/disk-room.ts";
 import type { ReadSession } from "./archive/session-source.ts";
 import type { ImportContext } from "./parts/archive-part.ts";
 import type { TransferRun } from "./transfer-services.ts";
@@ -81,7 +81,7 @@ async function unpack(record: SessionRecord, { ids, current, base }: ArchivedChe
     if (ids.includes(current) && !fitting.includes(current)) throw new GitError(`Its checkpoint exceeds ${maximumOf(run)}.`);
     const checkpoint = await store.read(current);
     if (checkpoint === null) throw new GitError("The archive lacks its current checkpoint.");
-    if (!sizesOf(ids.indexOf(current)).every(({ bytes }) => hasRoom(storage.layout.files, bytes))) {
+    if (!sizesOf(ids.indexOf(current)).every(({ bytes }) => hasDiskSpace(storage.layout.files, bytes))) {
       throw new GitError("The disk has no room for its checkpoint.");
     }
     await git.checkpoints.restore(tenantId, record, current, signal);

@@ -12,10 +12,10 @@ export function matchingRepository<Repository extends Pick<RepositoryFields, "ki
   const path = withSlashes(folder).split("/.claude/worktrees/", 1)[0] ?? "";
   const around = all.filter(({ kind, location }) => kind === "folder" && `${path}/`.startsWith(`${withSlashes(location)}/`));
   const [innermost] = around.sort((a, b) => b.location.length - a.location.length);
-  const atRemote = all.find(({ location }) => addressOf(location) === addressOf(remote));
+  const atRemote = all.find(({ location }) => hostAndPath(location) === hostAndPath(remote));
   // A server other than the remote has another repository, whatever its name.
   const candidates = all.filter(({ kind }) => remote === "" || kind === "folder");
-  const named = candidates.filter(({ name, location }) => [name, location].map(lastName).includes(lastName(path)));
+  const named = candidates.filter(({ name, location }) => [name, location].map(lastSegment).includes(lastSegment(path)));
   return innermost ?? atRemote ?? (named.length === 1 ? named[0] : undefined);
 }
 
@@ -24,7 +24,7 @@ function withSlashes(path: string): string {
 }
 
 /** Reduces a URL for HTTPS or SSH to its host and path. */
-function addressOf(url: string): string {
+function hostAndPath(url: string): string {
   return url
     .toLowerCase()
     .replace(/^(\w+:\/\/)?([^@/]*@)?/, "")
@@ -32,6 +32,6 @@ function addressOf(url: string): string {
     .replace(/(\.git)?\/?$/, "");
 }
 
-function lastName(location: string): string | undefined {
-  return addressOf(withSlashes(location)).split("/").at(-1);
+function lastSegment(location: string): string | undefined {
+  return hostAndPath(withSlashes(location)).split("/").at(-1);
 }

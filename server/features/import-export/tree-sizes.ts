@@ -7,9 +7,9 @@ export interface TreeSize {
   readonly bytes: number;
 }
 
-const ID_BYTES = 20;
+const OBJECT_ID_BYTES = 20;
 /** Depth of folders from which a tree counts as infinite. */
-const MAX_DEPTH = 1000;
+const MAX_TREE_DEPTH = 1000;
 
 /**
  * Returns the size of the tree of each revision; zero for one that does not exist. Reads each tree once, however often it is contained: a
@@ -35,7 +35,7 @@ export async function treeSizes(git: Git, revisions: readonly string[], signal: 
   const sizeOf = (id: string, depth: number): TreeSize => {
     const known = sizes.get(id);
     if (known !== undefined) return known;
-    if (depth === MAX_DEPTH) return { entries: Number.POSITIVE_INFINITY, bytes: 0 };
+    if (depth === MAX_TREE_DEPTH) return { entries: Number.POSITIVE_INFINITY, bytes: 0 };
     const size = { entries: 0, bytes: 0 };
     for (const child of childrenOf(trees.get(id) ?? Buffer.alloc(0))) {
       const { entries, bytes } = sizeOf(child, depth + 1);
@@ -62,6 +62,6 @@ function splitObjects(output: Buffer): Map<string, Buffer> {
 
 /** Yields the IDs of the entries of a tree. Each follows the NUL that ends its name. */
 function* childrenOf(tree: Buffer): Generator<string> {
-  for (let end = tree.indexOf(0); end >= 0; end = tree.indexOf(0, end + 1 + ID_BYTES))
-    yield tree.toString("hex", end + 1, end + 1 + ID_BYTES);
+  for (let end = tree.indexOf(0); end >= 0; end = tree.indexOf(0, end + 1 + OBJECT_ID_BYTES))
+    yield tree.toString("hex", end + 1, end + 1 + OBJECT_ID_BYTES);
 }

@@ -11,7 +11,7 @@ import { Tally } from "../tally.ts";
 import { archiveOf } from "../testing/archives.ts";
 import { ARCHIVE_LIMITS, pathDefect } from "./archive-format.ts";
 import { checkedJson } from "./checked-json.ts";
-import { hasRoom } from "./disk-room.ts";
+import { hasDiskSpace } from "./disk-room.ts";
 import { ListedEntries } from "./listed-entries.ts";
 import { buildLog } from "./session-builder.ts";
 import { type ZipEntry, ZipReader } from "./zip-reader.ts";
@@ -39,7 +39,7 @@ test("paths have a limited depth, and the folders of an archive a limited number
   expect(() => entries.makeFolder(join(folder, "e"))).toThrow("more than 4 folders");
   job.abort();
   expect(() => entries.makeFolder(join(folder, "e"))).toThrow("aborted");
-  expect(hasRoom(folder, Number.MAX_SAFE_INTEGER)).toBe(false);
+  expect(hasDiskSpace(folder, Number.MAX_SAFE_INTEGER)).toBe(false);
 });
 
 test("a turn with endlessly many open tool calls costs its session", async () => {

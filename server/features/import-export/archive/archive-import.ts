@@ -13,7 +13,7 @@ import { type ListName, listEntry, MANIFEST, roomEventsEntry } from "./archive-f
 import { checkedJson } from "./checked-json.ts";
 import type { ConversationImport } from "./conversations/conversation-import.ts";
 import { type ExportFile, hasConversations, NestedArchives } from "./conversations/nested-archives.ts";
-import { hasRoom } from "./disk-room.ts";
+import { hasDiskSpace } from "./disk-room.ts";
 import { eachLine, readFilePieces } from "./file-pieces.ts";
 import { ListedEntries } from "./listed-entries.ts";
 import { roomEventReader } from "./room-events.ts";
@@ -83,7 +83,7 @@ export class ArchiveImport {
     const { path, name } = this.#request;
     if (isZip(path)) await this.#openZip();
     else await this.#openFile({ name, size: statSync(path).size, read: () => readFilePieces(path) });
-    if (!hasRoom(this.#context.staging.files, this.#bytes)) {
+    if (!hasDiskSpace(this.#context.staging.files, this.#bytes)) {
       throw new TransferError(`The gateway has no disk space for the ${this.#bytes} bytes of the file. Ask its operator to free some.`);
     }
     return this.#sessions;
@@ -137,14 +137,14 @@ export class ArchiveImport {
       if (hasMoreValues(texts, limits.archiveJsonValues))
         throw new TransferError(`The list has more than ${limits.archiveJsonValues} values.`);
     } catch (error) {
-      tally.error({ entry }, messageOf(error));
+      tally.error({ entry }, transferErrorMessage(error));
       return [];
     }
     return lines.flatMap(([text, position]) => {
       try {
         return [{ item: read(text), position }];
       } catch (error) {
-        reject({ entry, position }, messageOf(error));
+        reject({ entry, position }, transferErrorMessage(error));
         return [];
       }
     });
@@ -156,7 +156,7 @@ export class ArchiveImport {
       if ((this.#entries?.find(name)?.size ?? 0) > maxBytes) throw new TransferError(`It exceeds the maximum size of ${maxBytes} bytes.`);
       await this.#entries?.extract(name, path, hash);
     } catch (error) {
-      throw new TransferError(`${name} cannot be used. ${messageOf(error)}`);
+      throw new TransferError(`${name} cannot be used. ${transferErrorMessage(error)}`);
     }
   }
 
@@ -250,7 +250,7 @@ function isZip(path: string): boolean {
 }
 
 /** Returns the message of a `TransferError`, and throws other errors again. */
-function messageOf(error: unknown): string {
+function transferErrorMessage(error: unknown): string {
   if (error instanceof TransferError) return error.message;
   throw error;
 }

@@ -81,7 +81,7 @@ export async function withArchiveThread<Target, Result>(
     return value;
   };
   const { port1: answers, port2: questions } = new MessageChannel();
-  answers.on("message", async (question: IdQuestion) => answers.postMessage(await answerOf(storage, question)));
+  answers.on("message", async (question: IdQuestion) => answers.postMessage(await answerIdQuestion(storage, question)));
   signal.addEventListener("abort", abort);
   try {
     // The function runs while the thread starts. Its first call reports a failure.
@@ -99,7 +99,7 @@ export async function withArchiveThread<Target, Result>(
   }
 }
 
-function answerOf(storage: Storage, question: IdQuestion): Promise<IdAnswer> {
+function answerIdQuestion(storage: Storage, question: IdQuestion): Promise<IdAnswer> {
   return usedSessionIds(storage, question).catch((error: unknown) => {
     const { failure, message } = toStorageError(error);
     return { failure, message };

@@ -8,7 +8,7 @@ import { Tally } from "../tally.ts";
 import { TransferError } from "../transfer-error.ts";
 import type { IdQuestion } from "../used-session-ids.ts";
 import type { IdAnswer, Outcome, ThreadStart } from "./archive-thread.ts";
-import { hasRoom } from "./disk-room.ts";
+import { hasDiskSpace } from "./disk-room.ts";
 
 /* Thread that writes or reads one archive. It handles one call at a time. */
 
@@ -25,7 +25,8 @@ async function start({ work, limits, aborted, questions }: ThreadStart): Promise
     if (Atomics.load(aborted, 0) !== 0) throw new Error("The job was aborted.");
     if (performance.now() - checkedAt < DISK_CHECK_MS) return;
     checkedAt = performance.now();
-    if (!hasRoom(layout.files) || (layout.hasCopies && !hasRoom(layout.root))) throw new StorageError("full", "The disk is almost full.");
+    if (!hasDiskSpace(layout.files) || (layout.hasCopies && !hasDiskSpace(layout.root)))
+      throw new StorageError("full", "The disk is almost full.");
   };
   const usedIds = async (question: IdQuestion) => {
     questions.postMessage(question);

@@ -62,7 +62,7 @@ export class ListedEntries {
   static async open(zip: ZipReader, manifest: ZipEntry, context: ThreadContext): Promise<ListedEntries> {
     const { archiveEntries } = context.limits;
     try {
-      const text = manifest.size > MANIFEST_BYTES ? null : await textOf(zip.read(manifest));
+      const text = manifest.size > MANIFEST_BYTES ? null : await readText(zip.read(manifest));
       const parsed = checkedJson<ArchiveManifest>(text, validators.ArchiveManifest);
       if (parsed.version > ARCHIVE_VERSION) throw new TransferError(`The archive has version ${parsed.version}. Update this gateway.`);
       if (parsed.entries.length > archiveEntries) throw new TransferError(`It lists more than ${archiveEntries} entries.`);
@@ -117,7 +117,7 @@ export class ListedEntries {
 
   /** Reads an entry of at most `archiveJsonBytes`; null if it is larger, or not UTF-8. @throws TransferError like `read` */
   async text(name: string): Promise<string | null> {
-    return (this.#listed.get(name)?.size ?? 0) > this.#context.limits.archiveJsonBytes ? null : textOf(this.read(name));
+    return (this.#listed.get(name)?.size ?? 0) > this.#context.limits.archiveJsonBytes ? null : readText(this.read(name));
   }
 
   /**
@@ -174,6 +174,6 @@ function withValidName<Result>(create: () => Result): Result {
   }
 }
 
-async function textOf(pieces: AsyncIterable<Buffer>): Promise<string | null> {
+async function readText(pieces: AsyncIterable<Buffer>): Promise<string | null> {
   return tryDecode(Buffer.concat(await Array.fromAsync(pieces)), "utf-8");
 }

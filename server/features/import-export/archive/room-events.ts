@@ -7,7 +7,7 @@ import { checkedJson } from "./checked-json.ts";
 import type { ImportRules } from "./session-source.ts";
 
 /** Highest number of an imported event. It leaves the room enough numbers for its own. */
-const LAST_SEQ = 2 ** 48;
+const MAX_ROOM_EVENT_SEQ = 2 ** 48;
 
 /** Returns a function that checks the lines of a room's history in their order, and converts each to the form of the log. */
 export function roomEventReader(roomId: string, { keepsAuthors, userId, now }: ImportRules): (text: string | null) => string {
@@ -16,7 +16,8 @@ export function roomEventReader(roomId: string, { keepsAuthors, userId, now }: I
   return (text) => {
     const event = checkedJson<RoomEvent>(text, validators.RoomEvent);
     if (event.roomId !== roomId) throw new TransferError("The event belongs to another room.");
-    if (event.seq <= lastSeq || event.seq > LAST_SEQ) throw new TransferError(`The event has the number ${event.seq} after ${lastSeq}.`);
+    if (event.seq <= lastSeq || event.seq > MAX_ROOM_EVENT_SEQ)
+      throw new TransferError(`The event has the number ${event.seq} after ${lastSeq}.`);
     const data = JSON.stringify(event.data ?? null);
     const meta = event.meta === undefined ? undefined : JSON.stringify(event.meta);
     if (Buffer.byteLength(data) > DATA_BYTES || Buffer.byteLength(meta ?? "") > META_BYTES) {

@@ -18,7 +18,7 @@ export const files: ArchivePart<"files"> = {
     const added = new Map<string, boolean>();
     for (const { file } of found.reverse()) {
       const { id, name, mimeType, hash, createdBy, createdAt } = file;
-      const entry = entryOf(hash);
+      const entry = entryName(hash);
       const add = (path: string) => call("addFile", entry, path);
       if (!added.has(hash)) added.set(hash, await uploads.withLocalFile(tenantId, file, add).catch(falseIfMissing));
       if (added.get(hash)) items.push({ id, name, mimeType, hash, createdBy, createdAt });
@@ -33,7 +33,7 @@ export const files: ArchivePart<"files"> = {
     const { quotaBytes, totalBytes } = await uploads.usage(tenantId);
     let room = quotaBytes - totalBytes;
     return async ({ id: given, name, mimeType, hash, createdBy, createdAt }) => {
-      knownEntries.push(entryOf(hash));
+      knownEntries.push(entryName(hash));
       requirePermission(membership, "file:write");
       let id = canonicalId(given);
       // A deleted file keeps its ID for some days.
@@ -41,7 +41,7 @@ export const files: ArchivePart<"files"> = {
         if ((await uploads.find(tenantId, id, fileReader(membership)))?.hash === hash) return null;
         id = derivedId(id);
       }
-      const path = await extract(entryOf(hash), { hash, maxBytes: LIMITS.uploadBytes });
+      const path = await extract(entryName(hash), { hash, maxBytes: LIMITS.uploadBytes });
       const { size } = await stat(path);
       if (size > room) throw new TransferError(`The file "${name}" exceeds the tenant's quota of ${quotaBytes} bytes.`);
       room -= size;
@@ -51,7 +51,7 @@ export const files: ArchivePart<"files"> = {
   },
 };
 
-function entryOf(hash: string): string {
+function entryName(hash: string): string {
   return `files/${hash}`;
 }
 

@@ -19,8 +19,8 @@ export const skills: ArchivePart<"skills"> = {
     for (const skill of await allSkills(context)) {
       const { id, name, enabled, createdBy, warnings } = skill;
       const item = { id, name, enabled, createdBy, ...(warnings === undefined ? {} : { warnings }) };
-      if (await call("addFile", entryOf(id), context.skills.archiveOf(tenantId, skill))) items.push(item);
-      else tally.fail("skills", { entry: entryOf(id) }, `The files of the skill "${name}" are missing.`);
+      if (await call("addFile", entryName(id), context.skills.archiveOf(tenantId, skill))) items.push(item);
+      else tally.fail("skills", { entry: entryName(id) }, `The files of the skill "${name}" are missing.`);
     }
     return items;
   },
@@ -33,14 +33,14 @@ export const skills: ArchivePart<"skills"> = {
     const change = { tenantId, actor: storeActor(membership) };
     return async (item, { warn, wasBegun }) => {
       const id = canonicalId(item.id);
-      knownEntries.push(entryOf(id));
+      knownEntries.push(entryName(id));
       requirePermission(membership, "skill:write");
       const enable = async () => {
         if (item.enabled && membership.may("skill:manage")) await context.skills.enable(change, id, {}, true);
       };
       if (present.some((skill) => skill.id === id)) return wasBegun ? enable : null;
       // A skill that was uploaded as a folder has no limit on its packed size.
-      const content = await readSkill(tenantId, await extract(entryOf(id), { maxBytes: 2 * LIMITS.skillUnpackedBytes }));
+      const content = await readSkill(tenantId, await extract(entryName(id), { maxBytes: 2 * LIMITS.skillUnpackedBytes }));
       const { name } = content.header;
       if (names.has(name)) throw new TransferError(`The tenant has another skill with the name "${name}".`);
       names.add(name);
@@ -65,6 +65,6 @@ async function allSkills({ skills, configStore, tenantId }: TransferRun): Promis
   return found;
 }
 
-function entryOf(id: string): string {
+function entryName(id: string): string {
   return `skills/${id}.zip`;
 }

@@ -1,15 +1,15 @@
 import { withoutEscapes } from "../../../../core/util/without-escapes.ts";
 import {
+  joinedText,
   listIn,
   type Message,
   OMITTED,
   type OmitParts,
   type Part,
+  parseTime,
   recordIn,
   type ToolPart,
   textIn,
-  textOf,
-  timeOf,
   unknownType,
 } from "../conversations/conversation.ts";
 import type { Checkout } from "../session-source.ts";
@@ -46,20 +46,20 @@ export class ClaudeCodeMessages {
     if (line["type"] === "attachment") this.#omit(OMITTED.hidden);
     if (line["type"] !== "assistant") return null;
     const parts = this.#parts(content, line);
-    const isFiller = model === "<synthetic>" && textOf(parts) === "No response requested.";
-    return isFiller ? null : { side: "agent", parts, time: timeOf(line["timestamp"]) };
+    const isFiller = model === "<synthetic>" && joinedText(parts) === "No response requested.";
+    return isFiller ? null : { side: "agent", parts, time: parseTime(line["timestamp"]) };
   }
 
   #ofUser(content: unknown, line: Fields): Message | null {
-    const time = timeOf(line["timestamp"]);
+    const time = parseTime(line["timestamp"]);
     const all = this.#parts(content, line);
-    if (line["isCompactSummary"] === true) return { side: "agent", parts: [compaction(textOf(all))], time };
+    if (line["isCompactSummary"] === true) return { side: "agent", parts: [compaction(joinedText(all))], time };
     const parts = line["isMeta"] === true ? [] : all.filter((part) => !isContext(part));
     this.#omit(OMITTED.hidden, all.length - parts.length);
     if (parts.length === 0) return null;
-    const text = textOf(parts);
+    const text = joinedText(parts);
     if (INTERRUPTION.test(text)) return { side: "agent", parts: [], time, isStopped: true };
-    const report = reportOf(text);
+    const report = toReportPart(text);
     return report === null ? { side: "user", parts: parts.map(asTyped), time } : { side: "agent", parts: [report], time };
   }
 
@@ -73,7 +73,7 @@ export class ClaudeCodeMessages {
     if (type === "text") return { type, text: textIn(block["text"]) };
     if (type === "thinking") return { type: "reasoning", text: textIn(block["thinking"]) };
     if (type === "tool_reference") return { type: "text", text: textIn(block["tool_name"]) };
-    if (type === "image" || type === "document") return fileOf(type, recordIn(block["source"]));
+    if (type === "image" || type === "document") return toFilePart(type, recordIn(block["source"]));
     if (type.endsWith("tool_use")) {
       const call = claudeCodeCall(textIn(block["name"]), recordIn(block["input"]), this.#checkout.folder);
       this.#calls.set(block["id"], call);
@@ -93,15 +93,15 @@ export class ClaudeCodeMessages {
     const details = recordIn(line["toolUseResult"]);
     const parts = this.#parts(block["content"], line);
     const isError = block["is_error"] === true;
-    const isPreview = leadingTag(textOf(parts)) === "persisted-output";
+    const isPreview = leadingTag(joinedText(parts)) === "persisted-output";
     if (isPreview) this.#omit("ends of long outputs that are not in the log");
     if (typeof details["agentId"] === "string") this.delegations.set(details["agentId"], call);
     call.result = {
-      text: (isPreview && textIn(details["stdout"])) || textOf(parts).replace(WRAPPED_ERROR, "$1"),
+      text: (isPreview && textIn(details["stdout"])) || joinedText(parts).replace(WRAPPED_ERROR, "$1"),
       isError,
       diffs: isError ? [] : claudeCodeDiffs(call, details),
       files: parts.filter((part) => part.type === "file"),
-      time: timeOf(line["timestamp"]),
+      time: parseTime(line["timestamp"]),
     };
   }
 }
@@ -113,7 +113,7 @@ function isContext(part: Part): boolean {
 }
 
 /** Converts a text that Claude Code has written in the user's name. Returns null for other texts. */
-function reportOf(text: string): ToolPart | null {
+function toReportPart(text: string): ToolPart | null {
   const name = leadingTag(text);
   const call = { type: "tool", name, input: null } as const;
   if (name === "task-notification") {
@@ -133,7 +133,7 @@ function asTyped(part: Part): Part {
   return name === "" ? part : { ...part, text: `${name.replace(/^\/?/, "/")} ${tagContent(part.text, "command-args")}`.trim() };
 }
 
-function fileOf(name: string, { type, data, media_type: mimeType }: Fields): Part {
+function toFilePart(name: string, { type, data, media_type: mimeType }: Fields): Part {
   const bytes = typeof data === "string" ? Buffer.from(data, type === "base64" ? "base64" : "utf8") : undefined;
   return { type: "file", name, mimeType: textIn(mimeType) || undefined, bytes };
 }

@@ -2,7 +2,7 @@ import type { ToolKind } from "../../../../../generated/gateway/types.ts";
 import { type Diff, listIn, recordIn, type ToolPart, textIn } from "../conversations/conversation.ts";
 import { type Fields, relativePath } from "./agent-log.ts";
 
-const TOOLS: readonly (readonly [ToolKind, readonly string[]])[] = [
+const TOOLS_BY_KIND: readonly (readonly [ToolKind, readonly string[]])[] = [
   ["execute", ["Bash", "PowerShell"]],
   ["read", ["Read", "NotebookRead"]],
   ["edit", ["Write", "Edit", "MultiEdit", "NotebookEdit"]],
@@ -14,7 +14,7 @@ const TOOLS: readonly (readonly [ToolKind, readonly string[]])[] = [
 
 /** Describes a call of one of Claude Code's tools. Pure. */
 export function claudeCodeCall(name: string, input: Fields, folder: string): ToolPart {
-  const kind = TOOLS.find(([, names]) => names.includes(name))?.[0] ?? "other";
+  const kind = TOOLS_BY_KIND.find(([, names]) => names.includes(name))?.[0] ?? "other";
   const path = relativePath(textIn(input["file_path"] ?? input["notebook_path"]), folder);
   const subject = path || textIn(input["pattern"] ?? input["url"] ?? input["query"] ?? input["description"] ?? input["skill"]);
   const title = (kind === "execute" && textIn(input["command"])) || `${name} ${subject}`.trim();

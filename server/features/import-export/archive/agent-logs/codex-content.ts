@@ -19,7 +19,7 @@ export function codexParts(content: unknown, omit: OmitParts): Part[] {
   return listIn(content).flatMap((block): Part[] => {
     const { type, text, image_url: image } = recordIn(block);
     if (typeof text === "string") return IMAGE_LABEL.test(text) ? [] : [{ type: "text", text }];
-    if (type === "input_image") return [imageOf(textIn(image))];
+    if (type === "input_image") return [toImagePart(textIn(image))];
     omit(type === "encrypted_content" ? "encrypted messages" : unknownType(type));
     return [];
   });
@@ -32,7 +32,7 @@ export function isCodexContext(part: Part): boolean {
   return part.text.startsWith("# AGENTS.md instructions") || (CONTEXT_TAGS.has(tag) && part.text.trimEnd().endsWith(`</${tag}>`));
 }
 
-function imageOf(url: string): Part {
+function toImagePart(url: string): Part {
   const [prefix, mimeType] = DATA_URL.exec(url) ?? [];
   return {
     type: "file",

@@ -1,14 +1,14 @@
 import { parsedJson } from "../../../../core/util/parsed-json.ts";
 import {
+  joinedText,
   type Message,
   OMITTED,
   type OmitParts,
   type Part,
+  parseTime,
   recordIn,
   type ToolPart,
   textIn,
-  textOf,
-  timeOf,
   unknownType,
 } from "../conversations/conversation.ts";
 import type { Checkout } from "../session-source.ts";
@@ -63,7 +63,7 @@ export class CodexReader implements LogReader {
     const { type, ordinal } = line;
     if (typeof ordinal === "number" && ordinal < this.#firstOrdinal) return;
     const [payload, metadata] = [recordIn(line["payload"]), metadataOf(line)];
-    this.#time = timeOf(line["timestamp"]) ?? this.#time;
+    this.#time = parseTime(line["timestamp"]) ?? this.#time;
     if (metadata !== null) this.#readMetadata(metadata);
     else if (type === "event_msg") this.#readEvent(payload["type"] === "item_completed" ? recordIn(payload["item"]) : payload);
     else if (type === "compacted") this.#append(compaction(textIn(payload["message"])));
@@ -101,7 +101,7 @@ export class CodexReader implements LogReader {
   }
 
   #readReasoning({ summary, content }: Fields): void {
-    const text = textOf([summary, content].flatMap((blocks) => codexParts(blocks, this.#omit)));
+    const text = joinedText([summary, content].flatMap((blocks) => codexParts(blocks, this.#omit)));
     if (text === "") this.#omit("encrypted reasoning");
     else this.#answer({ type: "reasoning", text });
   }
@@ -125,7 +125,7 @@ export class CodexReader implements LogReader {
     }
     const parts = codexParts(recordIn(output)["content"] ?? recordIn(output)["text"] ?? output, this.#omit);
     const files = parts.filter((part) => part.type === "file");
-    call.result = { ...codexOutcome(call, textOf(parts), this.#checkout.folder), files, time: this.#time };
+    call.result = { ...codexOutcome(call, joinedText(parts), this.#checkout.folder), files, time: this.#time };
     if (this.#scriptSteps > 0 && !call.result.isError && files.length === 0 && isWrapper(call)) this.#replaced.add(call);
   }
 

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import { truncate } from "../../../../core/security/error-message.ts";
 import { titleOf } from "../../../../sessions/session-title.ts";
-import { type Message, type Part, textOf } from "../conversations/conversation.ts";
+import { joinedText, type Message, type Part } from "../conversations/conversation.ts";
 import { COMPACTION, callsOf } from "./agent-log.ts";
 
 /** Maximum lengths of the sections, in code points. Together they fit into the instructions of a session. */
@@ -16,7 +16,7 @@ const COMMAND = /^(\/[\w:-]+(\s|$)|! |$)/;
 export function handover(messages: readonly Message[], folder: string): string {
   const calls = callsOf(messages);
   const summary = calls.findLast(({ name, result }) => name === COMPACTION && result?.text)?.result?.text ?? "";
-  const texts = [...messages.map(({ parts }) => textOf(parts)), ...calls.map(({ title = "" }) => title)];
+  const texts = [...messages.map(({ parts }) => joinedText(parts)), ...calls.map(({ title = "" }) => title)];
   const isLong = texts.reduce((sum, text) => sum + Buffer.byteLength(text), 0) > LIMITS.retoldBytes / 4;
   return [
     "The earlier turns of this session were imported from a log, and ran in another folder. Work in your present working directory, " +
@@ -35,7 +35,7 @@ export function handover(messages: readonly Message[], folder: string): string {
  */
 export function firstRequest(messages: readonly Message[]): string {
   const prompts = messages.flatMap(({ side, parts }, at) =>
-    side === "user" ? { text: textOf(parts), isAnswered: isFromModel(messages[at + 1]) } : [],
+    side === "user" ? { text: joinedText(parts), isAnswered: isFromModel(messages[at + 1]) } : [],
   );
   const task = prompts.find(({ text, isAnswered }) => !COMMAND.test(text) || (isAnswered && /^\/\S+\s+\S/.test(text)));
   const prompt = (task ?? prompts.find(({ isAnswered }) => isAnswered) ?? prompts[0])?.text ?? "";

@@ -55,7 +55,7 @@ export class LogImport {
         if (await this.#folder.add(file)) this.bytes += file.size;
         else found.omit("files without a conversation");
       } catch (error) {
-        found.fail("sessions", { entry: file.name }, defectOf(error));
+        found.fail("sessions", { entry: file.name }, rejectionReason(error));
       }
     }
     this.#logs = this.#folder.sessions();
@@ -68,7 +68,7 @@ export class LogImport {
     const { tally } = this.#context;
     for (const [index, file] of this.#logs.entries()) {
       const session = await this.#import(file).catch((error: unknown) => {
-        tally.fail("sessions", { entry: file.name }, defectOf(error));
+        tally.fail("sessions", { entry: file.name }, rejectionReason(error));
         return null;
       });
       yield { session, fraction: (index + 1) / this.#logs.length };
@@ -119,7 +119,7 @@ function shown(text: string): string {
 }
 
 /** Returns the reason for which a log is rejected. Throws other errors again. */
-function defectOf(error: unknown): string {
+function rejectionReason(error: unknown): string {
   if (error instanceof TransferError) return error.message;
   if (error instanceof RangeError) return "The log has a value that is too long or nested too deeply.";
   throw error;

@@ -1,4 +1,4 @@
-import { type Message, mergedByTime, type OmitParts, recordIn, type ToolPart, textOf } from "../conversations/conversation.ts";
+import { joinedText, type Message, mergedByTime, type OmitParts, recordIn, type ToolPart } from "../conversations/conversation.ts";
 import { type AgentLog, callsOf } from "./agent-log.ts";
 
 export const UNUSED_SUBAGENTS = "sub-agents that belong to no imported turn";
@@ -12,13 +12,13 @@ export function withSubagents(session: AgentLog, subagents: readonly AgentLog[],
   const byPrompt = new Map<unknown, ToolPart[]>();
   const register = ({ delegations, messages }: AgentLog) => {
     for (const [id, call] of delegations) byId.set(id, call);
-    for (const [prompt, calls] of Map.groupBy(callsOf(messages), promptOf)) byPrompt.set(prompt, calls.reverse());
+    for (const [prompt, calls] of Map.groupBy(callsOf(messages), delegatedPrompt)) byPrompt.set(prompt, calls.reverse());
   };
   const unclaimed: Message[] = [];
   register(session);
   for (const subagent of subagents.toSorted((a, b) => timeOrZero(a.messages[0]) - timeOrZero(b.messages[0]))) {
     const { id, messages } = subagent;
-    const prompt = textOf(messages.find(({ side }) => side === "user")?.parts ?? []);
+    const prompt = joinedText(messages.find(({ side }) => side === "user")?.parts ?? []);
     const steps = messages.flatMap(({ side, parts }) => (side === "agent" ? parts : []));
     const call = byId.get(id) ?? byPrompt.get(prompt)?.pop();
     if (call !== undefined && call.steps === undefined) call.steps = steps;
@@ -32,7 +32,7 @@ export function withSubagents(session: AgentLog, subagents: readonly AgentLog[],
   return mergedByTime(session.messages, unclaimed);
 }
 
-function promptOf({ input }: ToolPart): unknown {
+function delegatedPrompt({ input }: ToolPart): unknown {
   return recordIn(input)["prompt"] ?? recordIn(input)["message"];
 }
 

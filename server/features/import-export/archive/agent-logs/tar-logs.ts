@@ -9,11 +9,11 @@ import { isLogName } from "./log-folder.ts";
 import { decompressed } from "./log-lines.ts";
 
 /** Position of the signature in the header of a tar archive. */
-const SIGNATURE = [257, 264] as const;
+const TAR_SIGNATURE_RANGE = [257, 264] as const;
 
 /** Whether bytes are the start of a tar archive. */
 export function isTar(start: Buffer): boolean {
-  return ["ustar\x000", "ustar  "].includes(start.toString("latin1", ...SIGNATURE)) && start.includes(0);
+  return ["ustar\x000", "ustar  "].includes(start.toString("latin1", ...TAR_SIGNATURE_RANGE)) && start.includes(0);
 }
 
 /**

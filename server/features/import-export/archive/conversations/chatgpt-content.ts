@@ -4,7 +4,7 @@ import { type FilePart, type Json, listIn, type OmitParts, paragraphs, recordIn,
 const TEXT_FIELDS = ["title", "url", "text", "result", "content"];
 
 /** Reads the text and the files of a ChatGPT message, whatever its content type. Pure. */
-export function contentOf(message: Json, omit: OmitParts): { text: string; files: FilePart[] } {
+export function messageContent(message: Json, omit: OmitParts): { text: string; files: FilePart[] } {
   const content = recordIn(message["content"]);
   const metadata = recordIn(message["metadata"]);
   const texts: string[] = [];
@@ -18,7 +18,7 @@ export function contentOf(message: Json, omit: OmitParts): { text: string; files
     const asset = recordIn(part["audio_asset_pointer"] ?? part["screenshot"] ?? part);
     const type = textIn(asset["content_type"]);
     if (type.endsWith("asset_pointer")) point(asset["asset_pointer"], type.includes("audio") ? "audio" : "image");
-    else if (type === "thoughts") texts.push(paragraphs(listIn(part["thoughts"]).map(thoughtOf)));
+    else if (type === "thoughts") texts.push(paragraphs(listIn(part["thoughts"]).map(thoughtText)));
     else if (TEXT_FIELDS.some((field) => typeof part[field] === "string")) texts.push(paragraphs(TEXT_FIELDS.map((field) => part[field])));
     else if (given !== null) omit(unknownType(type));
   }
@@ -37,7 +37,7 @@ export function searchResults(metadata: Json): string[] {
   return entries.map(({ title, url, snippet }) => [title, url, snippet].map(textIn).join("\n").trim());
 }
 
-function thoughtOf(thought: unknown): string {
+function thoughtText(thought: unknown): string {
   const { summary, content } = recordIn(thought);
   return paragraphs([textIn(summary) && `**${textIn(summary)}**`, content]);
 }

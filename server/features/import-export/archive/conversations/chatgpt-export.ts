@@ -1,6 +1,6 @@
 import { Canvas } from "./chatgpt-canvas.ts";
 import { chatGptMessages } from "./chatgpt-messages.ts";
-import { branchTo, type Conversation, type Json, OMITTED, type OmitParts, recordIn, textIn, timeOf } from "./conversation.ts";
+import { branchTo, type Conversation, type Json, OMITTED, type OmitParts, parseTime, recordIn, textIn } from "./conversation.ts";
 import { Documents } from "./documents.ts";
 import { PythonPatterns } from "./python-patterns.ts";
 
@@ -16,8 +16,8 @@ export function chatGptConversation(json: Json, omit: OmitParts, patterns = new 
     product: "chatgpt",
     id: textIn(json["conversation_id"]) || textIn(json["id"]) || null,
     title: textIn(json["title"]),
-    createdAt: timeOf(json["create_time"]),
-    updatedAt: timeOf(json["update_time"]),
+    createdAt: parseTime(json["create_time"]),
+    updatedAt: parseTime(json["update_time"]),
     isArchived: json["is_archived"] === true,
     messages: chatGptMessages(shown, new Canvas(new Documents(omit), patterns), omit),
   };
@@ -26,6 +26,6 @@ export function chatGptConversation(json: Json, omit: OmitParts, patterns = new 
 function newestLeaf(nodes: ReadonlyMap<string, Json>): Json | undefined {
   const parents = new Set([...nodes.values()].map((node) => node["parent"]));
   const leaves = [...nodes].flatMap(([id, node]) => (parents.has(id) ? [] : [node]));
-  const time = (node: Json) => timeOf(recordIn(node["message"])["create_time"]) ?? 0;
+  const time = (node: Json) => parseTime(recordIn(node["message"])["create_time"]) ?? 0;
   return leaves.sort((one, other) => time(one) - time(other)).at(-1);
 }

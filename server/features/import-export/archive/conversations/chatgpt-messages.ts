@@ -4,9 +4,9 @@ import { isRecord } from "../../../../core/util/is-record.ts";
 import { hasMoreValues } from "../../../../core/util/json-bounds.ts";
 import { parsedJson } from "../../../../core/util/parsed-json.ts";
 import type { Canvas } from "./chatgpt-canvas.ts";
-import { contentOf, searchResults } from "./chatgpt-content.ts";
+import { messageContent, searchResults } from "./chatgpt-content.ts";
 import { resolveMarks, withoutPrivateCharacters } from "./chatgpt-marks.ts";
-import { type Json, type Message, OMITTED, type OmitParts, type Part, paragraphs, recordIn, textIn, timeOf } from "./conversation.ts";
+import { type Json, type Message, OMITTED, type OmitParts, type Part, paragraphs, parseTime, recordIn, textIn } from "./conversation.ts";
 
 /** Titles and kinds of ChatGPT's tools, by the start of their names. */
 const TOOLS: ReadonlyMap<string, readonly [string, ToolKind]> = new Map([
@@ -40,8 +40,8 @@ export function chatGptMessages(branch: readonly Json[], canvas: Canvas, omit: O
   return stepsOf(branch).flatMap((step) => {
     const { message, tool } = step;
     const parts = tool === "" ? messageParts(message, canvas, omit) : toolParts(step, canvas, omit);
-    const side = roleOf(message) === "user" ? "user" : "agent";
-    return parts.length === 0 ? [] : { side, parts, documents: canvas.takeChanged(omit), time: timeOf(message["create_time"]) };
+    const side = authorRole(message) === "user" ? "user" : "agent";
+    return parts.length === 0 ? [] : { side, parts, documents: canvas.takeChanged(omit), time: parseTime(message["create_time"]) };
   });
 }
 
@@ -49,26 +49,26 @@ function stepsOf(branch: readonly Json[]): Step[] {
   const steps: Step[] = [];
   let open: Step | undefined;
   for (const message of branch) {
-    const isReply = roleOf(message) === "tool";
-    const tool = toolOf(message);
-    if (isReply && open !== undefined && familyOf(open.tool) === familyOf(tool)) open.replies.push(message);
+    const isReply = authorRole(message) === "tool";
+    const tool = toolName(message);
+    if (isReply && open !== undefined && toolFamily(open.tool) === toolFamily(tool)) open.replies.push(message);
     else {
       steps.push({ message, tool, replies: isReply ? [message] : [] });
       if (tool !== "") open = steps.at(-1);
-      else if (roleOf(message) === "user") open = undefined;
+      else if (authorRole(message) === "user") open = undefined;
     }
   }
   return steps;
 }
 
 function messageParts(message: Json, canvas: Canvas, omit: OmitParts): Part[] {
-  const [role, type, metadata] = [roleOf(message), typeOf(message), metadataOf(message)];
+  const [role, type, metadata] = [authorRole(message), contentType(message), messageMetadata(message)];
   const created = canvas.note(recordIn(metadata["canvas"]));
   if (isHidden(message) || !["user", "assistant", "tool"].includes(role) || type.endsWith("_editable_context")) {
     omit(OMITTED.hidden);
     return [];
   }
-  const { text, files } = contentOf(message, omit);
+  const { text, files } = messageContent(message, omit);
   if (role === "user") {
     const pasted = created.map(({ path, newText }): Part => ({ type: "file", name: path, bytes: Buffer.from(newText) }));
     const quote = textIn(metadata["targeted_reply"]).replace(/^(?=.)/gm, "> ");
@@ -81,61 +81,61 @@ function messageParts(message: Json, canvas: Canvas, omit: OmitParts): Part[] {
 }
 
 function toolParts({ message, tool: name, replies }: Step, canvas: Canvas, omit: OmitParts): Part[] {
-  const input = message === replies[0] ? null : inputOf(contentOf(message, omit).text);
-  const contents = replies.map((reply) => contentOf(reply, omit));
+  const input = message === replies[0] ? null : toolInput(messageContent(message, omit).text);
+  const contents = replies.map((reply) => messageContent(reply, omit));
   const text = withoutPrivateCharacters(
-    paragraphs([...contents.map((content) => content.text), ...replies.map(metadataOf).flatMap(searchResults)]),
+    paragraphs([...contents.map((content) => content.text), ...replies.map(messageMetadata).flatMap(searchResults)]),
   );
   const files = new Map(contents.flatMap((content) => content.files).map((file) => [file.id, file]));
   if (input === null && text === "") return [...files.values()];
   const isError = replies.length > 0 && replies.every(hasFailed);
-  const diffs = isError ? [] : canvas.apply(name, recordIn(input), recordIn(metadataOf(replies[0] ?? {})["canvas"]));
+  const diffs = isError ? [] : canvas.apply(name, recordIn(input), recordIn(messageMetadata(replies[0] ?? {})["canvas"]));
   // The answer was interrupted, or ChatGPT has redacted the call.
-  if (!isError && familyOf(name) === "canmore" && !isRecord(input)) omit(OMITTED.edits);
+  if (!isError && toolFamily(name) === "canmore" && !isRecord(input)) omit(OMITTED.edits);
   const paths = diffs.map(({ path }) => path);
-  const [label = name, kind] = TOOLS.get(familyOf(name)) ?? [];
-  const result = { text, isError, diffs, time: timeOf(replies.at(-1)?.["create_time"]) };
+  const [label = name, kind] = TOOLS.get(toolFamily(name)) ?? [];
+  const result = { text, isError, diffs, time: parseTime(replies.at(-1)?.["create_time"]) };
   // ChatGPT shows images and charts as a part of the answer.
   return [{ type: "tool", name, title: [label, ...paths].join(": "), kind, input, paths, result }, ...files.values()];
 }
 
-function inputOf(text: string): unknown {
+function toolInput(text: string): unknown {
   const json = text.trimStart().startsWith("{") && !hasMoreValues([text], LIMITS.archiveItems) ? parsedJson(text) : undefined;
   return isRecord(json) ? json : text;
 }
 
 function hasFailed(reply: Json): boolean {
-  const { canvas, aggregate_result } = metadataOf(reply);
+  const { canvas, aggregate_result } = messageMetadata(reply);
   return (
-    typeOf(reply) === "system_error" ||
+    contentType(reply) === "system_error" ||
     recordIn(canvas)["is_failure"] === true ||
     textIn(recordIn(aggregate_result)["status"]).startsWith("failed")
   );
 }
 
-function toolOf(message: Json): string {
-  const role = roleOf(message);
+function toolName(message: Json): string {
+  const role = authorRole(message);
   if (role === "assistant") return message["recipient"] === "all" ? "" : textIn(message["recipient"]);
   const name = textIn(recordIn(message["author"])["name"]) || "tool";
   return role === "tool" && name !== REASONING_TOOL ? name : "";
 }
 
-function familyOf(tool: string): string {
+function toolFamily(tool: string): string {
   return tool.split(".", 1)[0] ?? "";
 }
 
 function isHidden(message: Json): boolean {
-  return metadataOf(message)["is_visually_hidden_from_conversation"] === true;
+  return messageMetadata(message)["is_visually_hidden_from_conversation"] === true;
 }
 
-function roleOf(message: Json): string {
+function authorRole(message: Json): string {
   return textIn(recordIn(message["author"])["role"]);
 }
 
-function typeOf(message: Json): string {
+function contentType(message: Json): string {
   return textIn(recordIn(message["content"])["content_type"]);
 }
 
-function metadataOf(message: Json): Json {
+function messageMetadata(message: Json): Json {
   return recordIn(message["metadata"]);
 }

@@ -8,14 +8,14 @@ import {
   type Message,
   OMITTED,
   type OmitParts,
+  parseTime,
   recordIn,
   textIn,
-  timeOf,
 } from "./conversation.ts";
 import { Documents } from "./documents.ts";
 
 /** Attachments of which the export has the extracted text instead of the content. */
-const CONVERTED = /\.(pdf|docx?|xlsx?|pptx?|od[tsp]|rtf|epub)$/i;
+const CONVERTED_ATTACHMENT = /\.(pdf|docx?|xlsx?|pptx?|od[tsp]|rtf|epub)$/i;
 
 /** Reads a conversation of Claude's export: a list of messages, which may name their parents. Pure. */
 export function claudeConversation(json: Json, omit: OmitParts): Conversation {
@@ -31,14 +31,14 @@ export function claudeConversation(json: Json, omit: OmitParts): Conversation {
     product: "claude",
     id: textIn(json["uuid"]) || null,
     title: textIn(json["name"]),
-    createdAt: timeOf(json["created_at"]),
-    updatedAt: timeOf(json["updated_at"]),
+    createdAt: parseTime(json["created_at"]),
+    updatedAt: parseTime(json["updated_at"]),
     isArchived: false,
-    messages: shown.flatMap((message) => messageOf(message, documents, omit) ?? []),
+    messages: shown.flatMap((message) => toMessage(message, documents, omit) ?? []),
   };
 }
 
-function messageOf(message: Json, documents: Documents, omit: OmitParts): Message | undefined {
+function toMessage(message: Json, documents: Documents, omit: OmitParts): Message | undefined {
   const { sender } = message;
   if (sender !== "human" && sender !== "user" && sender !== "assistant") return void omit("messages of unknown senders");
   const blocks = listIn(message["content"]).map(recordIn);
@@ -47,7 +47,7 @@ function messageOf(message: Json, documents: Documents, omit: OmitParts): Messag
   if (!hasContent) blocks.push({ type: "text", text: textIn(message["text"]) || message["content"] });
   const isAnswer = sender === "assistant";
   const parts = [...claudeParts(isAnswer ? blocks.flatMap(untagged) : blocks, documents, omit), ...attachedFiles(message)];
-  return { side: isAnswer ? "agent" : "user", parts, documents: documents.takeChanged(), time: timeOf(message["created_at"]) };
+  return { side: isAnswer ? "agent" : "user", parts, documents: documents.takeChanged(), time: parseTime(message["created_at"]) };
 }
 
 /** Reads `attachments`, which have a text, and `files`, which have only a name and may repeat them. */
@@ -60,6 +60,6 @@ function attachedFiles(message: Json): FilePart[] {
   return [...attachments, ...others].map(({ file_name, extracted_content: text }) => {
     const name = textIn(file_name);
     if (typeof text !== "string") return { type: "file", name };
-    return { type: "file", name: name.replace(CONVERTED, "$&.txt") || "Pasted text.txt", bytes: Buffer.from(text) };
+    return { type: "file", name: name.replace(CONVERTED_ATTACHMENT, "$&.txt") || "Pasted text.txt", bytes: Buffer.from(text) };
   });
 }

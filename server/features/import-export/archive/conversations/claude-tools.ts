@@ -9,10 +9,10 @@ import {
   OMITTED,
   type OmitParts,
   paragraphs,
+  parseTime,
   recordIn,
   type ToolPart,
   textIn,
-  timeOf,
   unknownType,
 } from "./conversation.ts";
 import { type Documents, documentName } from "./documents.ts";
@@ -41,10 +41,10 @@ export function claudeToolPart(use: Json, reply: Json | undefined, documents: Do
   const call = { type: "tool", name, input, paths, kind, title: subject && `${name}: ${subject}` } as const;
   if (reply === undefined && diffs.length === 0) return call;
   const items = listIn(reply?.["content"]).map(recordIn);
-  omit(OMITTED.files, items.filter(({ type, file_path }) => type === "local_resource" && !documents.pathOf(keyOf(file_path))).length);
+  omit(OMITTED.files, items.filter(({ type, file_path }) => type === "local_resource" && !documents.pathOf(fileKey(file_path))).length);
   const files = items.filter(({ type }) => type === "image").map(claudeFile);
-  const text = paragraphs([reply?.["content"], ...items.filter(({ type }) => type !== "image").map((item) => outputOf(item, omit))]);
-  return { ...call, result: { text, isError, diffs, files, time: timeOf(reply?.["stop_timestamp"]) } };
+  const text = paragraphs([reply?.["content"], ...items.filter(({ type }) => type !== "image").map((item) => outputText(item, omit))]);
+  return { ...call, result: { text, isError, diffs, files, time: parseTime(reply?.["stop_timestamp"]) } };
 }
 
 /** Converts a block `image` or `document`. */
@@ -68,7 +68,7 @@ export function withCitations(text: string, citations: unknown): string {
   return result + text.slice(start);
 }
 
-function outputOf({ type, title, url, file_path, text }: Json, omit: OmitParts): string {
+function outputText({ type, title, url, file_path, text }: Json, omit: OmitParts): string {
   const lines = [title, url, file_path, text].filter((line) => typeof line === "string");
   if (lines.length === 0) omit(unknownType(type));
   return lines.join("\n");
@@ -76,7 +76,7 @@ function outputOf({ type, title, url, file_path, text }: Json, omit: OmitParts):
 
 function apply(tool: string, input: Json, documents: Documents): Diff[] {
   const { id, title, type, language, content } = input;
-  const path = keyOf(input["path"] ?? input["file_path"]);
+  const path = fileKey(input["path"] ?? input["file_path"]);
   switch (tool) {
     case "artifacts": {
       const key = `artifact ${textIn(id)}`;
@@ -98,7 +98,7 @@ function apply(tool: string, input: Json, documents: Documents): Diff[] {
 }
 
 /** Returns the key of a file. Claude copies its files from one work folder to the other, so both have the same keys. */
-function keyOf(path: unknown): string {
+function fileKey(path: unknown): string {
   return posix.normalize(textIn(path)).replace(WORK_FOLDER, "");
 }
 

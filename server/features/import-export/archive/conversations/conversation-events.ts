@@ -8,7 +8,7 @@ import { limitEvent, limitTurnText } from "../../../../sessions/state/limit-even
 import { NO_USAGE, SYSTEM_USER } from "../../../../sessions/state/session-state.ts";
 import { derivedId } from "../../derived-id.ts";
 import { isDeeper } from "../checked-json.ts";
-import { type FilePart, isBlank, type Message, OMITTED, type OmitParts, type Part, type ToolPart, textOf } from "./conversation.ts";
+import { type FilePart, isBlank, joinedText, type Message, OMITTED, type OmitParts, type Part, type ToolPart } from "./conversation.ts";
 
 /** Pieces of a text that fit into an event, without splitting a character. */
 const DELTA = /[\s\S]{1,32768}/gu;
@@ -73,7 +73,7 @@ class EventWriter {
     const parts = prompt.flatMap((message) => message.parts);
     const attachments = parts.filter((part) => part.type === "file").map(mediaOf);
     const author = prompt.length > 0 ? { userId } : { userId: SYSTEM_USER, startedBy: "agent" as const };
-    const text = textOf(parts) || (prompt.length > 0 ? "(attachment)" : "");
+    const text = joinedText(parts) || (prompt.length > 0 ? "(attachment)" : "");
     this.#answer = "";
     this.#advance((prompt[0] ?? answer[0])?.time);
     this.#addLimited({ type: "turn_started", turnId, text, ...author, ...(attachments.length > 0 && { attachments }) });

@@ -11,7 +11,7 @@ import { type Conversation, type FilePart, filesOf, OMITTED } from "./conversati
 import type { ExportAssets } from "./export-assets.ts";
 
 /** Maximum length of the name of an attached file. */
-const NAME_LENGTH = 255;
+const MAX_FILE_NAME_LENGTH = 255;
 
 /** Stores the files and documents of a conversation for its session. Returns a function that describes each file for an event. */
 export async function storeFiles(
@@ -55,5 +55,5 @@ async function writeDocument(path: string, text: string, { tally, checkAborted }
 }
 
 function shownName(name: string): string {
-  return inOneLine(truncate(name, NAME_LENGTH)) || "file";
+  return inOneLine(truncate(name, MAX_FILE_NAME_LENGTH)) || "file";
 }

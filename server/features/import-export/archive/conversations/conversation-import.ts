@@ -49,7 +49,7 @@ export class ConversationImport {
       let position = 0;
       try {
         for await (const element of jsonElements(counted(file), limits.archiveJsonBytes)) {
-          for (const value of valuesOf(element)) {
+          for (const value of parseElement(element)) {
             if (++this.#count > limits.archiveItems) {
               throw new TransferError(`The import exceeds the maximum of ${limits.archiveItems} conversations. The others are left out.`);
             }
@@ -92,7 +92,7 @@ export class ConversationImport {
 type Parsed = { json: unknown } | { defect: string };
 
 /** Parses an element. Some tools put the list of conversations into an object. */
-function valuesOf(element: JsonElement): Parsed[] {
+function parseElement(element: JsonElement): Parsed[] {
   if ("defect" in element) return [element];
   if (hasMoreValues([element.text], LIMITS.archiveJsonValues)) {
     return [{ defect: `The conversation has more than ${LIMITS.archiveJsonValues} JSON values.` }];

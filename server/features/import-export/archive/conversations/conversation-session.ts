@@ -8,13 +8,13 @@ import { newRecord } from "../../../../sessions/session-record.ts";
 import { titleOf } from "../../../../sessions/session-title.ts";
 import { buildLog } from "../session-builder.ts";
 import type { ImportContext, ReadSession } from "../session-source.ts";
-import { type Conversation, isBlank, textOf } from "./conversation.ts";
+import { type Conversation, isBlank, joinedText } from "./conversation.ts";
 import { conversationEvents } from "./conversation-events.ts";
 import { storeFiles } from "./conversation-files.ts";
 import { ExportAssets } from "./export-assets.ts";
 
 /** Maximum length of an ID of another product that is kept in the metadata. */
-const ID_LENGTH = 200;
+const MAX_FOREIGN_ID_LENGTH = 200;
 
 /**
  * Builds the session of a conversation, unless the tenant has it. Returns null if the conversation is empty.
@@ -33,12 +33,12 @@ export async function conversationSession(
     tally.omit("empty conversations");
     return null;
   }
-  const key = conversation.id ?? hashOf(conversation);
+  const key = conversation.id ?? conversationHash(conversation);
   const { id, exists } = await ids.choose(`${scope}/${key}`, null);
   if (exists && !ids.takeUnreported(id)) return { originalId: null, id, record: null };
   const start = conversation.createdAt ?? messages.find(({ time }) => time !== null)?.time ?? conversation.updatedAt ?? now;
-  const metadata = { importedFrom: { product, id: conversation.id?.slice(0, ID_LENGTH).toWellFormed() ?? null } };
-  const session = { agentType, name: nameOf(conversation), projectId: null, metadata, cwd: null, createdBy: userId, visibility };
+  const metadata = { importedFrom: { product, id: conversation.id?.slice(0, MAX_FOREIGN_ID_LENGTH).toWellFormed() ?? null } };
+  const session = { agentType, name: sessionName(conversation), projectId: null, metadata, cwd: null, createdBy: userId, visibility };
   const record = { ...newRecord(id, session, start), archived, updatedAt: Math.max(start, conversation.updatedAt ?? 0) };
   const built = await buildLog({ staging, tenantId, record, originalId: id }, async (append) => {
     const mediaOf = await storeFiles(conversation, id, context, assets);
@@ -55,14 +55,14 @@ export async function conversationSession(
 }
 
 /** Identifies a conversation without an ID. Sessions of earlier imports depend on this form. */
-function hashOf(conversation: Conversation): string {
-  const messages = conversation.messages.map(({ side, parts, time }) => ({ side, text: textOf(parts), time }));
+function conversationHash(conversation: Conversation): string {
+  const messages = conversation.messages.map(({ side, parts, time }) => ({ side, text: joinedText(parts), time }));
   return createHash("sha256")
     .update(JSON.stringify({ ...conversation, messages }))
     .digest("hex");
 }
 
-function nameOf({ title, messages }: Conversation): string {
+function sessionName({ title, messages }: Conversation): string {
   const given = truncate(inOneLine(title), SCALARS.SessionName.maxLength);
-  return given || (titleOf(textOf(messages.find(({ side }) => side === "user")?.parts ?? [])) ?? DEFAULT_NAME);
+  return given || (titleOf(joinedText(messages.find(({ side }) => side === "user")?.parts ?? [])) ?? DEFAULT_NAME);
 }

@@ -105,7 +105,7 @@ function filesOfPart(part: Part): FilePart[] {
 }
 
 /** Joins the texts of a message, without its reasoning. */
-export function textOf(parts: readonly Part[]): string {
+export function joinedText(parts: readonly Part[]): string {
   return parts.flatMap((part) => (part.type === "text" && part.text !== "" ? [part.text] : [])).join("\n\n");
 }
 
@@ -113,7 +113,7 @@ export function textOf(parts: readonly Part[]): string {
 const FIRST_MILLISECONDS = 1e11;
 
 /** Reads a time given in seconds, in milliseconds or in ISO 8601. Without a zone, it is UTC. */
-export function timeOf(value: unknown): number | null {
+export function parseTime(value: unknown): number | null {
   const number = typeof value === "string" && /^\d+(\.\d+)?$/.test(value) ? Number(value) : value;
   let time = Number.NaN;
   if (typeof number === "number") time = Math.round(number < FIRST_MILLISECONDS ? number * 1000 : number);

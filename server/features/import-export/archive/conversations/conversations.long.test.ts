@@ -10,7 +10,7 @@ import { CHATGPT, CLAUDE, chatGptOf } from "../../testing/conversations.ts";
 import { countsOf, TransferClient } from "../../testing/transfer-client.ts";
 import { chatGptConversation } from "./chatgpt-export.ts";
 import { claudeConversation } from "./claude-export.ts";
-import { OMITTED, timeOf } from "./conversation.ts";
+import { OMITTED, parseTime } from "./conversation.ts";
 import { conversationEvents } from "./conversation-events.ts";
 import { ElementSplitter, type JsonElement } from "./json-elements.ts";
 
@@ -134,8 +134,8 @@ test("fields of any type are no error", () => {
 
 test("times are read in seconds, milliseconds and ISO 8601", () => {
   const forms = [1_700_000_000, 1_700_000_000_000, "1700000000.0", "2023-11-14T22:13:20", "2023-11-14T23:13:20+01:00"];
-  expect(forms.map(timeOf)).toEqual(forms.map(() => 1_700_000_000_000));
-  expect([null, "soon", -1, 1e300].map(timeOf)).toEqual([null, null, null, null]);
+  expect(forms.map(parseTime)).toEqual(forms.map(() => 1_700_000_000_000));
+  expect([null, "soon", -1, 1e300].map(parseTime)).toEqual([null, null, null, null]);
 });
 
 test("long messages fit into events, and the whole answer is in the log", () => {

@@ -6,7 +6,7 @@ import { hasMoreValues } from "../../../../core/util/json-bounds.ts";
 import { parsedJson } from "../../../../core/util/parsed-json.ts";
 import type { Tally } from "../../tally.ts";
 import { TransferError } from "../../transfer-error.ts";
-import { type Conversation, filesOf, type Json, listIn, type Message, mergedByTime, recordIn, textIn, timeOf } from "./conversation.ts";
+import { type Conversation, filesOf, type Json, listIn, type Message, mergedByTime, parseTime, recordIn, textIn } from "./conversation.ts";
 import type { ExportFile } from "./nested-archives.ts";
 
 /** ID with which ChatGPT begins the name of an upload, an image or a recording. */
@@ -85,5 +85,5 @@ export class ExportAssets {
 }
 
 function imageMessage({ file_id, file_name, file_upload_time }: Json): Message {
-  return { side: "agent", parts: [{ type: "file", id: textIn(file_id), name: textIn(file_name) }], time: timeOf(file_upload_time) };
+  return { side: "agent", parts: [{ type: "file", id: textIn(file_id), name: textIn(file_name) }], time: parseTime(file_upload_time) };
 }

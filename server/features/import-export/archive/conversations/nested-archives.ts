@@ -3,7 +3,7 @@ import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import { TransferError } from "../../transfer-error.ts";
-import { hasRoom } from "../disk-room.ts";
+import { hasDiskSpace } from "../disk-room.ts";
 import type { ImportContext } from "../session-source.ts";
 import { ZipReader } from "../zip-reader.ts";
 
@@ -77,7 +77,8 @@ export class NestedArchives {
     const tooMuch = new TransferError("The archives within the archive exceed its limits. Unpack it, and import this file.");
     if (depth >= LIMITS.nestedArchiveDepth || --room.archives < 0) throw tooMuch;
     await mkdir(staging.files, { recursive: true });
-    if (!hasRoom(staging.files, file.size)) throw new TransferError("The gateway has no disk space for it. Ask its operator to free some.");
+    if (!hasDiskSpace(staging.files, file.size))
+      throw new TransferError("The gateway has no disk space for it. Ask its operator to free some.");
     async function* pieces() {
       for await (const piece of file.read()) {
         checkAborted();
