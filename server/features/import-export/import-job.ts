@@ -1,3 +1,5 @@
+import { stat } from "node:fs/promises";
+import { availableParallelism } from "node:os";
 import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
 import type { ImportReport } from "../../../generated/gateway/types.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
@@ -7,16 +9,15 @@ import { removeTree } from "../../core/storage/remove-tree.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { readSession } from "../../sessions/session-store.ts";
 import { listEntry, sessionEntries } from "./archive/archive-format.ts";
-import type { ArchiveImport, SessionBatch } from "./archive/archive-import.ts";
-import { both, needsHelper, type ThreadCall } from "./archive/archive-thread.ts";
-import { fittingSessions } from "./fitting-sessions.ts";
-import { type WithHelper, withImportThreads } from "./import-threads.ts";
+import type { ArchiveImport, ImportRequest, SessionBatch } from "./archive/archive-import.ts";
+import { type ArchiveThreadOptions, both, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
 import { ImportedItems } from "./imported-items.ts";
 import { LoggedSessions } from "./logged-sessions.ts";
 import { FIRST_PARTS, PARTS } from "./parts/all-parts.ts";
 import { type ArchivePart, type ImportContext, isInCatalogue, readList } from "./parts/archive-part.ts";
 import { suggestions } from "./parts/people.ts";
-import { placeSessions, removeUnregistered } from "./session-placement.ts";
+import { fittingSessions, placeSessions, removeUnregistered } from "./session-placement.ts";
+import { Tally } from "./tally.ts";
 import { accessOf, importReader, requireImporting } from "./transfer-access.ts";
 import { TransferError } from "./transfer-error.ts";
 import type { TransferRun } from "./transfer-services.ts";
@@ -26,6 +27,9 @@ import { endTransfer, type ImportInput } from "./transfer-store.ts";
 const SESSIONS_DONE = 0.8;
 /** Number of sessions that the report lists. */
 const LISTED_SESSIONS = 100;
+
+/** Size of a file from which the second thread starts together with the first, although it may not be needed. */
+export const EARLY_HELPER_BYTES = 4 * 1024 * 1024;
 
 /** Imports a file. A dry run does the same work, and then discards it. A further attempt skips what is there already. */
 export async function runImport(input: ImportInput, run: TransferRun): Promise<Statement[]> {
@@ -172,4 +176,34 @@ async function mayChooseModes({ approvers, tenantId }: TransferRun, userId: stri
     if (error instanceof GatewayError) return false;
     throw error;
   }
+}
+
+type ImportThread = ThreadCall<ArchiveImport>;
+type HelperWork = (thread: ImportThread) => Promise<void>;
+
+/** Runs a function with the second thread of an import, which has opened the file. */
+type WithHelper = (work: HelperWork) => Promise<void>;
+
+/** Runs a function with the thread of an import, and with access to a second one. */
+async function withImportThreads<Result>(
+  request: ImportRequest,
+  options: ArchiveThreadOptions,
+  use: (call: ImportThread, withHelper: WithHelper) => Promise<Result>,
+): Promise<Result> {
+  const tally = new Tally();
+  const help = async (helper: ImportThread, work: HelperWork) => {
+    await helper("giveWay");
+    await helper("open");
+    // The first thread has reported the problems of the archive as a whole.
+    tally.take();
+    await work(helper);
+    options.tally.add(tally.take());
+  };
+  const withSecond = <Value>(run: (helper: ImportThread) => Promise<Value>) =>
+    withArchiveThread<ArchiveImport, Value>(request, { ...options, tally }, run);
+  const startsEarly = availableParallelism() > 1 && (await stat(request.path)).size >= EARLY_HELPER_BYTES;
+  return withArchiveThread<ArchiveImport, Result>(request, options, (call) => {
+    if (startsEarly) return withSecond((helper) => use(call, (work) => help(helper, work)));
+    return use(call, (work) => withSecond((helper) => help(helper, work)));
+  });
 }

@@ -10,7 +10,7 @@ import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { commitFiles, createRepository, git, shellAgents } from "../../test/fixtures/git-repository.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { zipOf } from "../skills/testing/skill-uploads.ts";
-import { matchingRepository } from "./matching-repository.ts";
+import { matchingRepository } from "./logged-sessions.ts";
 import { assistant, claudeLog, LOGIN_FIX, toolUse, user } from "./testing/agent-logs.ts";
 import { archiveOf, lines as linesOf, sessionOf } from "./testing/archives.ts";
 import { countsOf, TransferClient } from "./testing/transfer-client.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
-import { EARLY_HELPER_BYTES } from "./import-threads.ts";
+import { EARLY_HELPER_BYTES } from "./import-job.ts";
 import { archiveOf, entriesOf, sessionOf } from "./testing/archives.ts";
 import { countsOf, TransferClient } from "./testing/transfer-client.ts";
 

@@ -1,12 +1,14 @@
 import { serializeSessionCreated } from "../../../generated/gateway/serializers.ts";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import { type Actor, journalEntry } from "../../core/storage/journal-entry.ts";
+import { removeTree } from "../../core/storage/remove-tree.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import { countItem } from "../../files/uploads/quota.ts";
+import { countItem, quotaExceeded } from "../../files/uploads/quota.ts";
 import { auditedSession } from "../../sessions/audited-session.ts";
 import { audienceOf } from "../../sessions/log/broadcaster.ts";
 import { type SessionRecord, toSession } from "../../sessions/session-record.ts";
 import { insertSession } from "../../sessions/session-store.ts";
+import { sessionEntries } from "./archive/archive-format.ts";
 import type { MeasuredSession } from "./archive/archive-import.ts";
 import { restoreRepository, withOwnSource } from "./imported-checkpoints.ts";
 import type { ImportedItems } from "./imported-items.ts";
@@ -54,4 +56,24 @@ export async function removeUnregistered({ storage, sessionStore }: TransferServ
   const rows = await storage.query<{ key: string }>(registry, `SELECT key FROM ${unregistered}`, []);
   for (const { key: sessionId } of rows) await (await sessionStore()).discard(tenantId, sessionId);
   if (rows.length > 0) await storage.transact(registry, [{ sql: `DELETE FROM ${unregistered}`, params: [] }]);
+}
+
+/** Returns a function that keeps the sessions of an import that fit into the quota. It reports and discards the others. */
+export async function fittingSessions({ uploads, tenantId, tally, staging, fileName }: ImportContext) {
+  const usage = await uploads.usage(tenantId);
+  return async (sessions: readonly MeasuredSession[]): Promise<MeasuredSession[]> => {
+    const fitting: MeasuredSession[] = [];
+    for (const session of sessions) {
+      const { id, originalId, record, bytes } = session;
+      if (record === null || usage.totalBytes + bytes <= usage.quotaBytes) {
+        usage.totalBytes += bytes;
+        fitting.push(session);
+        continue;
+      }
+      const entry = originalId === null ? fileName : sessionEntries(originalId).session;
+      tally.fail("sessions", { entry }, quotaExceeded("session", bytes, usage).message);
+      for (const path of staging.foldersOf(id)) await removeTree(path);
+    }
+    return fitting;
+  };
 }

@@ -11,7 +11,7 @@ import { Tally } from "../tally.ts";
 import { archiveOf } from "../testing/archives.ts";
 import { ARCHIVE_LIMITS, pathDefect } from "./archive-format.ts";
 import { checkedJson } from "./checked-json.ts";
-import { hasDiskSpace } from "./disk-room.ts";
+import { hasDiskSpace } from "./disk-space.ts";
 import { ListedEntries } from "./listed-entries.ts";
 import { buildLog } from "./session-builder.ts";
 import { type ZipEntry, ZipReader } from "./zip-reader.ts";

@@ -1,7 +1,9 @@
 import { closeSync, openSync, readSync, statSync } from "node:fs";
 import * as validators from "../../../../generated/gateway/archive-validators.js";
-import type { ImportFormat } from "../../../../generated/gateway/types.ts";
+import type { ImportFormat, RoomEvent } from "../../../../generated/gateway/types.ts";
 import type { Validator } from "../../../../generated/runtime/validation.ts";
+import { EventFormat } from "../../../../packages/rooms/src/core/events.ts";
+import { DATA_BYTES, META_BYTES } from "../../../../packages/rooms/src/core/limits.ts";
 import { type Folders, Layout } from "../../../core/storage/layout.ts";
 import { hasMoreValues } from "../../../core/util/json-bounds.ts";
 import { giveWay } from "../../../core/util/thread-priority.ts";
@@ -13,16 +15,17 @@ import { type ListName, listEntry, MANIFEST, roomEventsEntry } from "./archive-f
 import { checkedJson } from "./checked-json.ts";
 import type { ConversationImport } from "./conversations/conversation-import.ts";
 import { type ExportFile, hasConversations, NestedArchives } from "./conversations/nested-archives.ts";
-import { hasDiskSpace } from "./disk-room.ts";
+import { hasDiskSpace, stagedBytes } from "./disk-space.ts";
 import { eachLine, readFilePieces } from "./file-pieces.ts";
 import { ListedEntries } from "./listed-entries.ts";
-import { roomEventReader } from "./room-events.ts";
 import { SessionIds, type SessionIdsOptions } from "./session-ids.ts";
 import { archivedSessions } from "./session-import.ts";
 import type { ImportContext, ImportRules, ReadSession, SessionSource } from "./session-source.ts";
-import { stagedBytes } from "./staged-bytes.ts";
 import type { ThreadContext } from "./thread-context.ts";
 import { ZipReader } from "./zip-reader.ts";
+
+/** Highest number of an imported event. It leaves the room enough numbers for its own. */
+const MAX_ROOM_EVENT_SEQ = 2 ** 48;
 
 /** The file of an import, and how it is imported. */
 export interface ImportRequest extends ImportRules, Pick<SessionIdsOptions, "copyKey" | "added"> {
@@ -253,4 +256,24 @@ function isZip(path: string): boolean {
 function transferErrorMessage(error: unknown): string {
   if (error instanceof TransferError) return error.message;
   throw error;
+}
+
+/** Returns a function that checks the lines of a room's history in their order, and converts each to the form of the log. */
+function roomEventReader(roomId: string, { keepsAuthors, userId, now }: ImportRules): (text: string | null) => string {
+  const format = new EventFormat(roomId);
+  let lastSeq = 0;
+  return (text) => {
+    const event = checkedJson<RoomEvent>(text, validators.RoomEvent);
+    if (event.roomId !== roomId) throw new TransferError("The event belongs to another room.");
+    if (event.seq <= lastSeq || event.seq > MAX_ROOM_EVENT_SEQ)
+      throw new TransferError(`The event has the number ${event.seq} after ${lastSeq}.`);
+    const data = JSON.stringify(event.data ?? null);
+    const meta = event.meta === undefined ? undefined : JSON.stringify(event.meta);
+    if (Buffer.byteLength(data) > DATA_BYTES || Buffer.byteLength(meta ?? "") > META_BYTES) {
+      throw new TransferError(`The event exceeds the maximum size of ${DATA_BYTES} bytes for data, or ${META_BYTES} for meta.`);
+    }
+    lastSeq = event.seq;
+    // Agents would answer an event of the future, and retention would keep it.
+    return format.write(event.seq, Math.min(event.ts, now), keepsAuthors ? event : { ...event, from: userId }, data, meta);
+  };
 }

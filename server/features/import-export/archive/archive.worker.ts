@@ -8,7 +8,7 @@ import { Tally } from "../tally.ts";
 import { TransferError } from "../transfer-error.ts";
 import type { IdQuestion } from "../used-session-ids.ts";
 import type { IdAnswer, Outcome, ThreadStart } from "./archive-thread.ts";
-import { hasDiskSpace } from "./disk-room.ts";
+import { hasDiskSpace } from "./disk-space.ts";
 
 /* Thread that writes or reads one archive. It handles one call at a time. */
 

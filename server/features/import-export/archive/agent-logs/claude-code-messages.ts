@@ -1,5 +1,7 @@
+import type { ToolKind } from "../../../../../generated/gateway/types.ts";
 import { withoutEscapes } from "../../../../core/util/without-escapes.ts";
 import {
+  type Diff,
   joinedText,
   listIn,
   type Message,
@@ -13,8 +15,7 @@ import {
   unknownType,
 } from "../conversations/conversation.ts";
 import type { Checkout } from "../session-source.ts";
-import { compaction, type Fields, leadingTag, tagContent } from "./agent-log.ts";
-import { claudeCodeCall, claudeCodeDiffs } from "./claude-code-tools.ts";
+import { compaction, type Fields, leadingTag, relativePath, tagContent } from "./agent-log.ts";
 
 /** Elements that Claude Code and its editor extensions add to a prompt. */
 const CONTEXT_TAGS = new Set(["system-reminder", "local-command-caveat", "ide_opened_file", "ide_diagnostics", "user-prompt-submit-hook"]);
@@ -22,6 +23,16 @@ const CONTEXT_TAGS = new Set(["system-reminder", "local-command-caveat", "ide_op
 const OUTPUT_TAGS = ["local-command-stdout", "local-command-stderr", "bash-stdout", "bash-stderr"];
 const INTERRUPTION = /^\[Request interrupted by user( for tool use)?\]$/;
 const WRAPPED_ERROR = /^<tool_use_error>(.*)<\/tool_use_error>$/s;
+
+const TOOLS_BY_KIND: readonly (readonly [ToolKind, readonly string[]])[] = [
+  ["execute", ["Bash", "PowerShell"]],
+  ["read", ["Read", "NotebookRead"]],
+  ["edit", ["Write", "Edit", "MultiEdit", "NotebookEdit"]],
+  ["search", ["Glob", "Grep", "LS"]],
+  ["fetch", ["WebFetch", "WebSearch"]],
+  ["think", ["Task", "Agent", "TodoWrite"]],
+  ["switch_mode", ["EnterPlanMode", "ExitPlanMode"]],
+];
 
 /** Converts lines of Claude Code to messages, and adds results to their calls. */
 export class ClaudeCodeMessages {
@@ -136,4 +147,22 @@ function asTyped(part: Part): Part {
 function toFilePart(name: string, { type, data, media_type: mimeType }: Fields): Part {
   const bytes = typeof data === "string" ? Buffer.from(data, type === "base64" ? "base64" : "utf8") : undefined;
   return { type: "file", name, mimeType: textIn(mimeType) || undefined, bytes };
+}
+
+/** Describes a call of one of Claude Code's tools. Pure. */
+function claudeCodeCall(name: string, input: Fields, folder: string): ToolPart {
+  const kind = TOOLS_BY_KIND.find(([, names]) => names.includes(name))?.[0] ?? "other";
+  const path = relativePath(textIn(input["file_path"] ?? input["notebook_path"]), folder);
+  const subject = path || textIn(input["pattern"] ?? input["url"] ?? input["query"] ?? input["description"] ?? input["skill"]);
+  const title = (kind === "execute" && textIn(input["command"])) || `${name} ${subject}`.trim();
+  return { type: "tool", name, input, kind, title, paths: path === "" ? [] : [path] };
+}
+
+/** Returns the changes of a call that has succeeded. Pure. @param details the field `toolUseResult` of its result */
+function claudeCodeDiffs({ name, input, paths: [path] = [] }: ToolPart, details: Fields): Diff[] {
+  const fields = recordIn(input);
+  if (path === undefined) return [];
+  if (name === "Write") return [{ path, oldText: textIn(details["originalFile"]) || null, newText: textIn(fields["content"]) }];
+  const edits = name === "Edit" ? [fields] : listIn(fields["edits"]).map(recordIn);
+  return edits.map((edit) => ({ path, oldText: textIn(edit["old_string"]), newText: textIn(edit["new_string"]) }));
 }

@@ -1,6 +1,7 @@
 import { parsedJson } from "../../../../core/util/parsed-json.ts";
 import {
   joinedText,
+  listIn,
   type Message,
   OMITTED,
   type OmitParts,
@@ -12,12 +13,23 @@ import {
   unknownType,
 } from "../conversations/conversation.ts";
 import type { Checkout } from "../session-source.ts";
-import { type AgentLog, compaction, type Fields, type LogHeader, type LogReader } from "./agent-log.ts";
-import { codexParts, isCodexContext } from "./codex-content.ts";
+import { type AgentLog, compaction, type Fields, type LogHeader, type LogReader, leadingTag } from "./agent-log.ts";
 import { codexCall, codexOutcome, finishedCommand, finishedPatch, isWrapper } from "./codex-tools.ts";
 
 /** Items that only the model or Codex itself reads. */
 const INTERNAL_ITEMS = new Set(["additional_tools", "ghost_snapshot", "compaction", "agent_message"]);
+
+/** Elements that Codex sends to its model in the user's name. */
+const CONTEXT_TAGS = new Set([
+  "environment_context",
+  "user_instructions",
+  "turn_aborted",
+  "skill",
+  "subagent_notification",
+  "recommended_plugins",
+]);
+const IMAGE_LABEL = /^(<image( name=.*)?>|<\/image>)$/;
+const DATA_URL = /^data:([^;,]*);base64,/;
 
 /** Returns null unless a line is the first one of a log of Codex. */
 export function codexHeader(line: Fields): LogHeader | null {
@@ -163,4 +175,33 @@ export class CodexReader implements LogReader {
   #answer(part: Part): void {
     this.#messages.push({ side: "agent", parts: [part], time: this.#time });
   }
+}
+
+/** Converts the content of a message, of reasoning, or of a tool's output. Pure. */
+function codexParts(content: unknown, omit: OmitParts): Part[] {
+  if (typeof content === "string") return [{ type: "text", text: content }];
+  return listIn(content).flatMap((block): Part[] => {
+    const { type, text, image_url: image } = recordIn(block);
+    if (typeof text === "string") return IMAGE_LABEL.test(text) ? [] : [{ type: "text", text }];
+    if (type === "input_image") return [toImagePart(textIn(image))];
+    omit(type === "encrypted_content" ? "encrypted messages" : unknownType(type));
+    return [];
+  });
+}
+
+/** Whether Codex has added a part to the user's messages. Pure. */
+function isCodexContext(part: Part): boolean {
+  if (part.type !== "text") return false;
+  const tag = leadingTag(part.text);
+  return part.text.startsWith("# AGENTS.md instructions") || (CONTEXT_TAGS.has(tag) && part.text.trimEnd().endsWith(`</${tag}>`));
+}
+
+function toImagePart(url: string): Part {
+  const [prefix, mimeType] = DATA_URL.exec(url) ?? [];
+  return {
+    type: "file",
+    name: "image",
+    mimeType,
+    bytes: prefix === undefined ? undefined : Buffer.from(url.slice(prefix.length), "base64"),
+  };
 }

@@ -5,10 +5,10 @@ import type { OmitParts } from "../conversations/conversation.ts";
 import type { ExportFile } from "../conversations/nested-archives.ts";
 import type { ThreadContext } from "../thread-context.ts";
 import type { AgentLog, Fields, LogHeader, LogReader } from "./agent-log.ts";
+import { withSubagents } from "./agent-log.ts";
 import { ClaudeCodeReader, claudeCodeHeader } from "./claude-code-log.ts";
 import { CodexReader, codexHeader } from "./codex-log.ts";
 import { eachLogLine } from "./log-lines.ts";
-import { withSubagents } from "./subagents.ts";
 
 export type KnownLog = ExportFile & LogHeader;
 

@@ -1,20 +1,26 @@
+import { appendFileSync, mkdirSync, mkdtempSync } from "node:fs";
+import { join } from "node:path";
+import { Readable } from "node:stream";
 import { truncate } from "../../../../core/security/error-message.ts";
 import { Tally } from "../../tally.ts";
 import { TransferError } from "../../transfer-error.ts";
 import type { Conversation } from "../conversations/conversation.ts";
 import { conversationSession } from "../conversations/conversation-session.ts";
 import type { ExportFile } from "../conversations/nested-archives.ts";
+import { readFilePieces } from "../file-pieces.ts";
 import type { ImportContext, LogProduct, ReadSession, SessionSource } from "../session-source.ts";
+import { UNUSED_SUBAGENTS } from "./agent-log.ts";
 import { handover, titleOfRequest } from "./handover.ts";
-import { type KnownLog, LogFolder } from "./log-folder.ts";
-import { firstPiece } from "./log-lines.ts";
-import { UNUSED_SUBAGENTS } from "./subagents.ts";
-import { isTar, tarLogs } from "./tar-logs.ts";
+import { isLogName, type KnownLog, LogFolder } from "./log-folder.ts";
+import { decompressed, firstPiece } from "./log-lines.ts";
 
 /** Maximum length of an ID, a folder, a branch or a remote. */
 const NAME_LENGTH = 300;
 /** Size that any upload may decompress to. */
 const SMALL_BYTES = 64 * 1024 * 1024;
+
+/** Position of the signature in the header of a tar archive. */
+const TAR_SIGNATURE_RANGE = [257, 264] as const;
 
 /** Builds sessions from the logs of Claude Code and Codex. */
 export class LogImport {
@@ -123,4 +129,43 @@ function rejectionReason(error: unknown): string {
   if (error instanceof TransferError) return error.message;
   if (error instanceof RangeError) return "The log has a value that is too long or nested too deeply.";
   throw error;
+}
+
+/** Whether bytes are the start of a tar archive. */
+function isTar(start: Buffer): boolean {
+  return ["ustar\x000", "ustar  "].includes(start.toString("latin1", ...TAR_SIGNATURE_RANGE)) && start.includes(0);
+}
+
+/**
+ * Unpacks the logs of a tar archive into numbered files of the import's folder, because they are read in another order.
+ *
+ * @param onBytes receives the size of each decompressed piece, and may throw
+ * @throws TransferError if the archive is damaged or exceeds a limit
+ */
+async function tarLogs(file: ExportFile, { staging, limits }: ImportContext, onBytes: (bytes: number) => void): Promise<ExportFile[]> {
+  const entries = (await import("tar-stream")).extract();
+  mkdirSync(staging.files, { recursive: true });
+  const folder = mkdtempSync(join(staging.files, "logs-"));
+  const logs: ExportFile[] = [];
+  const source = Readable.from(decompressed(file)).map((piece: Buffer) => {
+    onBytes(piece.length);
+    return piece;
+  });
+  source.on("error", (error) => entries.destroy(error)).pipe(entries);
+  try {
+    for await (const entry of entries) {
+      const { name, type, size = 0 } = entry.header;
+      const isLog = type === "file" && size > 0 && isLogName(name);
+      const path = join(folder, String(logs.length));
+      for await (const piece of entry) if (isLog) appendFileSync(path, piece as Buffer);
+      if (isLog) logs.push({ name, size, read: () => readFilePieces(path) });
+      if (logs.length > limits.archiveItems) break;
+    }
+  } catch (error) {
+    if (error === source.errored || (error as NodeJS.ErrnoException).syscall !== undefined) throw error;
+    throw new TransferError("The tar archive is incomplete or damaged. Pack it again.");
+  } finally {
+    source.destroy();
+  }
+  return logs;
 }

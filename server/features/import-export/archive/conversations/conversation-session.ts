@@ -1,20 +1,27 @@
 import { createHash } from "node:crypto";
-import { rm } from "node:fs/promises";
+import { mkdir, rm, writeFile } from "node:fs/promises";
+import { dirname, extname, join } from "node:path";
 import { SCALARS } from "../../../../../generated/gateway/scalars.ts";
+import type { Media } from "../../../../../generated/gateway/types.ts";
 import { truncate } from "../../../../core/security/error-message.ts";
 import { inOneLine } from "../../../../core/util/in-one-line.ts";
+import { HEAD_BYTES, mediaTypeOf } from "../../../../files/uploads/media-type.ts";
+import { writeKeptFile } from "../../../../files/workspace/kept-files.ts";
 import { DEFAULT_NAME } from "../../../../sessions/default-name.ts";
 import { newRecord } from "../../../../sessions/session-record.ts";
 import { titleOf } from "../../../../sessions/session-title.ts";
+import { BAD_NAMES } from "../listed-entries.ts";
 import { buildLog } from "../session-builder.ts";
 import type { ImportContext, ReadSession } from "../session-source.ts";
-import { type Conversation, isBlank, joinedText } from "./conversation.ts";
+import { type Conversation, type FilePart, filesOf, isBlank, joinedText, OMITTED } from "./conversation.ts";
 import { conversationEvents } from "./conversation-events.ts";
-import { storeFiles } from "./conversation-files.ts";
 import { ExportAssets } from "./export-assets.ts";
 
 /** Maximum length of an ID of another product that is kept in the metadata. */
 const MAX_FOREIGN_ID_LENGTH = 200;
+
+/** Maximum length of the name of an attached file. */
+const MAX_FILE_NAME_LENGTH = 255;
 
 /**
  * Builds the session of a conversation, unless the tenant has it. Returns null if the conversation is empty.
@@ -65,4 +72,49 @@ function conversationHash(conversation: Conversation): string {
 function sessionName({ title, messages }: Conversation): string {
   const given = truncate(inOneLine(title), SCALARS.SessionName.maxLength);
   return given || (titleOf(joinedText(messages.find(({ side }) => side === "user")?.parts ?? [])) ?? DEFAULT_NAME);
+}
+
+/** Stores the files and documents of a conversation for its session. Returns a function that describes each file for an event. */
+async function storeFiles(
+  { messages }: Conversation,
+  sessionId: string,
+  context: ImportContext,
+  assets?: ExportAssets,
+): Promise<(file: FilePart) => Media> {
+  const { staging, tally, checkAborted } = context;
+  const stored = new Map<FilePart | string, Media>();
+  for (const file of filesOf(messages)) {
+    if (stored.has(file.id || file)) continue;
+    checkAborted();
+    const asset = assets?.find(file.id);
+    const bytes = asset === undefined ? file.bytes : await assets?.read(asset);
+    if (bytes !== undefined) {
+      const mimeType = mediaTypeOf(bytes.subarray(0, HEAD_BYTES), file.mimeType);
+      const extension = extname(file.name) === "" ? extname(asset?.name ?? "").replace(".dat", "") : "";
+      const url = await writeKeptFile(staging, sessionId, bytes);
+      stored.set(file.id || file, { name: shownName(file.name + extension), mimeType, size: bytes.length, url });
+    } else if (asset === undefined) tally.omit(OMITTED.files);
+  }
+  const versions = messages.flatMap(({ documents = [] }) => documents);
+  for (const [, text] of versions) {
+    checkAborted();
+    await writeKeptFile(staging, sessionId, Buffer.from(text));
+  }
+  for (const [path, text] of new Map(versions)) await writeDocument(join(staging.workspace(sessionId), path), text, context);
+  return (file) => stored.get(file.id || file) ?? { name: shownName(file.name), mimeType: "application/octet-stream" };
+}
+
+async function writeDocument(path: string, text: string, { tally, checkAborted }: ImportContext): Promise<void> {
+  checkAborted();
+  try {
+    await mkdir(dirname(path), { recursive: true });
+    await writeFile(path, text, { flag: "wx" });
+  } catch (error) {
+    if (!BAD_NAMES.has((error as NodeJS.ErrnoException).code ?? "")) throw error;
+    tally.omit("documents whose path is taken");
+  }
+}
+
+function shownName(name: string): string {
+  return inOneLine(truncate(name, MAX_FILE_NAME_LENGTH)) || "file";
 }

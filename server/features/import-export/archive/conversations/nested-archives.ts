@@ -3,7 +3,7 @@ import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import { TransferError } from "../../transfer-error.ts";
-import { hasDiskSpace } from "../disk-room.ts";
+import { hasDiskSpace } from "../disk-space.ts";
 import type { ImportContext } from "../session-source.ts";
 import { ZipReader } from "../zip-reader.ts";
 
