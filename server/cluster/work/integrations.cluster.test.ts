@@ -3,7 +3,7 @@ import { readdir } from "node:fs/promises";
 import { expect, test } from "vitest";
 import type { Session } from "../../../generated/gateway/types.ts";
 import { MockLinear } from "../../features/integrations/linear/testing/mock-linear.ts";
-import { threadOf } from "../../features/integrations/slack/slack-events.ts";
+import { threadId } from "../../features/integrations/slack/slack-events.ts";
 import { buttonsOf, isOpenRequest, MockSlack } from "../../features/integrations/slack/testing/mock-slack.ts";
 import { answered, sessionsOf } from "../../features/integrations/slack/testing/slack-gateway.ts";
 import { GITHUB_TOKEN, MockGithub } from "../../test/fixtures/mock-github.ts";
@@ -28,7 +28,7 @@ test("one gateway is connected to Slack, works with sessions of the other, and i
   const session = await ask<Session>(other, "POST", "/sessions", { agentType: "coding-agent" });
   const thread = slack.write("UADA", "C1", "earlier");
   const sql = "INSERT INTO conversations (integration, thread, session_id) VALUES ('slack', ?, ?)";
-  await other.cluster.storage.transact({ kind: "registry", tenantId: "acme" }, [{ sql, params: [threadOf("C1", thread.ts), session.id] }]);
+  await other.cluster.storage.transact({ kind: "registry", tenantId: "acme" }, [{ sql, params: [threadId("C1", thread.ts), session.id] }]);
 
   await slack.say("UADA", "C1", "greet", thread.ts);
   const request = await slack.changes.until(() => slack.answersIn(thread).find(isOpenRequest));

@@ -8,7 +8,7 @@ import type { SessionCall } from "../../sessions/session-call.ts";
 import type { TurnsService } from "../../sessions/turns-service.ts";
 import { toAnswers } from "./interrupts.ts";
 import { type Message, MessageReader } from "./messages.ts";
-import { type Prompt, promptOf } from "./prompt.ts";
+import { type Prompt, runPrompt } from "./prompt.ts";
 import { type AgUiEvent, Run } from "./run.ts";
 import { readMessages, recentEvents } from "./snapshot.ts";
 
@@ -42,7 +42,7 @@ export class AgUiOperations implements rest.AgUiOperations<SessionCall> {
   async run({ sessionId, body }: rest.AgUiRunInput, call: SessionCall): Promise<rest.AgUiRunResult> {
     const { turns } = this.#services;
     const { resume = [], forwardedProps } = body;
-    const prompt = promptOf(body);
+    const prompt = runPrompt(body);
     const whenBusy = forwardedProps?.whenBusy ?? (resume.length === 0 ? "reject" : "queue");
     const { pendingRequests, activeTurn, lastSeq } = call.session.snapshot();
     const closed = resume.filter(({ interruptId }) => !pendingRequests.some(({ requestId }) => requestId === interruptId));

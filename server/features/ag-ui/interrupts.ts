@@ -34,10 +34,10 @@ export function toAnswers(resume: readonly AgUiAnswer[], pending: readonly Pendi
     const request = pending.find((one) => one.requestId === requestId);
     if (status === "cancelled") return request === undefined ? [] : [{ requestId, dismissed: true }];
     const path = `/resume/${index}/payload`;
-    if (request !== undefined) return [{ requestId, ...answerOf(request, payload, path) }];
+    if (request !== undefined) return [{ requestId, ...toAnswer(request, payload, path) }];
     const [asked, resolved] = past.filter((event) => "requestId" in event && event.requestId === requestId);
     const isRequest = asked?.type === "permission_requested" || asked?.type === "question_requested";
-    if (isRequest && hasRecorded(resolved, answerOf(asked, payload, path))) return [];
+    if (isRequest && hasRecorded(resolved, toAnswer(asked, payload, path))) return [];
     throw new GatewayError("QUESTION_NOT_FOUND", "The interrupt is not open. It may have got another answer. Cancel it to continue.");
   });
 }
@@ -47,7 +47,7 @@ function hasRecorded(event: DurableEvent | undefined, { optionId, answers = { op
   return event?.type === "question_answered" && isDeepStrictEqual(event.answers, answers);
 }
 
-function answerOf(request: PendingRequest, payload: unknown, path: string): Omit<NewAnswer, "requestId"> {
+function toAnswer(request: PendingRequest, payload: unknown, path: string): Omit<NewAnswer, "requestId"> {
   if (!isRecord(payload)) throw invalidField(path, "must be an object that matches the responseSchema of the interrupt");
   const isOneField = Object.keys(payload).length === 1;
   const chosen = isOneField ? request.options?.find(({ optionId }) => optionId === payload["optionId"]) : undefined;

@@ -7,7 +7,7 @@ export type Message =
   | { id: string; role: "tool"; toolCallId: string; content: string; metadata?: { failed: true } };
 
 /** Beginning of the IDs of messages that no client has named. */
-export const OF_THE_LOG = "log-";
+export const LOG_ID_PREFIX = "log-";
 
 /** Returns the ID of a tool call in a thread. In the log, it is unique only within its turn. */
 export function threadCallId({ turnId, toolCallId }: { turnId: string; toolCallId?: string }): string {
@@ -23,7 +23,7 @@ export class MessageReader {
 
   /** Returns the pieces that an event adds; null if it is not part of a message. */
   read(event: DurableEvent): Message[] | null {
-    const id = `${OF_THE_LOG}${event.seq}`;
+    const id = `${LOG_ID_PREFIX}${event.seq}`;
     switch (event.type) {
       case "turn_started":
         this.#open = null;

@@ -5,14 +5,14 @@ import { checkPrice } from "../../billing/check-budget.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import { checkFields, checkSettingFields } from "../../core/request/known-fields.ts";
 
-type Kind = "model" | "programId" | "command";
+type AgentKind = "model" | "programId" | "command";
 
-const KINDS: readonly Kind[] = ["model", "programId", "command"];
-const MODEL: readonly Kind[] = ["model"];
-const COMMAND: readonly Kind[] = ["command"];
+const KINDS: readonly AgentKind[] = ["model", "programId", "command"];
+const MODEL: readonly AgentKind[] = ["model"];
+const COMMAND: readonly AgentKind[] = ["command"];
 
 /** The kinds of agents that have each field. */
-const FIELDS: Readonly<Record<keyof NewAgent, readonly Kind[]>> = {
+const FIELDS: Readonly<Record<keyof NewAgent, readonly AgentKind[]>> = {
   api: MODEL,
   url: MODEL,
   model: MODEL,

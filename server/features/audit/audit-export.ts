@@ -33,7 +33,7 @@ export function exportJsonLines(reader: JournalReader, auditor: Person, filter: 
 /** Yields the audit as CSV (RFC 4180), oldest entry first. */
 export async function* exportCsv(reader: JournalReader, auditor: Person, filter: EntryFilter): AsyncGenerator<string> {
   yield `${COLUMNS.join(",")}\r\n`;
-  yield* exportLines(reader, auditor, filter, (entry) => `${COLUMNS.map((column) => csvCell(textOf(entry[column]))).join(",")}\r\n`);
+  yield* exportLines(reader, auditor, filter, (entry) => `${COLUMNS.map((column) => csvCell(cellText(entry[column]))).join(",")}\r\n`);
 }
 
 async function* exportLines(
@@ -51,7 +51,7 @@ async function* exportLines(
   }
 }
 
-function textOf(value: unknown): string {
+function cellText(value: unknown): string {
   if (value === undefined || value === null) return "";
   return typeof value === "object" ? JSON.stringify(value) : String(value);
 }

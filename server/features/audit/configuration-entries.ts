@@ -4,7 +4,7 @@ import type { Statement } from "../../core/storage/requests.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 
 /** Kinds of data with their own entries. */
-type Kind = "setting" | "project" | "skill" | "device" | "credential" | "room" | "configuration";
+type ChangeKind = "setting" | "project" | "skill" | "device" | "credential" | "room" | "configuration";
 
 /** State of an entry without its texts; null if there is none. */
 export type AuditedValue = Readonly<Record<string, unknown>> | null;
@@ -14,9 +14,9 @@ const NOT_USERS: readonly string[] = ["concordance", "gateway"];
 /** Namespaces of indexes, of markers for concurrent changes, and of times of use. Their entries say nothing about a change. */
 const BOOKKEEPING = /^(projects|skills|user:[^/]+\/devices|.*\/document|credentials\/uses)$/;
 /** Kinds of data whose entries have the key as their name. */
-const NAMED: Readonly<Record<string, Kind>> = { settings: "setting", credentials: "credential", rooms: "room" };
+const KINDS_NAMED_BY_KEY: Readonly<Record<string, ChangeKind>> = { settings: "setting", credentials: "credential", rooms: "room" };
 /** Records, with the key of their only entry that users see. */
-const RECORDS: readonly [kind: Kind, namespace: RegExp, key: string][] = [
+const RECORDS: readonly [kind: ChangeKind, namespace: RegExp, key: string][] = [
   ["project", /^projects\/[^/]+$/, "project"],
   ["skill", /^skills\/[^/]+$/, "skill"],
   ["device", /^user:[^/]+\/devices\/[^/]+$/, "device"],
@@ -27,7 +27,7 @@ const FIXED_FIELDS: readonly string[] = ["id", "createdAt", "createdBy", "update
 /** A change as it is recorded. */
 export interface RecordedChange {
   readonly change: Change;
-  readonly kind: Kind;
+  readonly kind: ChangeKind;
   /** Path of the resource. */
   readonly subject: string;
   readonly after: AuditedValue;
@@ -41,8 +41,8 @@ export function recordedChange(root: string, change: Change): RecordedChange | n
   // The gateway itself only re-encrypts credentials. The rotation of the key has its own entry.
   if (place === "credentials" && op === "set" && change.updatedBy === "gateway") return null;
   const record = RECORDS.find(([, pattern, name]) => pattern.test(place) && name === key);
-  const kind = record?.[0] ?? NAMED[place] ?? "configuration";
-  const subject = record === undefined ? `${readable(place)}/${key}` : readable(place);
+  const kind = record?.[0] ?? KINDS_NAMED_BY_KEY[place] ?? "configuration";
+  const subject = record === undefined ? `${resourcePath(place)}/${key}` : resourcePath(place);
   const fields = (record !== undefined || kind === "room") && isRecord(value) ? value : { value };
   if (op !== "set") return { change, kind, subject, after: null };
   // Not even the length of a credential is recorded.
@@ -84,7 +84,7 @@ function withoutTexts(fields: Readonly<Record<string, unknown>>): AuditedValue {
 }
 
 /** Returns a namespace as the path of its resource. */
-function readable(place: string): string {
+function resourcePath(place: string): string {
   const path = place.replace(/^user:/, "members/");
   try {
     return decodeURIComponent(path);

@@ -4,17 +4,17 @@ import type { SqlValue } from "../../core/storage/requests.ts";
 
 /** Tables with the names of originators. */
 // @reads members, api_keys: names are searched in the query that pages through the journal.
-const ACTORS: readonly AuditName[] = [
+const ACTOR_NAMES: readonly AuditName[] = [
   { prefix: "user:", table: "members", id: "user_id", name: "email" },
   { prefix: "key:", table: "api_keys", id: "id", name: "name" },
 ];
 
 /** Returns columns with the current names of an entry's originator and resource, which the journal itself does not contain. */
 export function nameColumns(subjects: readonly AuditName[]): string {
-  return `${nameOf("actor", ACTORS)} AS actor_name, ${nameOf("subject", subjects)} AS subject_name`;
+  return `${nameExpression("actor", ACTOR_NAMES)} AS actor_name, ${nameExpression("subject", subjects)} AS subject_name`;
 }
 
-function nameOf(column: string, sources: readonly AuditName[]): string {
+function nameExpression(column: string, sources: readonly AuditName[]): string {
   const cases = sources.map(({ prefix, table, id, name }) => {
     const rest = `substr(${column}, ${prefix.length + 1})`;
     return `WHEN substr(${column}, 1, ${prefix.length}) = '${prefix}' THEN (SELECT nullif(${name}, '') FROM ${table} WHERE ${id} = ${rest})`;
@@ -36,7 +36,7 @@ export function containsWord(word: string, subjects: readonly AuditName[]): [con
     );
     return `${column} IN (${found.join(" UNION ALL ")})`;
   };
-  const conditions = [...columns, named("actor", ACTORS), named("subject", subjects)];
-  const words = Array<string>(ACTORS.length + subjects.length).fill(word);
+  const conditions = [...columns, named("actor", ACTOR_NAMES), named("subject", subjects)];
+  const words = Array<string>(ACTOR_NAMES.length + subjects.length).fill(word);
   return [`(${conditions.join(" OR ")})`, ...columns.map(() => pattern), ...words];
 }

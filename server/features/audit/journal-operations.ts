@@ -30,7 +30,7 @@ export class JournalOperations implements rest.JournalOperations<SessionCall> {
       return { status: 200, contentType: SSE_TYPE, body };
     }
     const run = await this.#reader.read(tenantId, { ...filter, scope: scope(), order, start: positionOf(cursor), limit });
-    return { status: 200, body: pageOf(run, (row) => toEntry(tenantId, row, isAuditor())) };
+    return { status: 200, body: toPage(run, (row) => toEntry(tenantId, row, isAuditor())) };
   }
 }
 
@@ -56,7 +56,7 @@ export class AuditOperations implements rest.AuditOperations<SessionCall> {
       return { status: 200, contentType: SSE_TYPE, body };
     }
     const run = await this.#reader.read(tenantId, { ...filter, scope, order, start: positionOf(cursor), limit });
-    return { status: 200, body: pageOf(run, (row) => toAuditEntry(tenantId, row, diff)) };
+    return { status: 200, body: toPage(run, (row) => toAuditEntry(tenantId, row, diff)) };
   }
 
   async export({ format, ...filter }: rest.AuditExportInput, { membership }: SessionCall): Promise<rest.AuditExportResult> {
@@ -70,7 +70,7 @@ function positionOf(cursor: string | undefined): number | undefined {
   return cursor === undefined ? undefined : decodeCursor<[number]>(cursor, ["number"])[0];
 }
 
-function pageOf<Item extends { sequence: number }>({ rows, reached, isComplete }: EntryRun, present: (row: JournalRow) => Item) {
+function toPage<Item extends { sequence: number }>({ rows, reached, isComplete }: EntryRun, present: (row: JournalRow) => Item) {
   const items = limitPageBytes(rows.map(present));
   const last = items.at(-1);
   if (items.length < rows.length && last !== undefined) return { items, nextCursor: encodeCursor([last.sequence]) };

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { diffOf } from "./json-diff.ts";
+import { jsonDiff } from "./json-diff.ts";
 
 test.each([
   [{ a: 1 }, { a: 1 }, []],
@@ -16,5 +16,5 @@ test.each([
   ],
   [{ a: { b: [1], c: 1 } }, { a: { b: [1, 2], c: 1 } }, [{ op: "replace", path: "/a/b", value: [1, 2] }]],
 ])("from %j to %j: %j", (before, after, patch) => {
-  expect(diffOf(before, after)).toEqual(patch);
+  expect(jsonDiff(before, after)).toEqual(patch);
 });

@@ -2,7 +2,7 @@ import type { PatchOperation } from "../../../generated/gateway/types.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 
 /** Returns the JSON Patch (RFC 6902) that leads from one value to another. Arrays that differ are replaced as a whole. */
-export function diffOf(before: unknown, after: unknown, path = ""): PatchOperation[] {
+export function jsonDiff(before: unknown, after: unknown, path = ""): PatchOperation[] {
   if (!isRecord(before) || !isRecord(after)) {
     return JSON.stringify(before) === JSON.stringify(after) ? [] : [{ op: "replace", path, value: after }];
   }
@@ -11,7 +11,7 @@ export function diffOf(before: unknown, after: unknown, path = ""): PatchOperati
   return [
     ...removed.map((name) => ({ op: "remove", path: pathOf(name) }) as const),
     ...Object.entries(after).flatMap(([name, value]) =>
-      Object.hasOwn(before, name) ? diffOf(before[name], value, pathOf(name)) : [{ op: "add", path: pathOf(name), value } as const],
+      Object.hasOwn(before, name) ? jsonDiff(before[name], value, pathOf(name)) : [{ op: "add", path: pathOf(name), value } as const],
     ),
   ];
 }

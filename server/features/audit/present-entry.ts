@@ -1,6 +1,6 @@
 import type { AuditEntry, JournalEntry } from "../../../generated/gateway/types.ts";
 import type { JournalRow } from "./journal-reader.ts";
-import { diffOf } from "./json-diff.ts";
+import { jsonDiff } from "./json-diff.ts";
 
 /**
  * Converts a row to the representation sent to clients.
@@ -33,6 +33,6 @@ export function toAuditEntry(tenantId: string, row: JournalRow, withDiff: boolea
     after,
     ...(typeof row.actor_name === "string" ? { actorname: row.actor_name } : {}),
     ...(typeof row.subject_name === "string" ? { subjectname: row.subject_name } : {}),
-    ...(withDiff ? { diff: diffOf(before, after) } : {}),
+    ...(withDiff ? { diff: jsonDiff(before, after) } : {}),
   };
 }

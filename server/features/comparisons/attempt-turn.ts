@@ -24,27 +24,27 @@ export interface AttemptTurn {
 type TurnFields = Pick<StoredAttempt, "state" | "error" | "usage" | "durationMs">;
 
 /** Number of times that a turn is started if its agent exits with the gateway. */
-const MAX_STARTS = 3;
+const MAX_TURN_STARTS = 3;
 
 /** Runs the turn of a step to its end, and returns the fields that it changes. A repeated call waits for the same turn. */
 export async function runAttemptTurn(parts: ComparisonParts, turn: AttemptTurn): Promise<TurnFields> {
   const { comparisonId, round } = turn.input;
   let { usage, durationMs = 0 } = turn.attempt;
   for (let start = 1; ; start++) {
-    const end = await runOnce(parts, turn, `${comparisonId}.${round}.${start}`);
+    const end = await runTurnOnce(parts, turn, `${comparisonId}.${round}.${start}`);
     if (end !== null) {
       durationMs += await readTurnDuration(await upToDateQuery(parts.storage, end.sessionId), end);
       if (end.usage !== undefined) usage = usage === undefined ? end.usage : addUsage(usage, end.usage);
     }
     const { outcome: state, error } = end === null ? ({ outcome: "stopped", error: null } as const) : turnOutcome(end);
     const isInterrupted = error?.code === "GATEWAY_RESTARTED" || error?.code === "SHUTTING_DOWN";
-    if (!isInterrupted || start === MAX_STARTS)
+    if (!isInterrupted || start === MAX_TURN_STARTS)
       return { state, durationMs, ...(usage && { usage }), ...(error && { error: error.message }) };
   }
 }
 
 /** Returns null if the step was stopped before the turn began. */
-async function runOnce(parts: ComparisonParts, turn: AttemptTurn, clientTurnId: string): Promise<TurnEnd | null> {
+async function runTurnOnce(parts: ComparisonParts, turn: AttemptTurn, clientTurnId: string): Promise<TurnEnd | null> {
   const { store, storage, sessions, log } = parts;
   const { call, input, task, attempt, signal } = turn;
   const { session } = call;

@@ -11,7 +11,7 @@ import { IS_VISIBLE } from "../../core/storage/session-visibility.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import { ANNOUNCE_JOB, ATTEMPT_JOB, TEST_JOB } from "./job-types.ts";
-import { isOpen, planRuns, stateOf } from "./progress.ts";
+import { comparisonState, isOpen, planRuns } from "./progress.ts";
 import type { ComparisonKey, Progress, StoredComparison } from "./stored-comparison.ts";
 
 type Numbered = StoredComparison & { readonly number: number };
@@ -133,7 +133,7 @@ export class ComparisonStore {
       edit(progress);
       planRuns(progress, randomUUID);
       if (isDeepStrictEqual(progress, before.progress)) return before;
-      const changed = { progress, state: stateOf(progress), updatedAt: this.#now(), version: before.version + 1 };
+      const changed = { progress, state: comparisonState(progress), updatedAt: this.#now(), version: before.version + 1 };
       const after = { ...before, ...changed };
       const { assignments, values } = toSql(FIELDS, changed);
       const sql = `UPDATE comparisons SET ${assignments} WHERE id = ? AND version = ?`;

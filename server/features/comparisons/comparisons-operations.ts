@@ -55,7 +55,7 @@ export class ComparisonsOperations implements rest.ComparisonsOperations<Session
     await terms.checkCredits(call.membership, sessionId, body.attempts);
     const comparison = newComparison(call, body, await terms.testSettings(tenantId, call.session.record.source?.repositoryId), now());
     const view = presentComparison(comparison);
-    const answer = created(`comparisons/${view.id}`, versionOf(comparison, view), view);
+    const answer = created(`comparisons/${view.id}`, etagVersion(comparison, view), view);
     const entry = journalEntry(call.actor, {
       type: "comparison.created",
       ...aboutComparison(comparison),
@@ -85,7 +85,7 @@ export class ComparisonsOperations implements rest.ComparisonsOperations<Session
   async read({ comparisonId }: rest.ComparisonsReadInput, { membership }: SessionCall) {
     const stored = found(await this.#options.store.read({ tenantId: membership.tenantId, comparisonId }), "comparison");
     const view = await this.#reader.present(membership, stored);
-    return versioned(versionOf(stored, view), view);
+    return versioned(etagVersion(stored, view), view);
   }
 
   async readRun({ comparisonId, runId }: rest.ComparisonsReadRunInput, { membership }: SessionCall) {
@@ -200,7 +200,7 @@ function ok<Body>(body: Body) {
 }
 
 /** The ETag also changes when an attempt becomes visible, hidden or outdated. */
-function versionOf({ version }: StoredComparison, { attempts, hint }: Comparison): string {
+function etagVersion({ version }: StoredComparison, { attempts, hint }: Comparison): string {
   return `${version}.${hash("sha256", JSON.stringify([attempts.map(({ sessionId }) => sessionId), hint])).slice(0, 16)}`;
 }
 

@@ -1,6 +1,6 @@
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { found } from "../../core/request/resource.ts";
-import { stateOf } from "./progress.ts";
+import { comparisonState } from "./progress.ts";
 import type { Progress, Requester, StoredAttempt, TestSettings } from "./stored-comparison.ts";
 
 /* The changes that people make to a comparison. Each edits its first argument, or throws INVALID_STATE or NOT_FOUND. */
@@ -58,7 +58,7 @@ export function keep(progress: Progress, sessionId: string): void {
  * @param spared session of an attempt that continues
  */
 export function stop(progress: Progress, spared?: string): void {
-  if (["ready", "kept"].includes(stateOf(progress))) return;
+  if (["ready", "kept"].includes(comparisonState(progress))) return;
   progress.isStopped = true;
   for (const attempt of progress.attempts) {
     if (attempt.step === null || attempt.step.kind === "retest" || attempt.sessionId === spared) continue;

@@ -3,7 +3,7 @@ import type { ComparisonParts } from "./comparison-parts.ts";
 import type { StoredComparison } from "./stored-comparison.ts";
 
 /** A comparison stays readable if the owner of an attempt does not answer within this time, in ms. */
-const TIME_LIMIT_MS = 2000;
+const OUTDATED_CHECK_MS = 2000;
 
 /** Returns a hint that names the attempts whose files have changed since they were compared; undefined if there are none. */
 export type OutdatedHint = (tenantId: string, comparison: StoredComparison) => Promise<string | undefined>;
@@ -15,7 +15,7 @@ export function outdatedResults({ sessions, storage }: Pick<ComparisonParts, "se
   );
   return async (tenantId, { state, progress: { attempts } }) => {
     if (state !== "ready") return undefined;
-    const signal = AbortSignal.timeout(TIME_LIMIT_MS);
+    const signal = AbortSignal.timeout(OUTDATED_CHECK_MS);
     const changed = await Promise.all(
       attempts.map(async ({ snapshot }) => snapshot !== null && hasChanged({ tenantId, ...snapshot }, signal).catch(() => false)),
     );

@@ -48,7 +48,7 @@ export function isOpen({ status }: StoredRun): boolean {
   return status === "pending" || status === "running";
 }
 
-export function stateOf({ keptSessionId, isStopped, attempts, runs }: Progress): Comparison["state"] {
+export function comparisonState({ keptSessionId, isStopped, attempts, runs }: Progress): Comparison["state"] {
   if (keptSessionId !== null) return "kept";
   if (isStopped) return "stopped";
   if (attempts.some(({ step }) => step !== null)) return "running";

@@ -69,7 +69,7 @@ export class Credentials {
     // During an outage of the store, agents start with what is known.
     const { entry } = await tenant.read(credentialsNamespace(tenantId), name);
     if (entry === null) return null;
-    const value = await this.#options.secrets.open(ownerOf(tenantId, name), storedIn(entry).sealed);
+    const value = await this.#options.secrets.open(secretOwner(tenantId, name), storedIn(entry).sealed);
     this.#recordUse(tenantId, name);
     return value;
   }
@@ -81,7 +81,7 @@ export class Credentials {
     const namespace = credentialsNamespace(tenantId);
     const { entries } = await tenant.contents(namespace);
     return entries.map((entry) => ({
-      owner: ownerOf(tenantId, entry.key),
+      owner: secretOwner(tenantId, entry.key),
       sealed: storedIn(entry).sealed,
       replace: async (sealed) => {
         try {
@@ -110,7 +110,7 @@ export class Credentials {
     const { items, nextCursor } = await tenant.list(credentialsNamespace(tenantId), { limit, cursor });
     const namespace = credentialUsesNamespace(tenantId);
     const uses = items.length === 0 ? [] : await tenant.readNow(items.map(({ key }) => ({ namespace, key })));
-    return { items: items.map((entry, index) => recordOf(entry, uses[index] ?? null)), nextCursor };
+    return { items: items.map((entry, index) => toRecord(entry, uses[index] ?? null)), nextCursor };
   }
 
   /** Creates or replaces a credential. Returns whether it is new. @throws GatewayError CONFIG_UNAVAILABLE, and those of `check` */
@@ -122,7 +122,7 @@ export class Credentials {
   ): Promise<{ record: CredentialRecord; isNew: boolean }> {
     const { now, secrets, store } = this.#options;
     const stored: StoredCredential = {
-      sealed: await secrets.seal(ownerOf(tenantId, name), value),
+      sealed: await secrets.seal(secretOwner(tenantId, name), value),
       revision: randomUUID(),
       updatedAt: new Date(now()).toISOString(),
       updatedBy: change.userId,
@@ -166,7 +166,7 @@ export class Credentials {
       { namespace: credentialsNamespace(tenantId), key: name },
       { namespace: credentialUsesNamespace(tenantId), key: name },
     ]);
-    return entry === null ? null : { version: entry.version, record: recordOf(entry, use) };
+    return entry === null ? null : { version: entry.version, record: toRecord(entry, use) };
   }
 
   /** Records a use in the background. */
@@ -190,7 +190,7 @@ interface Versioned {
 }
 
 /** Returns the owner by which a credential is encrypted. */
-function ownerOf(tenantId: string, name: string): SecretOwner {
+function secretOwner(tenantId: string, name: string): SecretOwner {
   return { tenantId, name: `credentials/${name}` };
 }
 
@@ -199,7 +199,7 @@ function storedIn({ value }: Pick<Entry, "value">): StoredCredential {
   return value as StoredCredential;
 }
 
-function recordOf(entry: Entry, use: Entry | null): CredentialRecord {
+function toRecord(entry: Entry, use: Entry | null): CredentialRecord {
   const { sealed: _, ...shown } = storedIn(entry);
   return { name: entry.key, ...shown, lastUsedAt: use === null ? null : (use.value as number) };
 }

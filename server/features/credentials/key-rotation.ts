@@ -18,7 +18,7 @@ export interface RotationResult {
 }
 
 /** Number of passes over the secrets of a tenant. Only a secret that changes all the time needs more than two. */
-const PASSES = 10;
+const MAX_PASSES = 10;
 
 /**
  * Encrypts stored secrets with the current key while they are in use. Each secret is replaced by itself, and only if nobody has changed it,
@@ -48,7 +48,7 @@ export class KeyRotation {
     const unreadable = new Map<string, UnreadableSecret>();
     let reencrypted = 0;
     for (const source of this.#sources) {
-      for (let pass = 0; pass < PASSES; pass += 1) {
+      for (let pass = 0; pass < MAX_PASSES; pass += 1) {
         const old = (await this.#outdated(await source(tenantId))).filter(({ owner }) => !unreadable.has(owner.name));
         if (old.length === 0) break;
         for (const record of old) {

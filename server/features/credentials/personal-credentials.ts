@@ -56,7 +56,7 @@ export class PersonalCredentials {
   /** Returns the value of a credential, and records its use in the background. @throws SealedSecretError */
   async use(tenantId: string, { id, sealed, lastUsedAt }: PersonalCredential): Promise<string> {
     const { storage, secrets, now, log } = this.#options;
-    const value = await secrets.open(ownerOf(tenantId, id), sealed);
+    const value = await secrets.open(secretOwner(tenantId, id), sealed);
     if (now() - (lastUsedAt ?? 0) < USE_INTERVAL_MS) return value;
     storage
       .transact({ kind: "registry", tenantId }, [
@@ -71,7 +71,7 @@ export class PersonalCredentials {
     const { storage, secrets, now } = this.#options;
     const { tenantId, userId } = person;
     const id = randomUUID();
-    const sealed = await secrets.seal(ownerOf(tenantId, id), value);
+    const sealed = await secrets.seal(secretOwner(tenantId, id), value);
     return retryOnConflict(async () => {
       const all = await this.list(person);
       const current = all.find((credential) => credential.name === name);
@@ -125,6 +125,6 @@ function replacement(formerId: string, { id, sealed, updatedAt }: PersonalCreden
   return { sql, params: [id, sealed, updatedAt, formerId], expectChanges: 1 };
 }
 
-function ownerOf(tenantId: string, id: string): SecretOwner {
+function secretOwner(tenantId: string, id: string): SecretOwner {
   return { tenantId, name: `${PERSONAL_SECRETS.path}/${id}` };
 }

@@ -34,6 +34,6 @@ export interface GatewayRegister {
 }
 
 /** Returns the key by which claims are stored and ordered. */
-export function keyOf({ kind, id }: { kind: string; id: string }): string {
+export function claimKey({ kind, id }: { kind: string; id: string }): string {
   return id === "" ? kind : `${kind}/${id}`;
 }

@@ -7,7 +7,7 @@ import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { keyInCursor, listed, pageByKey, paginate } from "../../core/request/paging.ts";
 import { Unreachable } from "../../core/util/gateways.ts";
-import { type GatewayRegister, keyOf, type RegisteredGateway, type TakeoverPosition } from "./gateway-register.ts";
+import { claimKey, type GatewayRegister, type RegisteredGateway, type TakeoverPosition } from "./gateway-register.ts";
 
 export interface GatewaysOperationsOptions extends Pick<ModuleContext, "platform" | "now"> {
   readonly register: GatewayRegister;
@@ -78,5 +78,5 @@ export class GatewaysOperations implements rest.GatewaysOperations<Call> {
 }
 
 function cursorOfClaim(claim: { kind: string; id: string }): string {
-  return encodeCursor([keyOf(claim)]);
+  return encodeCursor([claimKey(claim)]);
 }

@@ -3,7 +3,7 @@ import type { GatewayClaim } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import type { Drain } from "./drain.ts";
-import { type GatewayRegister, keyOf, type OwnedQuery, type RegisteredGateway } from "./gateway-register.ts";
+import { claimKey, type GatewayRegister, type OwnedQuery, type RegisteredGateway } from "./gateway-register.ts";
 
 export interface LoneGatewayOptions extends Pick<ModuleContext, "now"> {
   readonly name: string;
@@ -57,7 +57,7 @@ export class LoneGateway implements GatewayRegister {
         claims.push({ kind, id: record.id, tenantId, owner: { id: gatewayId, name } });
     }
     return claims
-      .filter((claim) => keyOf(claim) > after)
+      .filter((claim) => claimKey(claim) > after)
       .sort((one, other) => (one.id < other.id ? -1 : 1))
       .slice(0, limit);
   }

@@ -90,7 +90,7 @@ export class IntegrationStore {
 
   /** Decrypts the secrets of a connection. @throws SealedSecretError */
   async open(tenantId: string, { name, settings, secrets }: StoredConnection): Promise<Connection> {
-    const opened = await this.#secrets.open({ tenantId, name: subjectOf(name) }, secrets);
+    const opened = await this.#secrets.open({ tenantId, name: integrationSubject(name) }, secrets);
     return { settings, secrets: JSON.parse(opened) as Connection["secrets"] };
   }
 
@@ -102,12 +102,12 @@ export class IntegrationStore {
     existing: StoredConnection | null,
     { actor, userId, now }: { readonly actor: Actor; readonly userId: string; readonly now: number },
   ): Promise<void> {
-    const sealed = await this.#secrets.seal({ tenantId, name: subjectOf(name) }, JSON.stringify(secrets));
+    const sealed = await this.#secrets.seal({ tenantId, name: integrationSubject(name) }, JSON.stringify(secrets));
     const params = [name, JSON.stringify(settings), sealed, account, userId, now, now];
     const statement: Statement = { sql: WRITE, params, notification: { type: "integration.changed", name } };
     const entry = journalEntry(actor, {
       type: existing === null ? "integration.connected" : "integration.changed",
-      subject: subjectOf(name),
+      subject: integrationSubject(name),
       data: {},
       before: existing === null ? null : { account: existing.account, ...existing.settings },
       after: { account, ...settings },
@@ -118,7 +118,7 @@ export class IntegrationStore {
   async delete(tenantId: string, { name, account, settings }: StoredConnection, actor: Actor): Promise<void> {
     const statement: Statement = { sql: DELETE, params: [name], notification: { type: "integration.changed", name } };
     const change = { before: { account, ...settings }, after: null };
-    const entry = journalEntry(actor, { type: "integration.disconnected", subject: subjectOf(name), data: {}, ...change });
+    const entry = journalEntry(actor, { type: "integration.disconnected", subject: integrationSubject(name), data: {}, ...change });
     await this.#storage.transact({ kind: "registry", tenantId }, [statement, entry]);
   }
 
@@ -139,11 +139,11 @@ export function rejectStrangers({ name, account, settings }: StoredConnection, a
   const change = { before: { account, ...settings }, after: { account, ...after } };
   return [
     { sql, params: [name], notification: { type: "integration.changed", name } },
-    journalEntry(actor, { type: "integration.changed", subject: subjectOf(name), data: {}, ...change }),
+    journalEntry(actor, { type: "integration.changed", subject: integrationSubject(name), data: {}, ...change }),
   ];
 }
 
 /** Path of an integration, by which the journal names it and its secrets are bound to it. */
-function subjectOf(name: string): string {
+function integrationSubject(name: string): string {
   return `integrations/${name}`;
 }

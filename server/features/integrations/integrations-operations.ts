@@ -19,7 +19,7 @@ export class IntegrationsOperations implements rest.IntegrationsOperations<Call>
   async list(request: rest.IntegrationsListInput, { membership: { tenantId } }: Call) {
     const page = pageByKey(request, this.#integrations.names, (name) => name);
     const connections = new Map((await this.#store.list(tenantId)).map((connection) => [connection.name, connection]));
-    return listed(page, (name) => viewOf(name, connections.get(name) ?? null));
+    return listed(page, (name) => toIntegration(name, connections.get(name) ?? null));
   }
 
   async read({ integration: name }: rest.IntegrationsReadInput, call: Call) {
@@ -39,11 +39,11 @@ export class IntegrationsOperations implements rest.IntegrationsOperations<Call>
 
   async #versioned(name: string, { membership: { tenantId } }: Call) {
     const connection = await this.#store.read(tenantId, name);
-    return versioned(connection?.version ?? 0, viewOf(name, connection));
+    return versioned(connection?.version ?? 0, toIntegration(name, connection));
   }
 }
 
-function viewOf(name: string, connection: StoredConnection | null): Integration {
+function toIntegration(name: string, connection: StoredConnection | null): Integration {
   if (connection === null) return { name, connected: false };
   const { account, connectedBy, connectedAt, failure, settings } = connection;
   return {

@@ -17,14 +17,14 @@ export const NOTIFY: JobType<Notice> = "notification.notify";
  * that the person is notified of. A person gets one notification for each `subject` and `key`.
  */
 export function notify(notice: Notice): Statement[] {
-  return addJob({ type: NOTIFY, input: notice, dedupeKey: keyOf(notice), userId: notice.userId });
+  return addJob({ type: NOTIFY, input: notice, dedupeKey: noticeKey(notice), userId: notice.userId });
 }
 
 /** Returns the statements that withdraw a notification from everywhere, because nothing is left to do. */
 export function withdrawNotice(notice: Pick<Notice, "subject" | "key" | "userId">): Statement[] {
-  return [cancelJob({ type: NOTIFY, dedupeKey: keyOf(notice) }), ...closeItems(notice.subject, notice.key, Date.now())];
+  return [cancelJob({ type: NOTIFY, dedupeKey: noticeKey(notice) }), ...closeItems(notice.subject, notice.key, Date.now())];
 }
 
-function keyOf({ subject, key, userId }: Pick<Notice, "subject" | "key" | "userId">): string {
+function noticeKey({ subject, key, userId }: Pick<Notice, "subject" | "key" | "userId">): string {
   return JSON.stringify([subject, key, userId]);
 }

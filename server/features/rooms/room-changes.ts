@@ -12,7 +12,7 @@ import { checkKeywords, checkSettings } from "./check-settings.ts";
 import { settingsOf, toDefinition } from "./room-record.ts";
 import { definitionOf, type RecordedDefinition, type RoomRecord, type RoomSettings } from "./room-resource.ts";
 import { userOf } from "./room-user.ts";
-import { isRoomId, violationsOf } from "./room-violations.ts";
+import { isRoomId, specViolations } from "./room-violations.ts";
 import type { TenantRooms } from "./tenant-rooms.ts";
 
 /** A member who sets the fields of a room, with the agents that can be chosen. */
@@ -77,7 +77,7 @@ export class RoomChanges {
       const { members = [] } = current.record;
       isNew = !members.includes(userId);
       const record = { ...current.record, members: [...members, userId] };
-      if (isNew && violationsOf(record).length > 0)
+      if (isNew && specViolations(record).length > 0)
         throw new GatewayError("CONFLICT", `The room has ${members.length} members. Remove one.`);
       return isNew ? record : null;
     });

@@ -181,9 +181,9 @@ export class RoomDirectory {
 
   #load(tenantId: string): Loaded {
     const open = async () => {
-      await this.#options.gateways.claim({ key: keyOf(tenantId), tenantId });
+      await this.#options.gateways.claim({ key: claimKey(tenantId), tenantId });
       const tenant = await this.#open(tenantId).catch(async (error: unknown) => {
-        await this.#options.gateways.release(keyOf(tenantId));
+        await this.#options.gateways.release(claimKey(tenantId));
         throw error;
       });
       loaded.onUnload.push(...this.#listeners.flatMap((listener) => listener(tenant) ?? []));
@@ -217,7 +217,7 @@ export class RoomDirectory {
       await Promise.allSettled(loaded.running);
       for (const run of loaded.onUnload) run();
       await (this.isShared ? tenant.giveUp() : tenant.close());
-      await this.#options.gateways.release(keyOf(tenantId));
+      await this.#options.gateways.release(claimKey(tenantId));
     });
   }
 
@@ -255,7 +255,7 @@ export class RoomDirectory {
   }
 }
 
-function keyOf(tenantId: string): string {
+function claimKey(tenantId: string): string {
   return `${CLAIM}/${tenantId}`;
 }
 

@@ -16,14 +16,14 @@ export async function withGatewayErrors<Result>(run: () => Promise<Result>, room
   } catch (error) {
     if (!(error instanceof RoomError)) throw error;
     throw new GatewayError(
-      codeOf(error.code),
+      gatewayErrorCode(error.code),
       truncate(error.message, LIMITS.errorMessageLength),
       omitUndefined({ roomId, retryAfterMs: error.retryAfterMs }),
     );
   }
 }
 
-function codeOf(code: RoomErrorCode): ErrorCode {
+function gatewayErrorCode(code: RoomErrorCode): ErrorCode {
   if (code === "PERMISSION_DENIED") return "FORBIDDEN";
   return code === "INVALID_REQUEST" ? "INVALID_MESSAGE" : code;
 }

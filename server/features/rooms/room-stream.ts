@@ -20,7 +20,7 @@ const SERVER_SENT: Wire = {
 };
 
 /** Events after which the client is no longer in the room. */
-const LAST = /^event: (room_deleted|error)\n/;
+const FINAL_EVENT = /^event: (room_deleted|error)\n/;
 
 /** Writes the events of a room to a stream, which opens only when the response is read. */
 class StreamTransport implements Transport {
@@ -41,7 +41,7 @@ class StreamTransport implements Transport {
     }
     const text = bytes.toString("utf8");
     this.#stream.push(text);
-    if (LAST.test(text)) void this.#stream.end();
+    if (FINAL_EVENT.test(text)) void this.#stream.end();
   }
 
   flush(): void {

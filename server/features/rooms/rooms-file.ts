@@ -5,7 +5,7 @@ import { parseSettingsFile, readSettingsFile } from "../../core/config/settings-
 import { isRecord } from "../../core/util/is-record.ts";
 import { settingsProblems } from "./check-settings.ts";
 import { settingsOf } from "./room-record.ts";
-import { isRoomId, violationsOf } from "./room-violations.ts";
+import { isRoomId, specViolations } from "./room-violations.ts";
 import { schemaProblem } from "./schemas/compiled-schemas.ts";
 
 const VARIABLE = "ROOMS_FILE";
@@ -41,7 +41,7 @@ function roomProblems(id: string, room: unknown): string[] {
     return [`${name} is not a valid room ID. Use 1 to ${SCALARS.RoomId.maxLength} lowercase letters, digits, ".", "_" and "-".`];
   }
   if (!isRecord(room)) return [`${name} must be an object with a "name".`];
-  const violations = violationsOf(room);
+  const violations = specViolations(room);
   const problemOf = (schema: object) => schemaProblem(JSON.stringify(schema));
   if (violations.length === 0) violations.push(...settingsProblems(settingsOf(room as unknown as PredefinedRoom), problemOf));
   if (violations.length > 0) return violations.map(({ path, message }) => `${name}: ${path.slice(1)} ${message}.`);

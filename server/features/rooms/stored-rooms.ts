@@ -20,7 +20,7 @@ import type { TenantConfiguration } from "../settings/tenant-configuration.ts";
 import { settingsOf, toDefinition } from "./room-record.ts";
 import type { RecordedDefinition, RoomRecord } from "./room-resource.ts";
 import type { MemberUser } from "./room-user.ts";
-import { isRoomId, violationsOf } from "./room-violations.ts";
+import { isRoomId, specViolations } from "./room-violations.ts";
 
 export interface StoredRoomsOptions extends Pick<ModuleContext, "log" | "now"> {
   readonly tenantId: string;
@@ -69,7 +69,7 @@ export class StoredRooms implements DefinitionStore {
     const given: RoomRecord = "record" in definition ? definition.record : { name, ...omitUndefined({ description, maxSize }) };
     const at = this.#instant();
     const record = { incarnation: randomUUID(), ...given, ...omitUndefined({ createdBy }), createdAt: at, updatedAt: at };
-    const [violation] = violationsOf(record);
+    const [violation] = specViolations(record);
     if (violation !== undefined) throw new RoomError("INVALID_REQUEST", `${violation.path.slice(1)} ${violation.message}.`);
     await this.#inTurn(async (configuration) => {
       if (this.#known.size >= LIMITS.rooms) throw new GatewayError("CONFLICT", `The tenant has ${LIMITS.rooms} rooms. Delete one first.`);
@@ -189,7 +189,7 @@ export class StoredRooms implements DefinitionStore {
       if (!hidden.has(id)) await rooms().forget(id);
       return;
     }
-    const violations = isRoomId(id) ? violationsOf(entry.value) : [{ path: "/id", message: "must be the ID of a room" }];
+    const violations = isRoomId(id) ? specViolations(entry.value) : [{ path: "/id", message: "must be the ID of a room" }];
     if (violations.length > 0) {
       log.warn({ roomId: id, violations }, "ignored an invalid definition of a room");
       return;

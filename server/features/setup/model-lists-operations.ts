@@ -39,7 +39,7 @@ export class ModelListsOperations implements rest.ModelListsOperations<Call> {
       return { status: 200, body: await listModels(body, key, (url, init) => this.#fetch(url, { ...init, signal })) } as const;
     } catch (error) {
       if (error instanceof ModelListError) throw rejection(error.isKeyRejected ? keyField : "/url", error.message);
-      throw rejection("/url", signal.aborted ? `The provider did not answer within ${LIST_MS / 1000} seconds.` : causeOf(error));
+      throw rejection("/url", signal.aborted ? `The provider did not answer within ${LIST_MS / 1000} seconds.` : failureCause(error));
     }
   }
 
@@ -59,7 +59,7 @@ function rejection(path: string, message: string): GatewayError {
   return invalidField(path, message, message);
 }
 
-function causeOf(error: unknown): string {
+function failureCause(error: unknown): string {
   if (error instanceof HostNotPermittedError) return `${error.message} The operator can permit the network with INTEGRATION_NETWORKS.`;
   const code = error instanceof Error && "code" in error && typeof error.code === "string" ? error.code : null;
   return code === null

@@ -47,7 +47,7 @@ export async function unpack(path: string): Promise<RawFile[]> {
       checkType(checked, mode & TYPE_BITS);
       if (name.endsWith("/")) continue;
       if (entry.isEncrypted()) throw invalidSkill("The archive has a password. Pack the folder without one.");
-      const content = await contentOf(zip, entry, total);
+      const content = await readEntry(zip, entry, total);
       files.push({ path: checked, content, isExecutable: (mode & EXECUTABLE_BITS) !== 0 });
       if (files.length > LIMITS.skillFiles) throw invalidSkill(`The skill has more than ${LIMITS.skillFiles} files. Leave out some.`);
     }
@@ -109,7 +109,7 @@ export async function readPacked(path: string, isWanted: (path: string) => boole
       const name = entry.fileName.slice(entry.fileName.indexOf("/") + 1);
       if (!isWanted(name)) continue;
       const isExecutable = ((entry.externalFileAttributes >>> 16) & EXECUTABLE_BITS) !== 0;
-      files.push({ path: name, content: await contentOf(zip, entry, new TotalSize()), isExecutable });
+      files.push({ path: name, content: await readEntry(zip, entry, new TotalSize()), isExecutable });
     }
     return files;
   } finally {
@@ -135,11 +135,11 @@ export async function listPacked(path: string): Promise<{ path: string; size: nu
 async function instructionsOf(zip: ZipReader, entries: readonly Entry[]): Promise<string> {
   const entry = entries.find((one) => isTopFile(storedName(one), SKILL_FILE));
   if (entry === undefined || entry.isEncrypted() || entry.uncompressedSize > LIMITS.skillTextBytes) return "";
-  const content = await contentOf(zip, entry, new TotalSize());
+  const content = await readEntry(zip, entry, new TotalSize());
   return tryDecode(content, encodingOf(content)) ?? "";
 }
 
-async function contentOf(zip: ZipReader, entry: Entry, total: TotalSize): Promise<Buffer> {
+async function readEntry(zip: ZipReader, entry: Entry, total: TotalSize): Promise<Buffer> {
   const pieces: Buffer[] = [];
   try {
     for await (const piece of await zip.openReadStreamPromise(entry)) {

@@ -34,13 +34,13 @@ export async function placeSkills(skills: readonly SkillRecord[], options: Place
   const kept: PlacedSkill[] = [];
   for (const placed of earlier) {
     const isWanted = skills.some(({ name, hash }) => placed.folder === `${folder}/${name}` && placed.hash === hash);
-    if (isWanted && (await hashOf(workspace, `${placed.folder}/${SKILL_FILE}`)) !== null) kept.push(placed);
+    if (isWanted && (await fileHash(workspace, `${placed.folder}/${SKILL_FILE}`)) !== null) kept.push(placed);
     else await removeSkill(workspace, placed);
   }
   const added: PlacedSkill[] = [];
   for (const skill of skills) {
     const target = `${folder}/${skill.name}`;
-    if (kept.some((placed) => placed.folder === target) || (await hashOf(workspace, `${target}/${SKILL_FILE}`)) !== null) continue;
+    if (kept.some((placed) => placed.folder === target) || (await fileHash(workspace, `${target}/${SKILL_FILE}`)) !== null) continue;
     try {
       added.push(await described(skill, target, layout.skill(options.tenantId, skill.hash)));
     } catch (error) {
@@ -80,11 +80,11 @@ async function writeSkill(workspace: string, folder: string, archive: string): P
 
 /** Removes the files of a skill that nobody has changed, and the folders that are empty then. */
 async function removeSkill(workspace: string, { folder, files }: PlacedSkill): Promise<void> {
-  const main = await hashOf(workspace, `${folder}/${SKILL_FILE}`);
+  const main = await fileHash(workspace, `${folder}/${SKILL_FILE}`);
   if (main !== null && main !== files[SKILL_FILE]) return;
   for (const [path, hash] of Object.entries(files)) {
     const target = `${folder}/${path}`;
-    if ((await hashOf(workspace, target)) === hash) await removeFromWorkspace(workspace, target, "file", "folders");
+    if ((await fileHash(workspace, target)) === hash) await removeFromWorkspace(workspace, target, "file", "folders");
   }
   const folders = new Set([folder, ...Object.keys(files).map((path) => dirname(`${folder}/${path}`))].flatMap(withParents));
   for (const path of [...folders].sort((left, right) => right.length - left.length)) {
@@ -106,7 +106,7 @@ async function realFolder(workspace: string, folder: string): Promise<string> {
 }
 
 /** Returns the hash of a file of the workspace; null if it does not exist. */
-async function hashOf(workspace: string, path: string): Promise<string | null> {
+async function fileHash(workspace: string, path: string): Promise<string | null> {
   const file = await openContent(workspace, path);
   return file === null ? null : hashOfFile(file);
 }

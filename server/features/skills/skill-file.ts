@@ -37,7 +37,7 @@ const MAP_FIELDS: readonly string[] = ["metadata", "hooks"];
  * @throws GatewayError INVALID_MESSAGE that names the problem and the remedy
  */
 export function readSkillFile(bytes: Uint8Array, folder: string | null = null): ReadSkill {
-  const lines = textOf(bytes)
+  const lines = decodedText(bytes)
     .replace(/\r\n?/g, "\n")
     .replace(/^(?:[ \t]*\n)+/, "")
     .split("\n");
@@ -54,7 +54,7 @@ export function readSkillFile(bytes: Uint8Array, folder: string | null = null): 
   return { header, text: ["---", withFields(yaml, given, header), "---", ...moved, ...lines.slice(end + 1)].join("\n") };
 }
 
-function textOf(bytes: Uint8Array): string {
+function decodedText(bytes: Uint8Array): string {
   try {
     return decodeText(bytes, SKILL_FILE);
   } catch (error) {
@@ -131,7 +131,7 @@ function headerOf(document: Document.Parsed): SkillHeader {
 
 /** Returns a header within the rules of the format, and the paragraphs that keep what does not fit into it. */
 function corrected(given: SkillHeader, folder: string | null): { header: SkillHeader; moved: string[] } {
-  const name = nameOf(given.name, folder);
+  const name = skillName(given.name, folder);
   const header = { ...given, name };
   const warnings: string[] = [];
   const moved: string[] = [];
@@ -173,7 +173,7 @@ function withFields(yaml: string, given: SkillHeader, header: SkillHeader): stri
 }
 
 /** Returns the name of a skill. One in a folder may have another spelling, such as "Release Notes" or "acme:notes", or none. */
-function nameOf(name: string, folder: string | null): string {
+function skillName(name: string, folder: string | null): string {
   if (name.length > NAME_LENGTH) {
     throw invalidSkill(`The name in ${SKILL_FILE} has ${name.length} characters. Shorten it to ${NAME_LENGTH}.`);
   }

@@ -28,7 +28,7 @@ export async function seenFrom(
     ...(sessionId === undefined ? [] : [{ enabledBy: "session", namespace: sessionNamespace(tenantId, sessionId) } as const]),
     ...(projectId === undefined ? [] : [{ enabledBy: "project", namespace: projectNamespace(tenantId, projectId) } as const]),
   ];
-  const addresses = places.flatMap(({ namespace }) => skills.map(({ id }) => ({ namespace, key: keyOf(id) })));
+  const addresses = places.flatMap(({ namespace }) => skills.map(({ id }) => ({ namespace, key: settingKey(id) })));
   const settings = new Map<string, boolean>();
   for (let from = 0; from < addresses.length; from += READ_TOGETHER) {
     const entries = await tenant.readNow(addresses.slice(from, from + READ_TOGETHER));
@@ -36,7 +36,7 @@ export async function seenFrom(
   }
   return skills.map((skill) => {
     for (const { enabledBy, namespace } of places) {
-      const enabled = settings.get(`${namespace}\n${keyOf(skill.id)}`);
+      const enabled = settings.get(`${namespace}\n${settingKey(skill.id)}`);
       if (enabled !== undefined) return { ...skill, enabled, enabledBy };
     }
     return { ...skill, enabledBy: "tenant" };
@@ -58,13 +58,13 @@ export async function changeSetting(
   actor: string,
 ): Promise<void> {
   const namespace = sessionId === undefined ? projectNamespace(tenantId, projectId ?? "") : sessionNamespace(tenantId, sessionId);
-  const place = { namespace, key: keyOf(skillId) };
+  const place = { namespace, key: settingKey(skillId) };
   const write = enabled === null ? ({ op: "delete", ...place } as const) : ({ op: "set", ...place, value: enabled } as const);
   const projects = sessionId === undefined && projectId !== undefined ? [{ id: projectId, at: "" }] : [];
   await writeBesideProjects(tenant, tenantId, projects, [write], actor);
 }
 
 /** Only the operations of skills write these keys, see `mustBeWritable`. */
-function keyOf(skillId: string): string {
+function settingKey(skillId: string): string {
   return `skill:${skillId}`;
 }

@@ -8,7 +8,7 @@ import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import { OwnedElsewhereError } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import type { TenantLifecycle } from "./tenant-lifecycle.ts";
-import { type StoredTenant, subjectOf, type TenantStore, writeTenant } from "./tenant-store.ts";
+import { type StoredTenant, type TenantStore, tenantSubject, writeTenant } from "./tenant-store.ts";
 
 export interface PurgesOptions extends Pick<ModuleContext, "platform" | "gate" | "gateways" | "log" | "now"> {
   readonly store: Pick<TenantStore, "read" | "states">;
@@ -122,7 +122,7 @@ export class Purges {
     const { platform, gate, now } = this.#options;
     const { id, totals, version } = tenant;
     const time = now();
-    const change = { subject: subjectOf(id), data: totals ?? {}, before: { state: "purging" }, after: { state: "purged" } };
+    const change = { subject: tenantSubject(id), data: totals ?? {}, before: { state: "purging" }, after: { state: "purged" } };
     await platform.transact([
       writeTenant({ ...tenant, state: "purged", purgedSteps: [], stateChangedAt: time, version: version + 1 }),
       platformEntry(BY_GATEWAY, { type: "tenant.purged", ...change }, time),

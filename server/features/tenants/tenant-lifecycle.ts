@@ -6,7 +6,7 @@ import type { Actor } from "../../core/storage/journal-entry.ts";
 import { Unreachable } from "../../core/util/gateways.ts";
 import { onAllGateways } from "../../core/util/on-all-gateways.ts";
 import { type Queue, SerialQueue } from "../../core/util/serial-queue.ts";
-import { type StoredTenant, subjectOf, type TenantStore, writeTenant } from "./tenant-store.ts";
+import { type StoredTenant, type TenantStore, tenantSubject, writeTenant } from "./tenant-store.ts";
 
 /** A part of the gateway that keeps connections or work of tenants. Every gateway of a cluster calls both functions, possibly twice in a row. */
 export interface TenantPart {
@@ -97,7 +97,7 @@ export class TenantLifecycle {
     const { platform, gate, now } = this.#options;
     const totals = state === "archived" || state === "purging" ? await this.totalsOf(tenant) : null;
     const moved = { ...tenant, state, totals, stateChangedAt: now(), version: tenant.version + 1 };
-    const change = { subject: subjectOf(tenant.id), data: {}, before: { state: tenant.state }, after: { state } };
+    const change = { subject: tenantSubject(tenant.id), data: {}, before: { state: tenant.state }, after: { state } };
     await platform.transact([writeTenant(moved), platformEntry(actor, { type: ENTRY_TYPES[state], ...change }, moved.stateChangedAt)]);
     gate.set(tenant.id, state);
     return moved;

@@ -92,6 +92,6 @@ export function writeTenant(tenant: StoredTenant): Statement {
 }
 
 /** Returns the subject of a tenant's entries in the operators' journal. */
-export function subjectOf(tenantId: string): string {
+export function tenantSubject(tenantId: string): string {
   return `tenants/${tenantId}`;
 }

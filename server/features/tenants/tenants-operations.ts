@@ -14,7 +14,7 @@ import { enabledFlags } from "./flag-rules.ts";
 import type { FlagStore } from "./flag-store.ts";
 import type { Purges } from "./purges.ts";
 import type { TenantLifecycle } from "./tenant-lifecycle.ts";
-import { newTenant, type StoredTenant, subjectOf, type TenantStore, writeTenant } from "./tenant-store.ts";
+import { newTenant, type StoredTenant, type TenantStore, tenantSubject, writeTenant } from "./tenant-store.ts";
 
 export interface TenantsOperationsOptions extends Pick<ModuleContext, "platform" | "now"> {
   readonly store: TenantStore;
@@ -57,7 +57,7 @@ export class TenantsOperations implements rest.TenantsOperations<Call> {
       if (taken !== undefined) throw new GatewayError("CONFLICT", `The tenant ${taken[0]} exists already. Choose another ID.`);
       const tenant = { ...newTenant(id, now()), name, note };
       const answer = created(`tenants/${id}`, tenant.version, await this.#view(tenant));
-      const entry = { type: "tenant.created", subject: subjectOf(id), data: {}, before: null, after: { state: tenant.state } } as const;
+      const entry = { type: "tenant.created", subject: tenantSubject(id), data: {}, before: null, after: { state: tenant.state } } as const;
       await platform.transact([writeTenant(tenant), platformEntry(call.actor, entry, tenant.createdAt), ...call.keepAnswer(answer)]);
       // Its first use creates the registry, too. The directory logs a failure.
       await sessions.openTenant(id).catch(() => undefined);
@@ -78,7 +78,7 @@ export class TenantsOperations implements rest.TenantsOperations<Call> {
       const changed = { ...tenant, name, note, version: tenant.version + 1 };
       const fields = (["name", "note"] as const).filter((field) => changed[field] !== tenant[field]);
       if (fields.length === 0) return this.#versioned(tenant);
-      const entry = { type: "tenant.changed", subject: subjectOf(tenantId), data: { fields }, before: {}, after: {} } as const;
+      const entry = { type: "tenant.changed", subject: tenantSubject(tenantId), data: { fields }, before: {}, after: {} } as const;
       await platform.transact([writeTenant(changed), platformEntry(actor, entry, now())]);
       return this.#versioned(changed);
     });
@@ -93,7 +93,7 @@ export class TenantsOperations implements rest.TenantsOperations<Call> {
       const { members, sessions: sessionCount } = await store.totals(tenantId);
       if (members + sessionCount > 0)
         throw new GatewayError("CONFLICT", "The tenant has members. Ask one of its owners for an invitation.");
-      await platform.transact([platformEvent(actor, { type: "tenant.owner_invited", subject: subjectOf(tenantId), data: {} }, now())]);
+      await platform.transact([platformEvent(actor, { type: "tenant.owner_invited", subject: tenantSubject(tenantId), data: {} }, now())]);
       for (const { id } of await invitations.list(tenantId)) await invitations.delete(tenantId, id, actor);
       const invitation = { tenantId, role: "owner", email: null, createdBy: BY_OPERATOR, expiresInMs: INVITATION_MS };
       const { row, token } = await invitations.create(invitation, actor);

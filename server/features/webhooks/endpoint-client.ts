@@ -66,7 +66,10 @@ export class EndpointClient {
       return { ...answer, response: await beginningOf(message) };
     } catch (error) {
       signal.throwIfAborted();
-      return result({ status: null, error: limit.aborted ? `The endpoint has not answered within ${answerMs / 1000} s.` : causeOf(error) });
+      return result({
+        status: null,
+        error: limit.aborted ? `The endpoint has not answered within ${answerMs / 1000} s.` : failureCause(error),
+      });
     }
   }
 
@@ -118,7 +121,7 @@ const CAUSES: Readonly<Record<string, string>> = {
   ETIMEDOUT: "The endpoint is unreachable.",
 };
 
-function causeOf(error: unknown): string {
+function failureCause(error: unknown): string {
   if (error instanceof HostNotPermittedError) return error.message;
   const { code = "", message = "" } = error as NodeJS.ErrnoException;
   if (code.startsWith("HPE_")) return "The answer of the endpoint is not valid HTTP.";

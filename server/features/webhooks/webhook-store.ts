@@ -90,7 +90,7 @@ export class WebhookStore {
 
   /** Returns the secrets that sign: the current one, and the previous one until it expires. */
   async secretsOf(tenantId: string, { id, sealed, previousExpiresAt }: StoredWebhook, now: number): Promise<string[]> {
-    const secrets = JSON.parse(await this.#secrets.open(ownerOf(tenantId, id), sealed)) as string[];
+    const secrets = JSON.parse(await this.#secrets.open(secretOwner(tenantId, id), sealed)) as string[];
     return secrets.slice(0, previousExpiresAt !== null && previousExpiresAt > now ? 2 : 1);
   }
 
@@ -112,7 +112,7 @@ export class WebhookStore {
       params: [...values, id, sealed, createdBy, createdAt, most],
       expectChanges: 1,
     };
-    const entry = journalEntry(actor, { ...entryOf(id, "webhook.created"), before: null, after: auditedState(webhook) });
+    const entry = journalEntry(actor, { ...webhookEntry(id, "webhook.created"), before: null, after: auditedState(webhook) });
     await transactAsMember(this.#storage, tenantId, createdBy, [statement, entry]);
   }
 
@@ -140,7 +140,7 @@ export class WebhookStore {
       params: [...values, webhook.id, webhook.version],
     };
     const change = { before: auditedState(webhook), after: auditedState(settings) };
-    await this.#change(tenantId, statement, actor, { ...entryOf(webhook.id, "webhook.changed"), ...change }, then);
+    await this.#change(tenantId, statement, actor, { ...webhookEntry(webhook.id, "webhook.changed"), ...change }, then);
   }
 
   /**
@@ -150,19 +150,19 @@ export class WebhookStore {
    */
   async rotate(tenantId: string, webhook: StoredWebhook, secret: string, previousExpiresAt: number, actor: Actor): Promise<void> {
     const { id, version, sealed } = webhook;
-    const [current = ""] = JSON.parse(await this.#secrets.open(ownerOf(tenantId, id), sealed)) as string[];
+    const [current = ""] = JSON.parse(await this.#secrets.open(secretOwner(tenantId, id), sealed)) as string[];
     const statement = {
       sql: "UPDATE webhooks SET secrets = ?, previous_expires_at = ?, version = version + 1 WHERE id = ? AND version = ?",
       params: [await this.#seal(tenantId, id, [secret, current]), previousExpiresAt, id, version],
     };
     const state = auditedState(webhook);
-    await this.#change(tenantId, statement, actor, { ...entryOf(id, "webhook.rotated"), before: state, after: state });
+    await this.#change(tenantId, statement, actor, { ...webhookEntry(id, "webhook.rotated"), before: state, after: state });
   }
 
   /** @throws StorageError `condition` if the webhook has changed since it was read */
   async delete(tenantId: string, webhook: StoredWebhook, actor: Actor, then: readonly Statement[]): Promise<void> {
     const statement = { sql: "DELETE FROM webhooks WHERE id = ? AND version = ?", params: [webhook.id, webhook.version] };
-    const entry = { ...entryOf(webhook.id, "webhook.deleted"), before: auditedState(webhook), after: null };
+    const entry = { ...webhookEntry(webhook.id, "webhook.deleted"), before: auditedState(webhook), after: null };
     await this.#change(tenantId, statement, actor, entry, then);
   }
 
@@ -171,7 +171,7 @@ export class WebhookStore {
   }
 
   #seal(tenantId: string, id: string, secrets: readonly string[]): Promise<string> {
-    return this.#secrets.seal(ownerOf(tenantId, id), JSON.stringify(secrets));
+    return this.#secrets.seal(secretOwner(tenantId, id), JSON.stringify(secrets));
   }
 
   async #query(tenantId: string, sql: string, params: SqlValue[]): Promise<StoredWebhook[]> {
@@ -206,11 +206,11 @@ export function transferWebhook(webhook: StoredWebhook, successor: string | null
   const before = { ...auditedState(webhook), createdBy: webhook.createdBy };
   return [
     { sql: "UPDATE webhooks SET is_enabled = 0, created_by = ?, version = version + 1 WHERE id = ?", params: [createdBy, webhook.id] },
-    journalEntry(actor, { ...entryOf(webhook.id, "webhook.changed"), before, after: { ...before, isEnabled: false, createdBy } }),
+    journalEntry(actor, { ...webhookEntry(webhook.id, "webhook.changed"), before, after: { ...before, isEnabled: false, createdBy } }),
   ];
 }
 
-function entryOf<Type extends "webhook.created" | "webhook.changed" | "webhook.rotated" | "webhook.deleted">(id: string, type: Type) {
+function webhookEntry<Type extends "webhook.created" | "webhook.changed" | "webhook.rotated" | "webhook.deleted">(id: string, type: Type) {
   return { type, subject: `webhooks/${id}`, data: {} };
 }
 
@@ -219,6 +219,6 @@ function auditedState({ url, types, isEnabled }: WebhookSettings) {
   return { url: new URL(url).origin, types, isEnabled };
 }
 
-function ownerOf(tenantId: string, id: string) {
+function secretOwner(tenantId: string, id: string) {
   return { tenantId, name: `webhooks/${id}` };
 }

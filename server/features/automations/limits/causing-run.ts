@@ -1,7 +1,7 @@
 import type { NotificationKind } from "../../../../generated/gateway/types.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import { isRecord } from "../../../core/util/is-record.ts";
-import { reasonOf } from "../../notifications/channels/message-texts.ts";
+import { notificationReason } from "../../notifications/channels/message-texts.ts";
 import { findPostingRun, findPushingRun } from "../github/own-work.ts";
 
 /** Fields in which chats send the text of a message. */
@@ -101,12 +101,12 @@ function chatTexts(body: Readonly<Record<string, unknown>>): string[] {
   return [body, ...wrapped(body), ...wrapped(body).flatMap(wrapped)]
     .flatMap((message) => TEXT_FIELDS.map((name) => message[name]))
     .flatMap((text) => (typeof text === "string" && text.length <= MAX_ECHO_LENGTH ? [lettersAndDigits(text)] : []))
-    .filter((text) => RUN_NOTIFICATION_KINDS.some((kind) => text.startsWith(lettersAndDigits(reasonOf(kind)))));
+    .filter((text) => RUN_NOTIFICATION_KINDS.some((kind) => text.startsWith(lettersAndDigits(notificationReason(kind)))));
 }
 
 /** Whether one of the `chatTexts` is a notification and nothing more. A person who quotes it adds their own words. Pure. */
 function isEcho(texts: readonly string[], { kind, title, text }: { kind: NotificationKind; title: string; text: string }): boolean {
-  const sent = lettersAndDigits(`${reasonOf(kind)}: ${title}\n${text}`);
+  const sent = lettersAndDigits(`${notificationReason(kind)}: ${title}\n${text}`);
   const isShortened = (one: string) =>
     one.length >= SHORTENED.from && one.length < sent.length && sent.startsWith(one.slice(0, -SHORTENED.note));
   return texts.some((one) => one === sent || isShortened(one));

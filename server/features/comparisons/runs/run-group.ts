@@ -125,7 +125,7 @@ async function setUp(workspace: RunWorkspace, { setupCommand: command, signal }:
   return {
     status: "error",
     message: message ?? `The set-up command failed with exit code ${exitCode}.`,
-    ...(await outputOf(workspace, output)),
+    ...(await outputFields(workspace, output)),
   };
 }
 
@@ -133,7 +133,7 @@ async function runTests(workspace: RunWorkspace, { command, timeLimitMs, signal 
   signal.throwIfAborted();
   const [output, startedAt] = [new SetupOutput(), performance.now()];
   const { exitCode, isLate, ...explained } = await workspace.run({ name: "test", command, timeLimitMs, output, signal });
-  const ran = { ...explained, durationMs: Math.round(performance.now() - startedAt), ...(await outputOf(workspace, output)) };
+  const ran = { ...explained, durationMs: Math.round(performance.now() - startedAt), ...(await outputFields(workspace, output)) };
   if (exitCode === null) return { ...ran, status: isLate ? "timed_out" : "error" };
   if (!NOT_STARTED.includes(exitCode)) return { ...ran, exitCode, status: exitCode === 0 ? "passed" : "failed" };
   return {
@@ -144,6 +144,6 @@ async function runTests(workspace: RunWorkspace, { command, timeLimitMs, signal 
   };
 }
 
-async function outputOf(workspace: RunWorkspace, output: SetupOutput): Promise<Pick<TestRunResult, "output" | "outputTruncated">> {
+async function outputFields(workspace: RunWorkspace, output: SetupOutput): Promise<Pick<TestRunResult, "output" | "outputTruncated">> {
   return { output: await workspace.withRelativePaths(output.take(true).join("")), ...(output.isTruncated && { outputTruncated: true }) };
 }

@@ -6,26 +6,26 @@ import { type DeclaredTest, type TestOutline, testOutline } from "./test-outline
 const DISABLES_FILE = /\b(?:(?:process|sys|os) ?\. ?[eE]xit|mark\.skip|collect_ignore)\b|^if [fF]alse|^"" "$/;
 const DISABLES_ASSERTIONS = /^(?:return|continue|break|try|if|with|\. not)\b|^"" "$/;
 
-const nameOf = ({ name }: DeclaredTest): string => name;
-const bodyOf = ({ body }: DeclaredTest): string => body.join(" ");
+const testName = ({ name }: DeclaredTest): string => name;
+const testBody = ({ body }: DeclaredTest): string => body.join(" ");
 
 /** Describes what an attempt did to its changed test files. A test that only has another name or file does not count as removed. */
 export function testChanges(files: readonly FileChange[]): TestChange[] {
   const outlines = files.map((file) => ({ file, before: testOutline(file.oldText), after: testOutline(file.newText) }));
-  const gone = outlines.flatMap(({ before, after }) => subtract(before.tests, after.tests, nameOf));
-  const added = outlines.flatMap(({ before, after }) => subtract(after.tests, before.tests, nameOf));
-  const removed = new Set(subtract(subtract(gone, added, bodyOf), subtract(added, gone, bodyOf), nameOf));
+  const gone = outlines.flatMap(({ before, after }) => subtract(before.tests, after.tests, testName));
+  const added = outlines.flatMap(({ before, after }) => subtract(after.tests, before.tests, testName));
+  const removed = new Set(subtract(subtract(gone, added, testBody), subtract(added, gone, testBody), testName));
   const active = outlines.flatMap(({ before }) => before.tests.filter((test) => !test.isSkipped));
-  const ranBefore = new Set([...active.map(nameOf), ...active.map(bodyOf)]);
+  const ranBefore = new Set([...active.map(testName), ...active.map(testBody)]);
   return outlines.map(({ file, before, after }) => {
-    const skippedTests = subtract(skippedIn(after), skippedIn(before), nameOf)
-      .filter((test) => ranBefore.has(test.name) || ranBefore.has(bodyOf(test)))
-      .map(nameOf);
+    const skippedTests = subtract(skippedIn(after), skippedIn(before), testName)
+      .filter((test) => ranBefore.has(test.name) || ranBefore.has(testBody(test)))
+      .map(testName);
     const isKept = before.tests.length === 0 ? keepsText(file) : skippedTests.length === 0 && keepsTests(before, after);
     return {
       path: file.path,
-      change: kindOf(file, isKept),
-      removedTests: before.tests.filter((test) => removed.has(test)).map(nameOf),
+      change: changeKind(file, isKept),
+      removedTests: before.tests.filter((test) => removed.has(test)).map(testName),
       skippedTests,
     };
   });
@@ -35,7 +35,7 @@ function skippedIn({ tests }: TestOutline): DeclaredTest[] {
   return tests.filter(({ isSkipped }) => isSkipped);
 }
 
-function kindOf({ path, oldPath = path, oldText, newText }: FileChange, isKept: boolean): TestChange["change"] {
+function changeKind({ path, oldPath = path, oldText, newText }: FileChange, isKept: boolean): TestChange["change"] {
   if (oldText === null) return "created";
   if (newText === null) return "deleted";
   if (oldPath !== path) return isKept ? "renamed" : "modified";
@@ -49,10 +49,10 @@ function keepsText({ oldText, newText }: FileChange): boolean {
 }
 
 function keepsTests(before: TestOutline, after: TestOutline): boolean {
-  const edited = Map.groupBy(subtract(after.tests, before.tests, bodyOf), nameOf);
+  const edited = Map.groupBy(subtract(after.tests, before.tests, testBody), testName);
   return (
     onlyAdds(before.rest, after.rest) &&
-    subtract(before.tests, after.tests, bodyOf)
+    subtract(before.tests, after.tests, testBody)
       .reverse()
       .every(({ name, body }) => onlyAdds(body, edited.get(name)?.pop()?.body ?? [], DISABLES_ASSERTIONS))
   );

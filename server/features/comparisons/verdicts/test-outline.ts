@@ -47,13 +47,13 @@ function normalized(code: string): string[] {
   return tokens === null ? [] : [tokens.join(" ")];
 }
 
-function nameOf(line: string, attributes: string): string | null {
+function declaredName(line: string, attributes: string): string | null {
   const match = NAMED_TEST.exec(line) ?? (TEST_ATTRIBUTE.test(attributes) ? FUNCTION.exec(line) : null);
   return match?.slice(1).find(Boolean) ?? null;
 }
 
 /** Returns the title of a call, which may follow on a later line. */
-function titleOf(lines: readonly string[], index: number): string | null {
+function callTitle(lines: readonly string[], index: number): string | null {
   const hasTable = /^[\w. ]*\.(?:each|for|skipIf|runIf)/.test(lines[index] ?? "");
   return (hasTable ? TITLE_AFTER_TABLE : TITLE).exec(lines.slice(index, index + (hasTable ? 60 : 2)).join(""))?.[2] ?? null;
 }
@@ -74,7 +74,7 @@ export function testOutline(text: string | null): TestOutline {
     if (ATTRIBUTE.test(head)) attributes = (attributes + head).slice(-MAX_LINE_LENGTH);
     const isCall = CALL.test(head);
     const isGroup = isCall ? GROUP.test(head) : CLASS.test(head);
-    const name = isGroup ? null : isCall ? titleOf(heads, index) : nameOf(head, attributes);
+    const name = isGroup ? null : isCall ? callTitle(heads, index) : declaredName(head, attributes);
     if (isGroup || name !== null) {
       const block: Block = {
         name,

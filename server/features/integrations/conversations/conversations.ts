@@ -131,7 +131,7 @@ export class Conversations {
       if (conversation === null) throw new GatewayError("SESSION_NOT_FOUND", "The session of this thread has been deleted.");
       const person = await channel.person(personId);
       const member = await participants.memberFor(person);
-      if (member === null) this.#notify(thread, personId, refusalOf(person));
+      if (member === null) this.#notify(thread, personId, rejectionText(person));
       else await action(conversation, member);
     } catch (error) {
       this.#reportError(thread, personId, error);
@@ -148,7 +148,7 @@ export class Conversations {
     const member = await participants.memberFor(person);
     if (member === null) {
       // People who may only talk to each other are left alone.
-      if (markup === undefined) this.#notify(thread, author, refusalOf(person));
+      if (markup === undefined) this.#notify(thread, author, rejectionText(person));
       return;
     }
     const conversation = known ?? (await this.#begin(message, member));
@@ -261,6 +261,6 @@ export class Conversations {
   }
 }
 
-function refusalOf({ isExternal }: Person): string {
+function rejectionText({ isExternal }: Person): string {
   return isExternal === true ? EXTERNAL : STRANGER;
 }

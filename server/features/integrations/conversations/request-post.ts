@@ -77,7 +77,7 @@ function choicesOf({ options, fields }: Pick<QuestionRequested, "options" | "fie
     answer: { answers: { [name]: value }, dismissed: false },
   });
   if (schema["type"] === "boolean") return [choice("Yes", true), choice("No", false)];
-  return valuesOf(schema).map(([label, value]) => choice(label, value));
+  return labelledValues(schema).map(([label, value]) => choice(label, value));
 }
 
 /** The field that a typed text answers; null if there is none. */
@@ -85,7 +85,7 @@ function typedField({ options, fields }: Pick<QuestionRequested, "options" | "fi
   if (options !== undefined && options.length > 0) return null;
   if (fields === undefined) return { name: TEXT_FIELD, isNumber: false };
   const [name, schema] = onlyField(fields) ?? [];
-  if (name === undefined || schema === undefined || valuesOf(schema).length > 0) return null;
+  if (name === undefined || schema === undefined || labelledValues(schema).length > 0) return null;
   const { type = "string" } = schema;
   const isNumber = type === "number" || type === "integer";
   return type === "string" || isNumber ? { name, isNumber } : null;
@@ -97,7 +97,7 @@ function onlyField(fields: QuestionRequested["fields"]): [string, Readonly<Recor
   return properties.length === 1 && field !== undefined && isRecord(field[1]) ? [field[0], field[1]] : null;
 }
 
-function valuesOf({ enum: values, oneOf }: Readonly<Record<string, unknown>>): [label: string, value: unknown][] {
+function labelledValues({ enum: values, oneOf }: Readonly<Record<string, unknown>>): [label: string, value: unknown][] {
   if (Array.isArray(values)) return values.map((value) => [String(value), value]);
   if (!Array.isArray(oneOf)) return [];
   return oneOf.filter(isRecord).map((item) => [String(item["title"] ?? item["const"]), item["const"]]);
@@ -107,11 +107,11 @@ function valuesOf({ enum: values, oneOf }: Readonly<Record<string, unknown>>): [
 function detailsOf({ title, kind, input, content = [] }: PermissionRequest): string {
   const diffs = content.filter(({ type }) => type === "diff");
   const isDiff = kind === "edit" && diffs.length > 0;
-  const parts = [isDiff ? "" : textOf(input), ...(input === undefined ? content : diffs).map(contentText)];
+  const parts = [isDiff ? "" : inputText(input), ...(input === undefined ? content : diffs).map(contentText)];
   return parts.filter((part) => part !== "").join("\n\n") || title;
 }
 
-function textOf(input: unknown): string {
+function inputText(input: unknown): string {
   if (input === undefined || input === null) return "";
   if (typeof input === "string") return input;
   if (!isRecord(input)) return JSON.stringify(input, null, 2);

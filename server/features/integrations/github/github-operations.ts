@@ -5,7 +5,7 @@ import type { GithubRequest } from "./github-client.ts";
 import type { GithubIntegration } from "./github-integration.ts";
 import type { GithubJournal } from "./github-journal.ts";
 import type { ReadPage } from "./github-login.ts";
-import { branchOf, commentOf, issueOf, pullRequestOf, repositoryOf } from "./github-views.ts";
+import { toBranch, toComment, toIssue, toPullRequest, toRepository } from "./github-views.ts";
 
 /** Number of items that GitHub is asked for at once. */
 const PER_PAGE = 100;
@@ -31,26 +31,26 @@ export class GithubOperations implements rest.GithubOperations<Call> {
     const wanted = query.trim().toLowerCase();
     return this.#page(
       page,
-      repositoryOf,
+      toRepository,
       ({ owner, name }) => `${owner}/${name}`.toLowerCase().includes(wanted),
       this.#github.repositories(call.membership.tenantId),
     );
   }
 
   async branches({ owner, repository: repo, ...page }: rest.GithubBranchesInput, call: Call) {
-    return this.#page(page, branchOf, isAny, (paging) =>
+    return this.#page(page, toBranch, isAny, (paging) =>
       this.#ask(call, owner, repo, (octokit) => octokit.request("GET /repos/{owner}/{repo}/branches", { owner, repo, ...paging })),
     );
   }
 
   async issues({ owner, repository: repo, state, ...page }: rest.GithubIssuesInput, call: Call) {
-    return this.#page(page, issueOf, isAny, (paging) =>
+    return this.#page(page, toIssue, isAny, (paging) =>
       this.#ask(call, owner, repo, (octokit) => octokit.request("GET /repos/{owner}/{repo}/issues", { owner, repo, state, ...paging })),
     );
   }
 
   async createIssue({ owner, repository: repo, body }: rest.GithubCreateIssueInput, call: Call) {
-    const issue = issueOf(
+    const issue = toIssue(
       await this.#ask(call, owner, repo, (octokit) => octokit.request("POST /repos/{owner}/{repo}/issues", { owner, repo, ...body })),
     );
     await this.#journal.created(call, "issue.created", { owner, repository: repo, number: issue.number });
@@ -61,11 +61,11 @@ export class GithubOperations implements rest.GithubOperations<Call> {
     const found = await this.#ask(call, owner, repo, (octokit) =>
       octokit.request("GET /repos/{owner}/{repo}/issues/{issue_number}", { owner, repo, issue_number: number }),
     );
-    return { status: 200, body: issueOf(found) } as const;
+    return { status: 200, body: toIssue(found) } as const;
   }
 
   async comments({ owner, repository: repo, number, ...page }: rest.GithubCommentsInput, call: Call) {
-    return this.#page(page, commentOf, isAny, (paging) =>
+    return this.#page(page, toComment, isAny, (paging) =>
       this.#ask(call, owner, repo, (octokit) =>
         octokit.request("GET /repos/{owner}/{repo}/issues/{issue_number}/comments", { owner, repo, issue_number: number, ...paging }),
       ),
@@ -77,17 +77,17 @@ export class GithubOperations implements rest.GithubOperations<Call> {
       octokit.request("POST /repos/{owner}/{repo}/issues/{issue_number}/comments", { owner, repo, issue_number: number, body }),
     );
     await this.#journal.created(call, "comment.created", { owner, repository: repo, number });
-    return created(commentOf(found));
+    return created(toComment(found));
   }
 
   async pullRequests({ owner, repository: repo, state, ...page }: rest.GithubPullRequestsInput, call: Call) {
-    return this.#page(page, pullRequestOf, isAny, (paging) =>
+    return this.#page(page, toPullRequest, isAny, (paging) =>
       this.#ask(call, owner, repo, (octokit) => octokit.request("GET /repos/{owner}/{repo}/pulls", { owner, repo, state, ...paging })),
     );
   }
 
   async createPullRequest({ owner, repository: repo, body }: rest.GithubCreatePullRequestInput, call: Call) {
-    const pullRequest = pullRequestOf(
+    const pullRequest = toPullRequest(
       await this.#ask(call, owner, repo, (octokit) => octokit.request("POST /repos/{owner}/{repo}/pulls", { owner, repo, ...body })),
     );
     await this.#journal.created(call, "pull_request.created", { owner, repository: repo, number: pullRequest.number });
@@ -111,15 +111,15 @@ export class GithubOperations implements rest.GithubOperations<Call> {
     for (let page = Math.max(1, first); page < first + MAX_PAGES; page++) {
       const found = await read({ page, per_page: PER_PAGE });
       for (; position < found.length; position++) {
-        if (items.length === limit) return pageOf(items, [page, position]);
+        if (items.length === limit) return pageResponse(items, [page, position]);
         const next = found[position] as Found;
         const item = viewOf(next);
         if (isWanted(item, next)) items.push(item);
       }
-      if (found.length < PER_PAGE) return pageOf(items, null);
+      if (found.length < PER_PAGE) return pageResponse(items, null);
       position = 0;
     }
-    return pageOf(items, [first + MAX_PAGES, 0]);
+    return pageResponse(items, [first + MAX_PAGES, 0]);
   }
 }
 
@@ -128,7 +128,7 @@ function isAny(_item: unknown, found: unknown): boolean {
   return (found as { readonly pull_request?: unknown }).pull_request === undefined;
 }
 
-function pageOf<Item>(items: Item[], next: readonly [page: number, position: number] | null) {
+function pageResponse<Item>(items: Item[], next: readonly [page: number, position: number] | null) {
   return { status: 200, body: { items, nextCursor: next === null ? null : encodeCursor(next) } } as const;
 }
 

@@ -24,7 +24,7 @@ export interface FoundRepository {
   readonly html_url: string;
 }
 
-export function repositoryOf({ owner, name, description, default_branch, html_url, ...found }: FoundRepository): GithubRepository {
+export function toRepository({ owner, name, description, default_branch, html_url, ...found }: FoundRepository): GithubRepository {
   return {
     owner: owner.login,
     name,
@@ -35,18 +35,18 @@ export function repositoryOf({ owner, name, description, default_branch, html_ur
   };
 }
 
-export function branchOf({ name, commit }: { readonly name: string; readonly commit: { readonly sha: string } }): GithubBranch {
+export function toBranch({ name, commit }: { readonly name: string; readonly commit: { readonly sha: string } }): GithubBranch {
   return { name, commit: commit.sha };
 }
 
-export function issueOf(
+export function toIssue(
   found: Thread & { readonly state: string; readonly comments: number; readonly labels: readonly (string | { readonly name?: string })[] },
 ): GithubIssue {
   const labels = found.labels.map((label) => (typeof label === "string" ? label : (label.name ?? "")));
-  return { ...threadOf(found), state: found.state === "open" ? "open" : "closed", labels, comments: found.comments };
+  return { ...threadFields(found), state: found.state === "open" ? "open" : "closed", labels, comments: found.comments };
 }
 
-export function pullRequestOf(
+export function toPullRequest(
   found: Thread & {
     readonly state: string;
     readonly merged_at: string | null;
@@ -57,10 +57,10 @@ export function pullRequestOf(
 ): GithubPullRequest {
   const ended = found.merged_at === null ? "closed" : "merged";
   const state = found.state === "open" ? "open" : ended;
-  return { ...threadOf(found), state, draft: found.draft ?? false, head: found.head.ref, base: found.base.ref };
+  return { ...threadFields(found), state, draft: found.draft ?? false, head: found.head.ref, base: found.base.ref };
 }
 
-export function commentOf({
+export function toComment({
   user,
   body,
   created_at,
@@ -69,6 +69,6 @@ export function commentOf({
   return { author: user?.login ?? GONE, body: body ?? "", createdAt: created_at, url: html_url };
 }
 
-function threadOf({ number, title, body, user, created_at, html_url }: Thread) {
+function threadFields({ number, title, body, user, created_at, html_url }: Thread) {
   return { number, title, body: body ?? "", author: user?.login ?? GONE, createdAt: created_at, url: html_url };
 }

@@ -4,7 +4,7 @@ import { type Channel, type Person, RejectedError, type ThreadHistory } from "..
 import type { Progress } from "../conversations/thread-posts.ts";
 import type { IntegrationSettings } from "../integration.ts";
 import type { LinearApi } from "./linear-api.ts";
-import { commentsOf } from "./linear-comment.ts";
+import { toComments } from "./linear-comment.ts";
 import { isClosed, NOBODY } from "./linear-issue.ts";
 
 const SHOWN: Readonly<Record<Progress, string>> = {
@@ -21,7 +21,7 @@ const BY_RULE = "A rule has given me this issue, and no person has created it. I
 export class LinearChannel implements Channel<string> {
   /** People get no notification of changes of a comment. */
   readonly growth = null;
-  readonly render: Channel<string>["render"] = (post, context) => commentsOf(this.#tenantId, post, context);
+  readonly render: Channel<string>["render"] = (post, context) => toComments(this.#tenantId, post, context);
   readonly #tenantId: string;
   readonly #api: LinearApi;
   readonly #settings: Pick<IntegrationSettings, "workingState" | "doneState">;
@@ -34,7 +34,7 @@ export class LinearChannel implements Channel<string> {
 
   /** Linear lets callers choose the ID of a comment, so that none is made twice. */
   async send(issueId: string, key: string, body: string): Promise<string> {
-    const input = { id: idOf(key), issueId, body };
+    const input = { id: derivedUuid(key), issueId, body };
     await this.#api.ask("mutation ($input: CommentCreateInput!) { commentCreate(input: $input) { success } }", { input });
     return input.id;
   }
@@ -46,7 +46,7 @@ export class LinearChannel implements Channel<string> {
 
   async find(_issueId: string, key: string): Promise<string | null> {
     try {
-      return (await this.#api.ask("query ($id: String!) { comment(id: $id) { id } }", { id: idOf(key) })).comment?.id ?? null;
+      return (await this.#api.ask("query ($id: String!) { comment(id: $id) { id } }", { id: derivedUuid(key) })).comment?.id ?? null;
     } catch (error) {
       if (error instanceof RejectedError) return null;
       throw error;
@@ -95,7 +95,7 @@ export class LinearChannel implements Channel<string> {
 }
 
 /** Returns a UUID of version 4 that depends on a key only. */
-function idOf(key: string): string {
+function derivedUuid(key: string): string {
   const hex = createHash("sha256").update(key).digest("hex");
   return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-a${hex.slice(17, 20)}-${hex.slice(20, 32)}`;
 }

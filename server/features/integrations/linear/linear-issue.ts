@@ -92,7 +92,7 @@ export function messagesOf(issue: LinearIssue, trigger: LinearTrigger, hasSessio
     thread: issue.id,
     // A rule acts for the person whose issue it has found.
     author: latest?.actorId ?? issue.creator?.id ?? NOBODY,
-    text: `${opening}${textOf(issue, included)}`,
+    text: `${opening}${issueText(issue, included)}`,
     starts: true,
     isNoAnswer: true,
     covers: [`issue:${issue.id}`, ...assignments.map(({ id }) => `assignment:${id}`), ...included.map(({ id }) => `comment:${id}`)],
@@ -108,7 +108,7 @@ export function messagesOf(issue: LinearIssue, trigger: LinearTrigger, hasSessio
   return [assigned("This issue was given to you again. It now reads:\n\n", earlier), ...turnsOf(comments.slice(earlier.length))];
 }
 
-function textOf({ identifier, title, description, url }: LinearIssue, comments: readonly Comment[]): string {
+function issueText({ identifier, title, description, url }: LinearIssue, comments: readonly Comment[]): string {
   const said = comments.map(({ user, body }) => `${user?.name}: ${body}`);
   const parts = [`${identifier}: ${title}`, description ?? "", ...(said.length === 0 ? [] : ["Comments:", ...said]), url];
   return parts.filter((part) => part !== "").join("\n\n");

@@ -14,7 +14,7 @@ import { Throttle } from "../conversations/throttle.ts";
 import { plainMessages } from "./plain-messages.ts";
 import { type SlackApi, SlackError } from "./slack-api.ts";
 import { fileOf, type SlackText } from "./slack-content.ts";
-import { partsOf } from "./slack-events.ts";
+import { parseThreadId } from "./slack-events.ts";
 import type { SlackFiles } from "./slack-files.ts";
 import { historyOf } from "./slack-history.ts";
 import { escaped } from "./slack-markup.ts";
@@ -62,7 +62,7 @@ export class SlackChannel implements Channel<SlackMessage> {
   }
 
   async send(thread: string, key: string, message: SlackMessage): Promise<string> {
-    const { channel, ts } = partsOf(thread);
+    const { channel, ts } = parseThreadId(thread);
     const metadata = { event_type: EVENT_TYPE, event_payload: { key } };
     const fields = { channel, thread_ts: ts, metadata, unfurl_links: false, unfurl_media: false, mrkdwn: false, ...VERBATIM };
     const sent = await withFallback(message, (text, blocks) =>
@@ -72,7 +72,7 @@ export class SlackChannel implements Channel<SlackMessage> {
   }
 
   async edit(thread: string, ts: string, message: SlackMessage): Promise<void> {
-    const fields = { channel: partsOf(thread).channel, ts, ...VERBATIM };
+    const fields = { channel: parseThreadId(thread).channel, ts, ...VERBATIM };
     // An empty list removes the blocks that the message had.
     await withFallback(message, (text, blocks) => this.#api.call("chat.update", { ...fields, text, blocks }, 0));
   }
@@ -94,7 +94,7 @@ export class SlackChannel implements Channel<SlackMessage> {
   }
 
   async notify(thread: string, personId: string, text: string, hasSession: boolean): Promise<void> {
-    const { channel, ts } = partsOf(thread);
+    const { channel, ts } = parseThreadId(thread);
     // Slack shows no private message in a thread without answers.
     const place = hasSession ? { channel, thread_ts: ts } : { channel };
     await this.#api.call("chat.postEphemeral", { ...place, user: personId, text: escaped(text), ...VERBATIM });
@@ -119,13 +119,13 @@ export class SlackChannel implements Channel<SlackMessage> {
       if (!isForbidden && !(error instanceof RateError)) throw error;
       const history = await historyOf(message, [], options);
       if (!isReply) return history;
-      if (!isForbidden) this.#unreadAt.set(thread, unreadAt ?? partsOf(id).ts);
+      if (!isForbidden) this.#unreadAt.set(thread, unreadAt ?? parseThreadId(id).ts);
       return { ...history, before: isFirst ? UNREAD : UNREAD_SINCE };
     }
   }
 
   async #messages(thread: string, timeoutMs: number): Promise<SlackText[]> {
-    const { channel, ts } = partsOf(thread);
+    const { channel, ts } = parseThreadId(thread);
     // Each page begins with the first message of the thread.
     const found = new Map<string, SlackText>();
     let cursor = "";

@@ -5,7 +5,7 @@ import type { Conversations } from "../conversations/conversations.ts";
 import { type ConversationParts, openConversations, reportCall } from "../conversations/open-conversations.ts";
 import type { Connection } from "../integration.ts";
 import { SlackApi } from "./slack-api.ts";
-import { clickOf, messageOf } from "./slack-events.ts";
+import { toClick, toIncomingMessage } from "./slack-events.ts";
 import { SlackFiles } from "./slack-files.ts";
 import { isForBot, type SlackBot } from "./slack-workspace.ts";
 import { receiveBySocket } from "./socket-mode.ts";
@@ -59,12 +59,12 @@ export class SlackConnection {
     const { bot, conversations } = open;
     if (!isRecord(payload)) return;
     if (type === "events_api") {
-      const message = isForBot(payload, bot) ? messageOf(payload["event"], bot.userId) : null;
+      const message = isForBot(payload, bot) ? toIncomingMessage(payload["event"], bot.userId) : null;
       if (message !== null) await conversations.receive([message]);
       return;
     }
     // A click in a shared channel may name any workspace. What counts is its thread, and who the person is.
-    const click = clickOf(payload);
+    const click = toClick(payload);
     if (click === null) return;
     // Slack shows an error to people after 3 s, and does not send clicks again.
     if ("turnId" in click) void conversations.stop(click.thread, click.author, click.turnId);

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { addresseesOf } from "./slack-addressee.ts";
-import { contentOf } from "./slack-content.ts";
+import { messageContent } from "./slack-content.ts";
 
-const read = (message: object) => contentOf({ ts: "1.1", user: "U1", ...message }, "UBOT");
+const read = (message: object) => messageContent({ ts: "1.1", user: "U1", ...message }, "UBOT");
 const mrkdwn = (text: string) => ({ type: "mrkdwn", text });
 const rich = (...elements: object[]) => ({ type: "rich_text", elements: [{ type: "rich_text_section", elements }] });
 

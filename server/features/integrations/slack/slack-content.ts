@@ -1,7 +1,7 @@
 import { excerpt } from "../../../core/util/excerpt.ts";
 import { isRecord } from "../../../core/util/is-record.ts";
 import type { IncomingFile } from "../conversations/channel.ts";
-import { linkText, textOf } from "./slack-markup.ts";
+import { linkText, markupText } from "./slack-markup.ts";
 
 /** A message in a conversation of Slack, as events and `conversations.replies` have it. */
 export interface SlackText {
@@ -46,8 +46,8 @@ export function isByProgram({ user, bot_id: program, subtype }: SlackText): bool
  *
  * @param botId user ID of the bot
  */
-export function contentOf(message: SlackText, botId: string): SlackContent {
-  const text = textOf(message.text, botId);
+export function messageContent(message: SlackText, botId: string): SlackContent {
+  const text = markupText(message.text, botId);
   // The rich text of a person is the same as their text. The text of a program may be only a summary for notifications.
   const isRepeated = ({ type }: Fields) => type === "rich_text" && text !== "" && !isByProgram(message);
   const blocks = records(message.blocks).filter((block) => !isRepeated(block));
@@ -70,14 +70,16 @@ function headingOf({ is_share: isShared, is_msg_unfurl: isLinked, from_url: url 
 }
 
 function attachmentText(attachment: Fields, botId: string, depth: number): string {
-  const field = (name: string) => textOf(attachment[name], botId);
+  const field = (name: string) => markupText(attachment[name], botId);
   const originals = records(attachment["message_blocks"]).flatMap(({ message }) => records([message]));
   const original = originals.flatMap(({ blocks }) => records(blocks)).filter(({ type }) => type !== "rich_text" || field("text") === "");
   const content = joined([
     field("pretext"),
     linkText(field("title"), stringOf(attachment["title_link"])),
     merged(field("text"), blockText(original, botId, 0)),
-    ...records(attachment["fields"]).map(({ title, value }) => joined([textOf(title, botId), textOf(stringOf(value), botId)], ": ")),
+    ...records(attachment["fields"]).map(({ title, value }) =>
+      joined([markupText(title, botId), markupText(stringOf(value), botId)], ": "),
+    ),
     blockText(attachment["blocks"], botId, 0),
     blockText(attachment["actions"], botId, 0),
     stringOf(attachment["image_url"]),
@@ -99,7 +101,7 @@ function blockText(block: unknown, botId: string, depth: number): string {
   if (LINES.has(type)) return children.map(inner).join("").trim();
   switch (type) {
     case "mrkdwn":
-      return textOf(text, botId);
+      return markupText(text, botId);
     case "user":
       return block["user_id"] === botId ? "" : `@${stringOf(block["user_id"])}`;
     case "usergroup":

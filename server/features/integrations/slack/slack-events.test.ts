@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { clickOf, messageOf } from "./slack-events.ts";
-import { textOf } from "./slack-markup.ts";
+import { toClick, toIncomingMessage } from "./slack-events.ts";
+import { markupText } from "./slack-markup.ts";
 
 const MESSAGE = { type: "message", channel: "C1", user: "U1", text: "<@UBOT> fix &lt;b&gt; &amp; go", ts: "1.1" };
-const read = (event: object) => messageOf({ ...MESSAGE, ...event }, "UBOT");
+const read = (event: object) => toIncomingMessage({ ...MESSAGE, ...event }, "UBOT");
 
 test("a mention starts a session, whichever event reports it", () => {
   const message = { id: "C1:1.1", thread: "C1:1.1", author: "U1", text: "fix <b> & go", starts: true };
@@ -36,12 +36,12 @@ test.each([
   ["<https://a.example|site> <https://b.example>", "site (https://a.example) https://b.example"],
   ["a &lt;!channel&gt; &amp;lt;", "a <!channel> &lt;"],
 ])("markup becomes text: %s", (markup, text) => {
-  expect(textOf(markup, "UBOT")).toBe(text);
+  expect(markupText(markup, "UBOT")).toBe(text);
 });
 
 test("a click on a choice is read, any other is not", () => {
   const click = (action: object) =>
-    clickOf({
+    toClick({
       type: "block_actions",
       user: { id: "U1" },
       channel: { id: "C1" },
@@ -51,5 +51,5 @@ test("a click on a choice is read, any other is not", () => {
   expect(click({ action_id: "choice-1", value: '["r1",1]' })).toEqual({ thread: "C1:1.1", author: "U1", requestId: "r1", index: 1 });
   expect(click({ action_id: "open" })).toBeNull();
   expect(click({ action_id: "choice-1", value: "{" })).toBeNull();
-  expect(clickOf({ type: "view_submission" })).toBeNull();
+  expect(toClick({ type: "view_submission" })).toBeNull();
 });

@@ -1,7 +1,7 @@
 import { isRecord } from "../../../core/util/is-record.ts";
 import { parsedJson } from "../../../core/util/parsed-json.ts";
 import type { IncomingMessage } from "../conversations/channel.ts";
-import { contentOf, isByProgram, type SlackText } from "./slack-content.ts";
+import { isByProgram, messageContent, type SlackText } from "./slack-content.ts";
 import { mentionsOf } from "./slack-markup.ts";
 
 /** A button that somebody has clicked: a choice of a request, or the one that stops a turn. */
@@ -19,12 +19,12 @@ const WRITTEN = new Set<string | undefined>([undefined, "file_share", "thread_br
 const ONLY_MENTION = "(You were mentioned without any further text.)";
 
 /** Returns the ID of a thread: its channel, and the time of its first message, which identifies it there. */
-export function threadOf(channel: string, ts: string): string {
+export function threadId(channel: string, ts: string): string {
   return `${channel}:${ts}`;
 }
 
 /** Returns the channel of a thread, and the time of its first message. */
-export function partsOf(thread: string): { channel: string; ts: string } {
+export function parseThreadId(thread: string): { channel: string; ts: string } {
   const [channel = "", ts = ""] = thread.split(":");
   return { channel, ts };
 }
@@ -35,14 +35,14 @@ export function partsOf(thread: string): { channel: string; ts: string } {
  * @param botId user ID of the bot
  * @returns null for everything else
  */
-export function messageOf(event: unknown, botId: string): IncomingMessage | null {
+export function toIncomingMessage(event: unknown, botId: string): IncomingMessage | null {
   if (!isRecord(event) || (event["type"] !== "message" && event["type"] !== "app_mention")) return null;
   const { channel, channel_type: channelType } = event;
   if (typeof channel !== "string" || typeof event["ts"] !== "string") return null;
   return writtenMessage(event as unknown as SlackText, channel, botId, channelType === "im" || channel.startsWith("D"));
 }
 
-/** Like `messageOf`, for a message of a known channel. @param isDirect whether only the bot and one person are in the channel */
+/** Like `toIncomingMessage`, for a message of a known channel. @param isDirect whether only the bot and one person are in the channel */
 export function writtenMessage(message: SlackText, channel: string, botId: string, isDirect: boolean): IncomingMessage | null {
   const { ts, thread_ts: threadTs = ts, user: author = "", subtype, text: markup } = message;
   if (author === botId || isByProgram(message) || !WRITTEN.has(subtype)) return null;
@@ -50,12 +50,12 @@ export function writtenMessage(message: SlackText, channel: string, botId: strin
   const starts = isDirect || hasBot;
   // It begins with the name of somebody else.
   if (!starts && isLeading) return null;
-  const content = contentOf(message, botId);
+  const content = messageContent(message, botId);
   const { files } = content;
   const text = content.text || files.map(({ name }) => name).join(", ") || (hasBot && threadTs !== ts ? ONLY_MENTION : "");
   if (text === "") return null;
   return {
-    ...{ id: `${channel}:${ts}`, thread: threadOf(channel, threadTs), author, text, starts },
+    ...{ id: `${channel}:${ts}`, thread: threadId(channel, threadTs), author, text, starts },
     ...(files.length === 0 ? {} : { files }),
     ...(isDirect ? { isDirect } : {}),
     ...(starts ? {} : { markup: typeof markup === "string" ? markup : "" }),
@@ -63,12 +63,12 @@ export function writtenMessage(message: SlackText, channel: string, botId: strin
 }
 
 /** Reads a click on a button. Pure. @returns null for everything else */
-export function clickOf(payload: unknown): SlackClick | null {
+export function toClick(payload: unknown): SlackClick | null {
   if (!isRecord(payload) || payload["type"] !== "block_actions") return null;
   const { user, channel, message, actions } = payload;
   const action: unknown = Array.isArray(actions) ? actions[0] : undefined;
   if (!isRecord(user) || !isRecord(channel) || !isRecord(message) || !isRecord(action)) return null;
-  const place = { thread: threadOf(String(channel["id"]), String(message["thread_ts"] ?? message["ts"])), author: String(user["id"]) };
+  const place = { thread: threadId(String(channel["id"]), String(message["thread_ts"] ?? message["ts"])), author: String(user["id"]) };
   const { action_id: id, value } = action;
   if (typeof value !== "string") return null;
   if (id === STOP) return { ...place, turnId: value };

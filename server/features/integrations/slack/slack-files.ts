@@ -2,7 +2,7 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { restrictedFetch } from "../../../core/security/restricted-fetch.ts";
 import { type IncomingFile, RejectedError } from "../conversations/channel.ts";
 
-const TIMEOUT_MS = 30_000;
+const DOWNLOAD_TIMEOUT_MS = 30_000;
 /** Hosts that get the token of the bot. Files that people only link to are elsewhere. */
 const SLACK_HOST = /(^|\.)slack\.com$/;
 
@@ -14,7 +14,7 @@ export class SlackFiles {
 
   /** @param url URL of the API @param networks private networks in which Slack may be */
   constructor(url: string, token: string, networks: readonly string[]) {
-    this.#fetch = restrictedFetch(networks, undefined, { timeoutMs: TIMEOUT_MS, maxBytes: LIMITS.fileBytes });
+    this.#fetch = restrictedFetch(networks, undefined, { timeoutMs: DOWNLOAD_TIMEOUT_MS, maxBytes: LIMITS.fileBytes });
     this.#host = new URL(url).host;
     this.#token = token;
   }

@@ -21,7 +21,7 @@ export function mentionsOf(markup: unknown, botId: string): Mentions {
 }
 
 /** Converts the markup of a message to text, without the mention of the bot. Returns an empty text for anything but a string. Pure. */
-export function textOf(markup: unknown, botId: string): string {
+export function markupText(markup: unknown, botId: string): string {
   if (typeof markup !== "string") return "";
   const plain = markup.replace(REFERENCE, (_all, target: string, label: string | undefined) =>
     target === `@${botId}` ? "" : referenceText(target, label),

@@ -4,7 +4,7 @@ import { inOneLine } from "../../../core/util/in-one-line.ts";
 import { shortened } from "../../../core/util/shortened.ts";
 import type { Email } from "../../../identity/provider/email.ts";
 import type { Message } from "./message.ts";
-import { answerPath, pageOf, reasonOf } from "./message-texts.ts";
+import { answerPath, consolePath, notificationReason } from "./message-texts.ts";
 
 const SUBJECT_LENGTH = 150;
 const HTML = new MarkdownPool<string>(new URL("./email-markdown.worker.ts", import.meta.url));
@@ -28,7 +28,7 @@ const STYLE = {
  */
 export async function emailOf(tenantId: string, to: string, { entry, answer }: Message, url: string): Promise<Email> {
   const { itemId, kind, title, text, subject } = entry;
-  const reason = reasonOf(kind);
+  const reason = notificationReason(kind);
   const root = url.replace(/\/+$/, "");
   const answerUrl = answer === null ? null : `${root}/${answerPath(answer.token)}`;
   const links = [
@@ -37,7 +37,7 @@ export async function emailOf(tenantId: string, to: string, { entry, answer }: M
       label: inOneLine(label),
       href: `${answerUrl}?choice=${encodeURIComponent(value)}`,
     })),
-    { label: kind === "request" ? "See everything" : "Open", href: `${root}/${pageOf(subject)}` },
+    { label: kind === "request" ? "See everything" : "Open", href: `${root}/${consolePath(subject)}` },
   ];
   const notes = [
     ...(answerUrl === null ? [] : ["The answers are for you alone, so do not forward this email. They work for 24 hours."]),

@@ -14,12 +14,12 @@ const REASONS: Readonly<Partial<Record<NotificationKind, string>>> = {
 };
 
 /** Returns the reason of a notification. Pure. */
-export function reasonOf(kind: NotificationKind): string {
+export function notificationReason(kind: NotificationKind): string {
   return REASONS[kind] ?? "Notification";
 }
 
 /** Path of the console's page about a resource, below the address of the gateway. Pure. */
-export function pageOf(subject: string): string {
+export function consolePath(subject: string): string {
   if (subject.startsWith("automation")) return subject;
   return subject.startsWith("sessions/") ? subject.replace("sessions/", "s/") : "inbox";
 }

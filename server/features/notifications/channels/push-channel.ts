@@ -5,7 +5,7 @@ import type { ConfigStore } from "../../settings/config-store.ts";
 import type { Channel, Message, Recipient } from "./message.ts";
 import { pushDevices } from "./push-devices.ts";
 import type { PushKeys } from "./push-keys.ts";
-import { pushMessageOf, topicOf } from "./push-message.ts";
+import { pushMessageOf, pushTopic } from "./push-message.ts";
 
 export interface PushChannelOptions extends Pick<ModuleContext, "log"> {
   readonly store: ConfigStore;
@@ -49,7 +49,7 @@ export class PushChannel implements Channel {
     const devices = await pushDevices(this.#options.store, to);
     if (devices.length === 0) return 0;
     const payload = pushMessageOf(message, closed);
-    const topic = topicOf(message.key);
+    const topic = pushTopic(message.key);
     const accepted = await Promise.all(
       devices.map(async ({ subscription, forget }) => {
         const status = await this.#post(to, subscription, payload, topic);

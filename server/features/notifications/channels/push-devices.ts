@@ -17,17 +17,17 @@ export interface PushDevice {
 /** Number of bytes of a browser's public key, and the least number of its secret. */
 const KEY_BYTES = { p256dh: 65, auth: 16 };
 /** Actor of the changes that the gateway makes itself. */
-const GATEWAY = "system";
+const SYSTEM_ACTOR = "system";
 
 /** Returns the push subscription in the token of a device; null if the token is of another kind. Pure. */
-export function subscriptionOf(pushToken: string | undefined): PushSubscription | null {
+export function parseSubscription(pushToken: string | undefined): PushSubscription | null {
   const token = parsedJson(pushToken ?? "");
   if (!isRecord(token) || !isRecord(token["keys"]) || typeof token["endpoint"] !== "string") return null;
   const { endpoint } = token;
   const { p256dh, auth } = token["keys"];
   const isWeb = URL.canParse(endpoint) && /^https?:$/.test(new URL(endpoint).protocol);
   if (!isWeb || typeof p256dh !== "string" || typeof auth !== "string") return null;
-  const isUsable = bytesOf(p256dh) === KEY_BYTES.p256dh && bytesOf(auth) >= KEY_BYTES.auth;
+  const isUsable = decodedLength(p256dh) === KEY_BYTES.p256dh && decodedLength(auth) >= KEY_BYTES.auth;
   return isUsable ? { endpoint, keys: { p256dh, auth } } : null;
 }
 
@@ -37,11 +37,11 @@ export async function pushDevices(store: ConfigStore, owner: Recipient): Promise
   const tenant = await store.tenant(owner.tenantId);
   const places = devicePlaces(owner);
   return (await allDevices(tenant, places)).flatMap(({ device, version }) => {
-    const subscription = subscriptionOf(device.pushToken);
+    const subscription = parseSubscription(device.pushToken);
     if (subscription === null) return [];
     const forget = async () => {
       const { pushToken: _, ...rest } = device;
-      await writeRecord(tenant, places, device.id, rest, version, GATEWAY).catch((error: unknown) => {
+      await writeRecord(tenant, places, device.id, rest, version, SYSTEM_ACTOR).catch((error: unknown) => {
         if (!isWriteConflict(error)) throw error;
       });
     };
@@ -49,6 +49,6 @@ export async function pushDevices(store: ConfigStore, owner: Recipient): Promise
   });
 }
 
-function bytesOf(base64: string): number {
+function decodedLength(base64: string): number {
   return Buffer.from(base64, "base64url").length;
 }

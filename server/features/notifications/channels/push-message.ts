@@ -2,12 +2,12 @@ import { createHash } from "node:crypto";
 import type { PushMessage } from "../../../../generated/gateway/types.ts";
 import { shortened } from "../../../core/util/shortened.ts";
 import type { Message } from "./message.ts";
-import { answerPath, reasonOf } from "./message-texts.ts";
+import { answerPath, notificationReason } from "./message-texts.ts";
 
 /** Maximum size of a message in bytes: what is left of the 4,096 that push services accept after encryption. */
 export const PUSH_BYTES = 3993;
 /** Number of buttons that browsers show. */
-const BUTTONS = 2;
+const MAX_BUTTONS = 2;
 const TITLE_LENGTH = 200;
 const TOPIC_LENGTH = 32;
 
@@ -18,11 +18,11 @@ export function pushMessageOf({ entry, key, answer }: Message, closed: string | 
   const message: PushMessage = {
     tag: key,
     closed: closed !== null,
-    title: shortened(title || reasonOf(kind), TITLE_LENGTH),
+    title: shortened(title || notificationReason(kind), TITLE_LENGTH),
     text: "",
     subject,
     // More answers than buttons are given on the page.
-    ...(answer === null || choices.length === 0 || choices.length > BUTTONS
+    ...(answer === null || choices.length === 0 || choices.length > MAX_BUTTONS
       ? {}
       : { answerPath: answerPath(answer.token), choices: choices.map(({ label, value }) => ({ label: shortened(label, 50), value })) }),
   };
@@ -30,7 +30,7 @@ export function pushMessageOf({ entry, key, answer }: Message, closed: string | 
 }
 
 /** Returns the name under which a push service replaces an older message that it could not deliver yet. Pure. */
-export function topicOf(key: string): string {
+export function pushTopic(key: string): string {
   return createHash("sha256").update(key).digest("base64url").slice(0, TOPIC_LENGTH);
 }
 

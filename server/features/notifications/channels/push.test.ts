@@ -2,8 +2,8 @@ import { createECDH } from "node:crypto";
 import { expect, test } from "vitest";
 import { decryptPush } from "../testing/decrypt-push.ts";
 import type { Message } from "./message.ts";
-import { subscriptionOf } from "./push-devices.ts";
-import { PUSH_BYTES, pushMessageOf, topicOf } from "./push-message.ts";
+import { parseSubscription } from "./push-devices.ts";
+import { PUSH_BYTES, pushMessageOf, pushTopic } from "./push-message.ts";
 
 const MESSAGE: Message = {
   key: "s r",
@@ -50,8 +50,8 @@ test.each(["x".repeat(20_000), "\u{1f600}".repeat(9000), "\0".repeat(9000), '"'.
 );
 
 test("a topic has the form that push services accept, and identifies its subject", () => {
-  expect(topicOf("a")).toMatch(/^[\w-]{32}$/);
-  expect(topicOf("a")).not.toBe(topicOf("b"));
+  expect(pushTopic("a")).toMatch(/^[\w-]{32}$/);
+  expect(pushTopic("a")).not.toBe(pushTopic("b"));
 });
 
 const KEYS = { p256dh: Buffer.alloc(65).toString("base64url"), auth: Buffer.alloc(16).toString("base64url") };
@@ -65,7 +65,7 @@ test.each([
   ["token of another kind", false],
   [null, false],
 ])("a push token is a subscription only if messages can be encrypted for it: %j", (token, isSubscription) => {
-  expect(subscriptionOf(JSON.stringify(token)) !== null).toBe(isSubscription);
-  expect(subscriptionOf("not JSON")).toBeNull();
-  expect(subscriptionOf(undefined)).toBeNull();
+  expect(parseSubscription(JSON.stringify(token)) !== null).toBe(isSubscription);
+  expect(parseSubscription("not JSON")).toBeNull();
+  expect(parseSubscription(undefined)).toBeNull();
 });

@@ -2,7 +2,7 @@ import type { WebhookNotification } from "../../../../generated/gateway/types.ts
 import { withoutMentions } from "../../../core/markdown/without-mentions.ts";
 import { shortened } from "../../../core/util/shortened.ts";
 import type { Message } from "./message.ts";
-import { pageOf, reasonOf } from "./message-texts.ts";
+import { consolePath, notificationReason } from "./message-texts.ts";
 
 /** A chat that needs more than a `WebhookNotification`. Most are known by their path, so that they are also found behind a proxy. */
 interface Chat {
@@ -44,7 +44,7 @@ const CHATS: Readonly<Record<string, Chat>> = {
     address: /\/workflows\/[^/]+\/triggers\/manual\/paths\/invoke\/?$/,
     // A message has at most 28 KB.
     length: 8000,
-    body: (notification) => ({ ...notification, type: "message", attachments: [cardOf(notification.text)] }),
+    body: (notification) => ({ ...notification, type: "message", attachments: [teamsCard(notification.text)] }),
   },
   rocketChat: { address: /\/hooks\/\w{17,24}\/\w{48}$/, length: 5000 },
 };
@@ -58,9 +58,9 @@ export function webhookBodyOf(webhookUrl: string, { entry }: Message, publicUrl:
   const { hostname, pathname } = new URL(webhookUrl);
   const chat = Object.values(CHATS).find(({ address }) => address.test(hostname + pathname));
   const { itemId, kind, title, text: message, subject, createdAt } = entry;
-  const url = publicUrl === null ? undefined : `${publicUrl.replace(/\/+$/, "")}/${pageOf(subject)}`;
+  const url = publicUrl === null ? undefined : `${publicUrl.replace(/\/+$/, "")}/${consolePath(subject)}`;
   const link = url === undefined ? "" : `\n${url}`;
-  const whole = withoutMentions(`${reasonOf(kind)}: ${title}\n${message}`);
+  const whole = withoutMentions(`${notificationReason(kind)}: ${title}\n${message}`);
   const text = fitted(chat?.escaped?.(whole) ?? whole, (chat?.length ?? TEXT_LENGTH) - link.length) + link;
   const notification = { text, itemId, kind, title, message, subject, createdAt, ...(url === undefined ? {} : { url }) };
   return chat?.body?.(notification) ?? notification;
@@ -75,7 +75,7 @@ function fitted(text: string, length: number): string {
 }
 
 /** Workflows of Teams post cards only. */
-function cardOf(text: string): object {
+function teamsCard(text: string): object {
   return {
     contentType: "application/vnd.microsoft.card.adaptive",
     content: { type: "AdaptiveCard", version: "1.2", body: [{ type: "TextBlock", text, wrap: true }] },

@@ -38,10 +38,10 @@ export const ANSWER_POLICY = policyOf(STYLE, ["form-action 'self'"]);
 
 /** Returns the page as HTML. It has no scripts, and opening it answers nothing, because email scanners open links, too. Pure. */
 export function answerPage(page: AnswerPage): string {
-  return htmlPage({ title: "Answer an agent", style: STYLE, main: contentOf(page) });
+  return htmlPage({ title: "Answer an agent", style: STYLE, main: pageContent(page) });
 }
 
-function contentOf(page: AnswerPage): string {
+function pageContent(page: AnswerPage): string {
   if (page.state === "failed") return `<h1>This cannot be answered here</h1>\n<p>${escapedHtml(page.message)}</p>`;
   const { sessionName, sessionUrl } = page;
   const open = `<p><a href="${escapedHtml(sessionUrl)}">Open the session</a></p>`;

@@ -8,7 +8,7 @@ import type { RequestPost } from "../../integrations/conversations/post.ts";
 import { typedAnswer } from "../../integrations/conversations/request-post.ts";
 import type { InboxStore } from "../inbox/inbox-store.ts";
 import type { AnswerLinks } from "./answer-links.ts";
-import { chosen } from "./offered-answers.ts";
+import { findOfferedChoice } from "./offered-answers.ts";
 import { findRequest, type OpenRequest } from "./open-request.ts";
 
 export interface AnswersOptions {
@@ -63,7 +63,7 @@ export class RequestAnswers {
     const { member, sessionId, sessionName, found } = await this.#open(token);
     if (found === null)
       throw new GatewayError("QUESTION_NOT_FOUND", "This has been answered already, or the agent does not wait any more.");
-    const answer = answerOf(found, form);
+    const answer = toRequestAnswer(found, form);
     if (answer === null) throw new GatewayError("INVALID_MESSAGE", "This answer can only be given on the page of the session.");
     requirePermission(member, "session:write");
     const { tenantId, userId } = member;
@@ -89,8 +89,8 @@ export class RequestAnswers {
   }
 }
 
-function answerOf({ post, request }: OpenRequest, { choice, text }: FormAnswer): RequestAnswer | null {
-  if (choice !== null) return chosen(post, choice)?.answer ?? null;
+function toRequestAnswer({ post, request }: OpenRequest, { choice, text }: FormAnswer): RequestAnswer | null {
+  if (choice !== null) return findOfferedChoice(post, choice)?.answer ?? null;
   return text === null || text.trim() === "" ? null : typedAnswer(request, text);
 }
 

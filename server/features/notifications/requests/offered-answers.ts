@@ -16,7 +16,7 @@ export function offeredChoices({ choices }: Pick<RequestPost, "choices">): Offer
 }
 
 /** Returns an offered choice by its value; null if it is not offered. Pure. */
-export function chosen({ choices }: Pick<RequestPost, "choices">, value: string): Choice | null {
+export function findOfferedChoice({ choices }: Pick<RequestPost, "choices">, value: string): Choice | null {
   const choice = /^\d{1,4}$/.test(value) ? choices[Number(value)] : undefined;
   return choice !== undefined && isOffered(choice) ? choice : null;
 }

@@ -40,13 +40,19 @@ export class Reminders {
 
   /** Returns the statements for a request that an agent has made. @param askedAt Unix milliseconds */
   asked(waiting: Waiting, askedAt: number): Statement[] {
-    return addJob({ type: REMIND, input: waiting, dedupeKey: keyOf(waiting), runAt: askedAt + this.#options.delayMs, priority: "high" });
+    return addJob({
+      type: REMIND,
+      input: waiting,
+      dedupeKey: reminderKey(waiting),
+      runAt: askedAt + this.#options.delayMs,
+      priority: "high",
+    });
   }
 
   /** Returns the statements for a request that was answered, or that the agent has given up. */
   answered(waiting: Waiting, answeredAt: number): Statement[] {
     const { sessionId, requestId } = waiting;
-    return [cancelJob({ type: REMIND, dedupeKey: keyOf(waiting) }), ...closeItems(`sessions/${sessionId}`, requestId, answeredAt)];
+    return [cancelJob({ type: REMIND, dedupeKey: reminderKey(waiting) }), ...closeItems(`sessions/${sessionId}`, requestId, answeredAt)];
   }
 
   async #remind({ sessionId, requestId }: Waiting, { tenantId }: JobContext): Promise<Statement[]> {
@@ -72,6 +78,6 @@ export class Reminders {
   }
 }
 
-function keyOf({ sessionId, requestId }: Waiting): string {
+function reminderKey({ sessionId, requestId }: Waiting): string {
   return `${sessionId} ${requestId}`;
 }

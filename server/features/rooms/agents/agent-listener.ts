@@ -6,7 +6,7 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { type AgentKey, type AgentProgress, type AgentStore, storeBacklog } from "./agent-store.ts";
 import { NO_EVENTS, withEvents } from "./backlog.ts";
-import { AGENT, readLog } from "./read-log.ts";
+import { AGENT_SENDER_PREFIX, readLog } from "./read-log.ts";
 
 export interface AgentListenerOptions extends Pick<ModuleContext, "log"> {
   readonly tenantId: string;
@@ -51,7 +51,9 @@ export class AgentListener {
     if (filter.names.join() === this.#filter.names.join()) return;
     for (const end of this.#subscriptions) end();
     this.#filter = filter;
-    this.#subscriptions = filter.names.map((name) => rooms.on(room.id, name, ({ from }) => from.startsWith(AGENT) || this.#wake()));
+    this.#subscriptions = filter.names.map((name) =>
+      rooms.on(room.id, name, ({ from }) => from.startsWith(AGENT_SENDER_PREFIX) || this.#wake()),
+    );
     this.#wake();
   }
 
@@ -102,7 +104,7 @@ export class AgentListener {
       (ts >= from ? names : (known?.names ?? [])).some((each) => each === name || each === ANY_EVENT);
     let backlog = progress?.backlog ?? NO_EVENTS;
     for await (const events of readLog(room.channel, { afterSeq: known?.seq ?? 0, untilSeq }, isWanted)) {
-      const ofPeople = events.filter((event) => !event.from.startsWith(AGENT));
+      const ofPeople = events.filter((event) => !event.from.startsWith(AGENT_SENDER_PREFIX));
       backlog = withEvents(backlog, ofPeople);
       signal.throwIfAborted();
     }

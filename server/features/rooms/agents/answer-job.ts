@@ -16,7 +16,7 @@ import type { AgentTurns } from "../../automations/turns/agent-turns.ts";
 import type { AgentTurnResult } from "../../automations/turns/turn-outcome.ts";
 import { type AgentKey, type AgentProgress, type AgentStore, ANSWER_JOB, beginTurn, endTurn, storeSession } from "./agent-store.ts";
 import { type Backlog, promptOf } from "./backlog.ts";
-import { AGENT } from "./read-log.ts";
+import { AGENT_SENDER_PREFIX } from "./read-log.ts";
 import { type AgentEvent, answerData } from "./room-answer.ts";
 
 /** An agent with its room. */
@@ -134,7 +134,7 @@ class Answer {
   async #run({ resource, agent }: PlacedAgent, stop: AbortSignal): Promise<AgentTurnResult> {
     const { tenantId, job, signal } = this.#context;
     const { session, events } = this.#progress;
-    const owner = await ownerOf(this.#options, tenantId, resource);
+    const owner = await actingMember(this.#options, tenantId, resource);
     if (owner === null) throw new GatewayError("FORBIDDEN", "The user who has added the agent is not a member of the tenant any more.");
     for (const permission of ["room:write", "session:write"] as const) {
       requirePermission(owner, permission, "The agent works for the user who has added it. ");
@@ -166,14 +166,14 @@ class Answer {
     const placed = await agents.find(tenantId, this.#key);
     const event = placed === null ? null : nameOf(placed);
     if (event === null) return;
-    const from = `${AGENT}${this.#key.agentType}`;
+    const from = `${AGENT_SENDER_PREFIX}${this.#key.agentType}`;
     const clientEventId = event === FAILED_EVENT ? `${job.id}.failed` : job.id;
     await agents.send(tenantId, this.#key, { event, from, data, meta: { ...meta, afterSeq: lastSeq }, clientEventId }, lastSeq);
   }
 
   /** Returns the failure that people see; null if the agent was removed. @throws if the job has to be tried again */
   #failureOf(error: unknown): Failure | null {
-    if (error instanceof RoomError) return { code: codeOf(error), message: `The room has rejected the answer. ${error.message}` };
+    if (error instanceof RoomError) return { code: gatewayErrorCode(error), message: `The room has rejected the answer. ${error.message}` };
     if (error instanceof DOMException && error.name === "AbortError") return null;
     if (!(error instanceof GatewayError)) throw error;
     const again = this.#options.now() + Math.max(TRY_AGAIN_MS, error.data.retryAfterMs ?? 0);
@@ -182,12 +182,12 @@ class Answer {
   }
 }
 
-function codeOf({ code }: RoomError): ErrorCode {
+function gatewayErrorCode({ code }: RoomError): ErrorCode {
   return code in ERROR_CODES ? (code as ErrorCode) : "INVALID_MESSAGE";
 }
 
 /** Returns the member for whom the agents of a room work, with their current permissions; null if they have left the tenant. */
-async function ownerOf({ members }: AnswerJobOptions, tenantId: string, { agentsSetBy }: RoomResource): Promise<Member | null> {
+async function actingMember({ members }: AnswerJobOptions, tenantId: string, { agentsSetBy }: RoomResource): Promise<Member | null> {
   // No user has added the agents of a predefined room.
   const userId = agentsSetBy ?? (await members.list(tenantId)).find(({ role }) => role === "owner")?.user_id;
   return userId === undefined ? null : members.current(tenantId, userId);

@@ -3,7 +3,7 @@ import { parseEvent, type RoomEvent } from "../../../../packages/rooms/src/core/
 import type { EventSpan } from "../../../../packages/rooms/src/core/wire.ts";
 
 /** Beginning of the sender of an agent's events. */
-export const AGENT = "agent:";
+export const AGENT_SENDER_PREFIX = "agent:";
 
 const PAGE = { maxBytes: 256 * 1024, maxCount: 5000 };
 

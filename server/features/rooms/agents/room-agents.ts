@@ -10,7 +10,7 @@ import type { TenantRooms } from "../tenant-rooms.ts";
 import { AgentListener } from "./agent-listener.ts";
 import { type AgentKey, type AgentProgress, type AgentStore, deleteProgress, laneOf } from "./agent-store.ts";
 import type { PlacedAgent, PlacedAgents } from "./answer-job.ts";
-import { AGENT } from "./read-log.ts";
+import { AGENT_SENDER_PREFIX } from "./read-log.ts";
 import { type AgentEvent, sendOnce } from "./room-answer.ts";
 
 export interface RoomAgentsOptions extends Pick<ModuleContext, "gateways" | "log" | "now"> {
@@ -19,7 +19,7 @@ export interface RoomAgentsOptions extends Pick<ModuleContext, "gateways" | "log
   readonly store: AgentStore;
 }
 
-/** Topic of the news that an agent was removed from a room, with the result of `idOf`. */
+/** Topic of the news that an agent was removed from a room, with the result of `agentId`. */
 const REMOVED = "rooms.agent-removed";
 
 /** Keeps the agents of all loaded rooms listening, and connects their jobs to the rooms. */
@@ -30,7 +30,7 @@ export class RoomAgents implements PlacedAgents {
   readonly #stopTurn: SessionOperation<{ jobId: string; userId: string }, null>;
   /** The agents of each room, by type. */
   readonly #seats = new WeakMap<Room, Map<string, AgentListener>>();
-  /** Stops the jobs that run on this gateway, each with the result of `idOf`. */
+  /** Stops the jobs that run on this gateway, each with the result of `agentId`. */
   readonly #removals = new Map<AbortController, string>();
 
   constructor(options: RoomAgentsOptions) {
@@ -55,14 +55,14 @@ export class RoomAgents implements PlacedAgents {
 
   async whileSeated<Result>(tenantId: string, key: AgentKey, run: (removed: AbortSignal) => Promise<Result>): Promise<Result> {
     const removal = new AbortController();
-    this.#removals.set(removal, idOf(tenantId, key));
+    this.#removals.set(removal, agentId(tenantId, key));
     return run(removal.signal).finally(() => this.#removals.delete(removal));
   }
 
   /** Returns the state of each agent of a room. */
   states(tenant: TenantRooms, room: Room): Promise<RoomAgentState[]> {
     const states = tenant.resourceOf(room).agents.map(async ({ agentType }) => {
-      const progress = await this.#options.store.read(tenant.tenantId, keyOf(room, agentType));
+      const progress = await this.#options.store.read(tenant.tenantId, agentKey(room, agentType));
       return {
         agentType,
         working: progress?.turn != null,
@@ -80,7 +80,7 @@ export class RoomAgents implements PlacedAgents {
     const update = (room: Room) => {
       const resource = tenant.resourceOf(room);
       this.#seat(tenant, room, resource);
-      room.setResidents(resource.agents.map(({ agentType }) => ({ userId: `${AGENT}${agentType}` })));
+      room.setResidents(resource.agents.map(({ agentType }) => ({ userId: `${AGENT_SENDER_PREFIX}${agentType}` })));
     };
     for (const room of rooms.list()) update(room);
     const unwatch = rooms.watch(({ type, room }) => (type === "deleted" ? this.#seat(tenant, room, { agents: [] }) : update(room)));
@@ -111,7 +111,7 @@ export class RoomAgents implements PlacedAgents {
     const since = updatedAt === undefined ? now() : Date.parse(updatedAt);
     const log = this.#options.log.child({ tenantId });
     for (const { agentType, events: names } of agents) {
-      const listener = seats.get(agentType) ?? new AgentListener({ tenantId, key: keyOf(room, agentType), rooms, room, store, log });
+      const listener = seats.get(agentType) ?? new AgentListener({ tenantId, key: agentKey(room, agentType), rooms, room, store, log });
       seats.set(agentType, listener);
       listener.follow({ names, since });
     }
@@ -138,8 +138,8 @@ export class RoomAgents implements PlacedAgents {
       });
     } finally {
       // Only now: a job that ends before it has found its turn again would erase the record of that turn.
-      this.#stopJobs(idOf(tenantId, key));
-      void gateways.publish(REMOVED, idOf(tenantId, key));
+      this.#stopJobs(agentId(tenantId, key));
+      void gateways.publish(REMOVED, agentId(tenantId, key));
     }
     // While the job moves to another gateway, its turn continues without it.
     if (!gateways.isCluster || !last?.turn || last.session === null) return;
@@ -162,10 +162,10 @@ function placedIn(tenant: TenantRooms, { roomId, logId, agentType }: AgentKey): 
 }
 
 /** Identifies an agent among those of all tenants. */
-function idOf(tenantId: string, key: AgentKey): string {
+function agentId(tenantId: string, key: AgentKey): string {
   return `${tenantId} ${laneOf(key)}`;
 }
 
-function keyOf({ id, channel }: Room, agentType: string): AgentKey {
+function agentKey({ id, channel }: Room, agentType: string): AgentKey {
   return { roomId: id, logId: channel.logId, agentType };
 }

@@ -5,12 +5,12 @@ import type { Meaning } from "../index/calls.ts";
 import type { Vector } from "../index/vectors.ts";
 import { Calibration } from "./calibration.ts";
 import { EmbeddingEndpoint } from "./embedding-endpoint.ts";
-import { prefixesOf } from "./prefixes.ts";
+import { modelPrefixes } from "./prefixes.ts";
 import { REFERENCE_NOISE, REFERENCE_QUERIES, REFERENCE_TEXTS } from "./reference-texts.ts";
 
 /** Returns the name under which the vectors of a model are stored. It changes with the inputs that they depend on. Pure. */
 export function vectorSpaceOf({ model }: EmbeddingConfig): string {
-  return `${model}#${hash("sha256", JSON.stringify([prefixesOf(model), REFERENCE_TEXTS, REFERENCE_QUERIES, REFERENCE_NOISE])).slice(0, 8)}`;
+  return `${model}#${hash("sha256", JSON.stringify([modelPrefixes(model), REFERENCE_TEXTS, REFERENCE_QUERIES, REFERENCE_NOISE])).slice(0, 8)}`;
 }
 
 /** Turns texts and queries into calibrated vectors. */
@@ -23,7 +23,7 @@ export class EmbeddingModel {
   #calibration: Promise<Calibration> | null = null;
 
   constructor(config: EmbeddingConfig) {
-    const { query, text } = prefixesOf(config.model);
+    const { query, text } = modelPrefixes(config.model);
     this.name = vectorSpaceOf(config);
     this.#texts = new EmbeddingEndpoint(config, text);
     this.#queries = new EmbeddingEndpoint(config, query);

@@ -5,7 +5,7 @@ export interface Prefixes {
 }
 
 /** The first match applies. */
-const FAMILIES: readonly (readonly [name: RegExp, prefixes: Prefixes])[] = [
+const PREFIXES_BY_FAMILY: readonly (readonly [name: RegExp, prefixes: Prefixes])[] = [
   [/(\b|_)e5-(small|base|large)(?!-instruct)/i, { query: "query: ", text: "passage: " }],
   [/nomic-embed-text/i, { query: "search_query: ", text: "search_document: " }],
   [/embeddinggemma/i, { query: "task: search result | query: ", text: "title: none | text: " }],
@@ -14,6 +14,6 @@ const FAMILIES: readonly (readonly [name: RegExp, prefixes: Prefixes])[] = [
 ];
 
 /** Returns the prefixes for the name of a model; empty ones if it is unknown. Pure. */
-export function prefixesOf(model: string): Prefixes {
-  return FAMILIES.find(([name]) => name.test(model))?.[1] ?? { query: "", text: "" };
+export function modelPrefixes(model: string): Prefixes {
+  return PREFIXES_BY_FAMILY.find(([name]) => name.test(model))?.[1] ?? { query: "", text: "" };
 }

@@ -70,7 +70,7 @@ export const COLUMNS = [
 ] as const;
 
 /** Returns the fields of a document in the order of `COLUMNS`. */
-export function valuesOf(document: Document): (string | number | null)[] {
+export function columnValues(document: Document): (string | number | null)[] {
   return COLUMNS.map((column) => document[column]);
 }
 

@@ -72,7 +72,7 @@ export function readConversation(session: OpenDatabase, afterSeq: number, savedR
     eventLength += part.length;
     resumeSeq = part.resumeSeq;
     if (resumeSeq !== null) break;
-    add({ ...answer, text: answerOf(session, row, row.type === "turn_error") });
+    add({ ...answer, text: answerText(session, row, row.type === "turn_error") });
   }
   hasMore ||= resumeSeq !== null;
   const all = [...messages, ...savedFiles(session, keptSeq, hasMore ? readSeq : lastSeq)];
@@ -98,7 +98,7 @@ function savedFiles(session: OpenDatabase, afterSeq: number, untilSeq: number): 
 }
 
 /** Returns the separated text of the turn that ends at an event. The final event of a failed turn does not contain its text. */
-function answerOf(session: OpenDatabase, { seq, text }: Pick<Message, "seq" | "text">, hasFailed: boolean): string {
+function answerText(session: OpenDatabase, { seq, text }: Pick<Message, "seq" | "text">, hasFailed: boolean): string {
   if (!hasFailed && [SEPARATED_TURNS, STREAMED].some((sql) => session.statement(sql).get(seq, seq) === undefined)) return text;
   const parts = session.statement(TURN_PARTS).pluck().all(seq, seq, LIMITS.eventBytes) as string[];
   return separate(parts) ?? (hasFailed ? parts.join("") : text);

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { beginningOf } from "../text/words.ts";
-import { type Document, type StoredDocument, valuesOf } from "./document.ts";
+import { columnValues, type Document, type StoredDocument } from "./document.ts";
 import type { DocumentWriter, RunSql } from "./engine.ts";
 
 /** Number of documents that are removed at a time, and the length of their texts. Overwriting words takes much longer than adding them. */
@@ -40,7 +40,7 @@ export class SourceDocuments {
 
   /** Replaces the documents of a source that have no `seq`. Unchanged ones stay, with their vectors. */
   async replace(source: string, documents: readonly Document[]): Promise<void> {
-    const keyOf = (document: Document) => JSON.stringify(valuesOf(document));
+    const keyOf = (document: Document) => JSON.stringify(columnValues(document));
     const missing = new Map(documents.map(storable).map((document) => [keyOf(document), document]));
     const stored = await this.#index<StoredDocument>(`SELECT * ${OF_SOURCE} AND seq = 0`, source);
     await this.#writer.remove(stored.filter((document) => !missing.delete(keyOf(document))));

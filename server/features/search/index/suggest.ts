@@ -20,7 +20,7 @@ export async function suggest(matcher: Matcher, { text, limit }: QueryRequest): 
   if (last === undefined || last.start + last.text.length < text.length || [...last.folded].length < SHORTEST_PREFIX) return [];
   const expression = parseQuery(text).conditions.map(({ loose }) => loose);
   const counts = new Map<string, { spelling: string; count: number }>();
-  for await (const found of textsOf(matcher, await matcher.newest("words", expression, MAX_DOCUMENTS))) {
+  for await (const found of documentTexts(matcher, await matcher.newest("words", expression, MAX_DOCUMENTS))) {
     for (const [folded, spelling] of completionsIn(found, last)) {
       const entry = counts.get(folded) ?? { spelling, count: 0 };
       entry.count++;
@@ -35,7 +35,7 @@ export async function suggest(matcher: Matcher, { text, limit }: QueryRequest): 
 }
 
 /** Yields the texts of documents until they exceed `MAX_LENGTH`. */
-async function* textsOf(matcher: Matcher, ids: readonly number[]): AsyncGenerator<string> {
+async function* documentTexts(matcher: Matcher, ids: readonly number[]): AsyncGenerator<string> {
   let length = 0;
   for (let at = 0; at < ids.length; at += PAGE) {
     for (const { type, title, text } of await matcher.read(ids.slice(at, at + PAGE), ["type", "title", "text"])) {

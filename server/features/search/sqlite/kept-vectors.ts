@@ -39,7 +39,7 @@ async function copyVectors(from: string, to: string): Promise<boolean> {
     await changeIndex(to, (index) => {
       index.statement("UPDATE progress SET model = ?, embedded = -1").run(model);
       for (const row of old.prepare<[], Text & { bits: Buffer; bytes: Buffer }>(EMBEDDED).iterate()) {
-        index.statement("INSERT OR IGNORE INTO kept_vectors VALUES (?, ?, ?)").run(keyOf(row), row.bits, row.bytes);
+        index.statement("INSERT OR IGNORE INTO kept_vectors VALUES (?, ?, ?)").run(textHash(row), row.bits, row.bytes);
       }
     });
     return true;
@@ -52,7 +52,7 @@ async function copyVectors(from: string, to: string): Promise<boolean> {
 export function restoreVectors(index: OpenDatabase, documents: readonly StoredDocument[]): void {
   if (index.statement("SELECT 1 FROM kept_vectors LIMIT 1").get() === undefined) return;
   for (const document of documents) {
-    const params = [document.id, keyOf(document)];
+    const params = [document.id, textHash(document)];
     index.statement("INSERT INTO signs SELECT ?, bits FROM kept_vectors WHERE hash = ?").run(params);
     index.statement("INSERT INTO vectors SELECT ?, bytes FROM kept_vectors WHERE hash = ?").run(params);
   }
@@ -63,6 +63,6 @@ export function dropKeptVectors(index: OpenDatabase): void {
   index.statement("DELETE FROM kept_vectors").run();
 }
 
-function keyOf({ type, title, text }: Text): Buffer {
+function textHash({ type, title, text }: Text): Buffer {
   return hash("sha256", JSON.stringify([type, title, text]), "buffer");
 }

@@ -1,5 +1,5 @@
 import { pairsOf, SHORTEST_INNER, termOf } from "./terms.ts";
-import { languageNameOf, partsOf, type Word, wordsOf } from "./words.ts";
+import { languageNameOf, nameParts, type Word, wordsOf } from "./words.ts";
 
 /** Consecutive terms; at least one. */
 export interface Phrase {
@@ -87,7 +87,7 @@ function conditionOf(word: Word, text: string): Condition {
   const term = termOf(word.folded);
   const exact = exactly(languageNameOf(word, text) ?? term);
   if ([...term].length < SHORTEST_PREFIX) return only(exact);
-  const parts = partsOf(word);
+  const parts = nameParts(word);
   const loose = [{ ...exact, isPrefix: true }, ...(parts.length === 0 ? [] : [exactly(...parts.map(termOf))])];
   const isJoined = JOINED.before.test(text.slice(0, word.start)) || JOINED.after.test(text.slice(word.start + word.text.length));
   return { exact, loose, isProse: parts.length === 0 && !isJoined, inner: [...term].length < SHORTEST_INNER ? null : term };
@@ -115,6 +115,6 @@ function needlesOf(word: Word, isQuoted: boolean): Needle[] {
   if (isUnspaced) return [{ text, place: "anywhere" }];
   const { length } = [...text];
   if (isQuoted || length < SHORTEST_PREFIX) return [{ text, place: "whole" }];
-  const parts = partsOf(word).map((part): Needle => ({ text: part, place: "whole" }));
+  const parts = nameParts(word).map((part): Needle => ({ text: part, place: "whole" }));
   return [{ text: termOf(text), place: length < SHORTEST_INNER ? "start" : "anywhere" }, ...parts];
 }

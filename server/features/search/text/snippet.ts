@@ -1,6 +1,6 @@
 import type { MarkedText } from "../../../../generated/gateway/types.ts";
 import type { Needle } from "./query.ts";
-import { beginningOf, foldWord, partsOf, type Word, wordsOf } from "./words.ts";
+import { beginningOf, foldWord, nameParts, type Word, wordsOf } from "./words.ts";
 
 interface Range {
   readonly start: number;
@@ -68,7 +68,7 @@ function marksOf(text: string, needles: readonly Needle[]): Mark[] {
   for (const word of wordsOf(text)) {
     if (!anyNeedle.test(word.folded)) continue;
     let [parts, characters]: [string[]?, Range[]?] = [];
-    const getParts = () => (parts ??= partsOf(word));
+    const getParts = () => (parts ??= nameParts(word));
     for (const [needle, count] of left) {
       const found = offsetsOf(word, getParts, needle, count);
       if (found.length === 0) continue;

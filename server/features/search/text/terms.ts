@@ -1,4 +1,4 @@
-import { beginningOf, languageNameOf, partsOf, type Word, wordsOf } from "./words.ts";
+import { beginningOf, languageNameOf, nameParts, type Word, wordsOf } from "./words.ts";
 
 /** The entries of the index for a text. */
 export interface Terms {
@@ -31,7 +31,7 @@ export function termsOf(text: string): Terms {
     const term = termOf(word.folded);
     all.push(term);
     if (term.length >= SHORTEST_INNER) vocabulary.add(term);
-    const parts = partsOf(word);
+    const parts = nameParts(word);
     if (parts.length > 0) further.push(GAP);
     for (const part of parts) {
       further.push(termOf(part));

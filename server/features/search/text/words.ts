@@ -67,7 +67,7 @@ function isAlphanumeric(code: number): boolean {
 }
 
 /** Returns the folded parts of a name like `createReadStream`; none if it has only one. Pure. */
-export function partsOf({ text, isUnspaced }: Word): string[] {
+export function nameParts({ text, isUnspaced }: Word): string[] {
   if (isUnspaced || !MAY_HAVE_PARTS.test(text) || HASH.test(text)) return [];
   const parts = text.split(PART_BOUNDARY);
   return parts.length === 1 ? [] : parts.map(foldWord).filter((part) => part !== "");

@@ -6,9 +6,9 @@ import type { Installation } from "./installation.ts";
 /** Number of items that GitHub is asked for at once. */
 export const PER_PAGE = 100;
 /** Number of installations that are read at the same time. */
-const AT_ONCE = 8;
+const CONCURRENT_INSTALLATIONS = 8;
 
-type Pushed = FoundRepository & { readonly pushed_at: string | null };
+type PushedRepository = FoundRepository & { readonly pushed_at: string | null };
 
 /**
  * Returns the repositories of installations, those with the latest pushes first. GitHub cannot sort them, so all are read. An installation
@@ -21,15 +21,19 @@ export async function installedRepositories(installations: readonly Installation
     refusals.push(error.code === "INTEGRATION_REFUSED" ? error : notInstalledAnywhere());
     return [];
   };
-  const lists: Pushed[][] = [];
-  for (let start = 0; start < installations.length; start += AT_ONCE) {
-    lists.push(...(await Promise.all(installations.slice(start, start + AT_ONCE).map((each) => readAll(each).catch(withoutRefusal)))));
+  const lists: PushedRepository[][] = [];
+  for (let start = 0; start < installations.length; start += CONCURRENT_INSTALLATIONS) {
+    lists.push(
+      ...(await Promise.all(
+        installations.slice(start, start + CONCURRENT_INSTALLATIONS).map((each) => readRepositories(each).catch(withoutRefusal)),
+      )),
+    );
   }
   if (refusals.length === installations.length) throw refusals[0] ?? notInstalledAnywhere();
   return lists.flat().sort((one, other) => (other.pushed_at ?? "").localeCompare(one.pushed_at ?? ""));
 }
 
-async function readAll(installation: Installation): Promise<Pushed[]> {
+async function readRepositories(installation: Installation): Promise<PushedRepository[]> {
   const read = async (page: number) => {
     const { total_count: total, repositories } = await installation.ask((octokit) =>
       octokit.request("GET /installation/repositories", { page, per_page: PER_PAGE }),
@@ -42,6 +46,6 @@ async function readAll(installation: Installation): Promise<Pushed[]> {
 }
 
 /** GitHub describes a repository in kilobytes, and long lists are kept. */
-function essentialsOf({ owner, name, description, default_branch, html_url, pushed_at, ...found }: Pushed): Pushed {
+function essentialsOf({ owner, name, description, default_branch, html_url, pushed_at, ...found }: PushedRepository): PushedRepository {
   return { owner: { login: owner.login }, name, description, private: found.private, default_branch, html_url, pushed_at };
 }

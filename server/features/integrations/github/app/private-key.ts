@@ -28,7 +28,7 @@ export function readPrivateKey(given: string): KeyObject {
   const text = (decoded.includes("-----BEGIN") ? decoded : given).replace(ESCAPED_LINE_END, "\n").trim();
   const bodies = [...text.matchAll(ARMORED)].map(([, body = ""]) => body);
   if (new Set(bodies.map(base64In)).size > 1) throw invalid("The text has several private keys.");
-  const key = keyOf(Buffer.from(base64In(bodies[0] ?? text), "base64"));
+  const key = parseKey(Buffer.from(base64In(bodies[0] ?? text), "base64"));
   if (key === null) {
     const mistake = MISTAKES.find(([pattern]) => pattern.test(text))?.[1];
     throw invalid(mistake ?? (bodies.length > 0 ? "The private key is incomplete or damaged." : "This is not a private key of RSA."));
@@ -42,7 +42,7 @@ function base64In(text: string): string {
 }
 
 /** GitHub hands out PKCS #1, and some libraries make people convert it to PKCS #8. */
-function keyOf(der: Buffer): KeyObject | null {
+function parseKey(der: Buffer): KeyObject | null {
   for (const type of ["pkcs1", "pkcs8"] as const) {
     try {
       return createPrivateKey({ key: der, format: "der", type });

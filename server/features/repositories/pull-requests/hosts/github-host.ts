@@ -2,7 +2,7 @@ import type { PullRequestCheck } from "../../../../../generated/gateway/types.ts
 import { GatewayError, invalidField } from "../../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../../core/security/error-message.ts";
 import type { GithubRequest } from "../../../integrations/github/github-client.ts";
-import { pullRequestOf } from "../../../integrations/github/github-views.ts";
+import { toPullRequest } from "../../../integrations/github/github-views.ts";
 import { type CodeHost, type HostedPullRequest, MAX_PAGES, type PullRequestFields, toCheck } from "./code-host.ts";
 
 /** Sends a request with a token. */
@@ -108,6 +108,6 @@ async function allPages<Item>(read: (paging: { page: number; per_page: number })
   return items;
 }
 
-function toHostedPullRequest(found: Parameters<typeof pullRequestOf>[0] & { readonly head: { readonly sha?: string } }): HostedPullRequest {
-  return { ...pullRequestOf(found), commit: found.head.sha ?? null };
+function toHostedPullRequest(found: Parameters<typeof toPullRequest>[0] & { readonly head: { readonly sha?: string } }): HostedPullRequest {
+  return { ...toPullRequest(found), commit: found.head.sha ?? null };
 }
