@@ -18,7 +18,7 @@ import { Storage } from "../core/storage/storage.ts";
 import type { FaultListener, StartThread } from "../core/storage/thread-client.ts";
 import { ALONE } from "../core/util/gateways.ts";
 import { MIGRATIONS } from "../features/migrations.ts";
-import { loadClosedTenants } from "../features/tenants/closed-tenants.ts";
+import { loadClosedTenants } from "../features/tenants/tenant-store.ts";
 import type { BuiltinIdentity } from "../identity/builtin/builtin-identity.ts";
 import type { TokenVerifier } from "../identity/people/auth/authenticator.ts";
 

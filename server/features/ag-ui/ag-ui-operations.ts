@@ -7,10 +7,8 @@ import type { HistoryService } from "../../sessions/history/history-service.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import type { TurnsService } from "../../sessions/turns-service.ts";
 import { toAnswers } from "./interrupts.ts";
-import { type Message, MessageReader } from "./messages.ts";
-import { type Prompt, runPrompt } from "./prompt.ts";
+import { type Message, MessageReader, type Prompt, readMessages, recentEvents, runPrompt } from "./messages.ts";
 import { type AgUiEvent, Run } from "./run.ts";
-import { readMessages, recentEvents } from "./snapshot.ts";
 
 export interface AgUiServices {
   readonly turns: TurnsService;

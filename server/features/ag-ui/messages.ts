@@ -1,4 +1,15 @@
-import type { DurableEvent } from "../../../generated/gateway/types.ts";
+import { createHash } from "node:crypto";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { SCALARS } from "../../../generated/gateway/scalars.ts";
+import type { AgUiRun, DurableEvent } from "../../../generated/gateway/types.ts";
+import type { SessionRef } from "../../core/request/call.ts";
+import { invalidField } from "../../core/request/gateway-error.ts";
+import { isRecord } from "../../core/util/is-record.ts";
+import type { HistoryService } from "../../sessions/history/history-service.ts";
+
+/** Number of prompts and answers that a snapshot goes back. */
+const HISTORY_MESSAGES = 200;
+const EVENTS_PER_READ = 2000;
 
 /** A message of AG-UI, or a piece of one: pieces with the same ID add up. */
 export type Message =
@@ -100,4 +111,72 @@ export function addPiece(messages: Message[], piece: Message): void {
   const last = messages.at(-1);
   if (last?.id === piece.id && "content" in last && "content" in piece) last.content += piece.content;
   else messages.push({ ...piece });
+}
+
+/** A message of the user that may be new. */
+export interface Prompt {
+  readonly text: string;
+  readonly clientTurnId: string;
+}
+
+/**
+ * Returns the prompt of a run; null if it has none.
+ *
+ * @throws GatewayError INVALID_MESSAGE if the run has input that the agent would not get
+ */
+export function runPrompt({ messages, tools = [], context = [], state }: AgUiRun): Prompt | null {
+  if (tools.length > 0) throw invalidField("/tools", "must be empty: agents cannot call tools of the front end");
+  if (context.length > 0) throw invalidField("/context", "must be empty: add it to the message");
+  if (JSON.stringify(state ?? {}) !== "{}") throw invalidField("/state", "must be empty: agents share no state with the front end");
+  const last = messages.at(-1);
+  if (last === undefined || last.role !== "user" || last.id.startsWith(LOG_ID_PREFIX)) return null;
+  const path = `/messages/${messages.length - 1}/content`;
+  const parts: unknown[] = Array.isArray(last.content) ? last.content : [{ type: "text", text: last.content }];
+  const text = parts.map((part) => partText(part, path)).join("\n\n");
+  const most = SCALARS.Prompt.maxLength;
+  if (text === "" || text.length > 2 * most || [...text].length > most) throw invalidField(path, `must have 1 to ${most} characters`);
+  const fits = last.id.length <= SCALARS.ClientTurnId.maxLength;
+  return { text, clientTurnId: fits ? last.id : createHash("sha256").update(last.id).digest("hex") };
+}
+
+function partText(part: unknown, path: string): string {
+  if (isRecord(part) && part["type"] === "text" && typeof part["text"] === "string") return part["text"];
+  throw invalidField(path, "must be a text, or a list of parts of the type text");
+}
+
+/**
+ * Reads the events of the newest turns, page by page, without those that were rewound.
+ *
+ * @param untilSeq a committed event
+ */
+export async function* recentEvents(history: HistoryService, session: SessionRef, untilSeq: number): AsyncGenerator<DurableEvent[]> {
+  const [page, rewound] = await Promise.all([history.messages(session, untilSeq + 1, HISTORY_MESSAGES), history.rewound(session)]);
+  const oldest = page.nextBeforeSeq === null ? undefined : page.messages[0]?.seq;
+  // An answer has the position of the end of its turn.
+  let afterSeq = oldest === undefined ? 0 : ((await history.turnStartAt(session, oldest - 1)) ?? oldest) - 1;
+  while (afterSeq < untilSeq) {
+    const { events } = await history.events(session, afterSeq, Math.min(EVENTS_PER_READ, untilSeq - afterSeq));
+    yield events.filter(({ seq }) => !rewound.some((range) => range.afterSeq < seq && seq <= range.untilSeq));
+    afterSeq = events.at(-1)?.seq ?? untilSeq;
+  }
+}
+
+/** Converts events to messages. Omits the oldest ones beyond `eventsPageBytes`, because clients send all of them back with each run. */
+export async function readMessages(pages: AsyncIterable<DurableEvent[]>, reader: MessageReader): Promise<Message[]> {
+  let messages: Message[] = [];
+  for await (const events of pages) {
+    for (const piece of events.flatMap((event) => reader.read(event) ?? [])) addPiece(messages, piece);
+    messages = newestThatFit(messages);
+  }
+  return messages;
+}
+
+/** Keeps the last message whatever its size. */
+function newestThatFit(messages: Message[]): Message[] {
+  let bytes = 0;
+  const tooOld = messages.findLastIndex((message) => {
+    bytes += Buffer.byteLength(JSON.stringify(message));
+    return bytes > LIMITS.eventsPageBytes;
+  });
+  return messages.slice(Math.min(tooOld + 1, messages.length - 1));
 }

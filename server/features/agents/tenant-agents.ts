@@ -16,9 +16,8 @@ import type { OutdateAgents } from "../../sessions/agent/outdate-agents.ts";
 import type { CredentialUsers } from "../credentials/credential-users.ts";
 import type { Credentials } from "../credentials/credentials.ts";
 import { storeActor } from "../settings/config-caller.ts";
+import { checkAgent, NEEDS_SANDBOX, resolveAgent } from "./agent-definition.ts";
 import type { AgentStore, StoredAgent } from "./agent-store.ts";
-import { checkAgent } from "./check-agent.ts";
-import { NEEDS_SANDBOX, resolveAgent } from "./resolve-agent.ts";
 
 export interface TenantAgentsOptions extends Pick<ModuleContext, "config" | "now"> {
   readonly store: AgentStore;

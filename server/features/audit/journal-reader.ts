@@ -1,12 +1,18 @@
 import { WITHOUT_CONTENT } from "../../../generated/gateway/entry-types.ts";
 import type { EntryOrder } from "../../../generated/gateway/types.ts";
 import type { AuditName } from "../../core/modules/module.ts";
-import { foldText } from "../../core/storage/fold-text.ts";
+import { CONTAINS_WORDS, foldText } from "../../core/storage/fold-text.ts";
 import type { StoredEntry } from "../../core/storage/journal-entry.ts";
 import type { SqlValue } from "../../core/storage/requests.ts";
 import { entryVisibleTo } from "../../core/storage/session-visibility.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { containsWord, nameColumns } from "./entry-names.ts";
+
+/** Tables with the names of originators. */
+// @reads members, api_keys: names are searched in the query that pages through the journal.
+const ACTOR_NAMES: readonly AuditName[] = [
+  { prefix: "user:", table: "members", id: "user_id", name: "email" },
+  { prefix: "key:", table: "api_keys", id: "id", name: "name" },
+];
 
 /** An entry, with names that people know. */
 export interface JournalRow extends StoredEntry {
@@ -138,4 +144,36 @@ function conditionsOf(
   const words = search === undefined ? [] : foldText(search).split(/\s+/);
   parts.push(...words.filter((word) => word !== "").map((word) => containsWord(word, subjects)));
   return { conditions: parts.map(([condition]) => condition), params: parts.flatMap(([, ...params]) => params) };
+}
+
+/** Returns columns with the current names of an entry's originator and resource, which the journal itself does not contain. */
+function nameColumns(subjects: readonly AuditName[]): string {
+  return `${nameExpression("actor", ACTOR_NAMES)} AS actor_name, ${nameExpression("subject", subjects)} AS subject_name`;
+}
+
+function nameExpression(column: string, sources: readonly AuditName[]): string {
+  const cases = sources.map(({ prefix, table, id, name }) => {
+    const rest = `substr(${column}, ${prefix.length + 1})`;
+    return `WHEN substr(${column}, 1, ${prefix.length}) = '${prefix}' THEN (SELECT nullif(${name}, '') FROM ${table} WHERE ${id} = ${rest})`;
+  });
+  return `CASE ${cases.join(" ")} END`;
+}
+
+/**
+ * Returns the condition that an entry contains a word, in itself or in the names. The names are searched once for all entries.
+ *
+ * @param word a result of `foldText`
+ */
+function containsWord(word: string, subjects: readonly AuditName[]): [condition: string, ...SqlValue[]] {
+  const columns = ["type", "subject", "actor"].map((column) => `${column} LIKE ? ESCAPE '\\'`);
+  const pattern = `%${word.replace(/[\\%_]/g, "\\$&")}%`;
+  const named = (column: string, sources: readonly AuditName[]) => {
+    const found = sources.map(
+      ({ prefix, table, id, name }) => `SELECT '${prefix}' || ${id} FROM ${table} WHERE ${CONTAINS_WORDS}(${name}, ?)`,
+    );
+    return `${column} IN (${found.join(" UNION ALL ")})`;
+  };
+  const conditions = [...columns, named("actor", ACTOR_NAMES), named("subject", subjects)];
+  const words = Array<string>(ACTOR_NAMES.length + subjects.length).fill(word);
+  return [`(${conditions.join(" OR ")})`, ...columns.map(() => pattern), ...words];
 }

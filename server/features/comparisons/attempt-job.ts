@@ -1,15 +1,33 @@
+import { randomUUID } from "node:crypto";
+import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { JobDefinition } from "../../core/jobs/job.ts";
+import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { shortened } from "../../core/util/shortened.ts";
+import { GitError } from "../../sessions/git/git.ts";
+import { readTurnDuration, readTurnId, type TurnEnd } from "../../sessions/history/history.ts";
+import { upToDateQuery } from "../../sessions/history/session-query.ts";
+import { nullIfDeleted } from "../../sessions/owners/background-sessions.ts";
+import type { SessionOperation } from "../../sessions/owners/owner-calls.ts";
+import type { SessionCall } from "../../sessions/session-call.ts";
+import { sessionNotFound } from "../../sessions/session-not-found.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
-import type { ForkAttempt } from "./attempt-forks.ts";
-import { runAttemptTurn } from "./attempt-turn.ts";
+import { stopTurn } from "../../sessions/stop-turns.ts";
+import { TurnFollower } from "../../sessions/turn-follower.ts";
+import { turnOutcome } from "../automations/turns/turn-outcome.ts";
+import { answerByPolicy, answerRequests } from "../turn-calls/request-policy.ts";
+import { addUsage } from "../turn-calls/turn-result.ts";
 import { type ComparisonParts, callFor } from "./comparison-parts.ts";
 import { lastingFailure } from "./job-failure.ts";
 import { ATTEMPT_JOB, type AttemptInput } from "./job-types.ts";
 import { attemptAt, updateAttempt } from "./progress.ts";
-import type { ComparisonKey, StoredAttempt } from "./stored-comparison.ts";
+import type { AttemptStep, ComparisonKey, StoredAttempt, StoredComparison } from "./stored-comparison.ts";
 
 /** An agent can wait for a person for days. After this time in ms, the job begins to wait again. */
 const TIME_LIMIT_MS = 21 * 86_400_000;
+
+/** Number of times that a turn is started if its agent exits with the gateway. */
+const MAX_TURN_STARTS = 3;
 
 /** Returns the job that forks an attempt, runs its turn, and reads its files. It skips what it has done before an interruption. */
 export function attemptJob(parts: ComparisonParts, forkAttempt: ForkAttempt): JobDefinition<AttemptInput> {
@@ -65,4 +83,123 @@ async function work(
   const fields = { ...ofTurn, ...(await files.readAttempt(input.tenantId, comparison, session, signal)) };
   // An attempt that has done nothing must not appear to pass the existing tests.
   return { ...attempt, ...fields }.state !== "completed" && fields.changes?.files === 0 ? { ...fields, snapshot: null } : fields;
+}
+
+/** Creates the session of an attempt, unless it has one or was stopped. Runs on the owner of the comparison's session. */
+export type ForkAttempt = SessionOperation<AttemptInput, null>;
+
+export function attemptForks(parts: ComparisonParts): ForkAttempt {
+  // The request and the job both ask for each fork.
+  const queue = new SerialQueue();
+  return parts.sessions.owners.define<AttemptInput, null>("comparison.fork", async (origin, input) => {
+    origin.runningRequests++;
+    await queue.run(input.comparisonId, () => fork(parts, origin, input)).finally(() => origin.runningRequests--);
+    return null;
+  });
+}
+
+async function fork(parts: ComparisonParts, origin: SessionRuntime, input: ComparisonKey & AttemptInput): Promise<void> {
+  const { store, sessions } = parts;
+  const comparison = await store.read(input);
+  if (comparison === null) return;
+  const { progress, task } = comparison;
+  const attempt = attemptAt(progress, input);
+  if (attempt === undefined || attempt.fork === "done") return;
+  const planned = { tenantId: input.tenantId, sessionId: attempt.sessionId };
+  const isComplete = attempt.fork === "begun" && (await sessions.background.summary(planned).catch(nullIfDeleted)) !== null;
+  if (!isComplete) {
+    if (attempt.step.isStopped) return;
+    const call = await callFor(parts, input, attempt.step.requester, origin);
+    const seq = progress.seq ?? (await presentSeq(parts, call));
+    // An incomplete fork has been deleted, and the ID of a deleted session cannot be used again.
+    const sessionId = attempt.fork === "begun" ? randomUUID() : attempt.sessionId;
+    await store.change(input, (changed) => {
+      changed.seq = seq;
+      updateAttempt(changed, input, { sessionId, fork: "begun" });
+    });
+    const { agentType, settings } = attempt;
+    const name = shortened(`${task.name} (${attempt.name})`, SCALARS.SessionName.maxLength);
+    await sessions.forker.forkAttempt(call, omitUndefined({ seq, name, agentType, settings }), sessionId);
+  }
+  await store.change(input, (changed) => updateAttempt(changed, input, { fork: "done" }));
+}
+
+/** Returns an event as of which the log has the present files, so that all attempts begin with the same ones. */
+async function presentSeq({ sessions }: ComparisonParts, call: SessionCall): Promise<number> {
+  const { session, membership } = call;
+  await sessions.forker.whenCloned(call);
+  await sessions.git.checkpoints.take(membership.tenantId, session).catch((error: unknown) => {
+    if (!(error instanceof GitError)) throw error;
+  });
+  await session.log.whenPersisted();
+  return session.log.committedSeq;
+}
+
+interface AttemptTurn {
+  readonly call: SessionCall;
+  readonly input: ComparisonKey & AttemptInput;
+  readonly task: StoredComparison["task"];
+  readonly attempt: StoredAttempt & { readonly step: AttemptStep };
+  /** Ends the waiting, but not the turn. */
+  readonly signal: AbortSignal;
+}
+
+type TurnFields = Pick<StoredAttempt, "state" | "error" | "usage" | "durationMs">;
+
+/** Runs the turn of a step to its end, and returns the fields that it changes. A repeated call waits for the same turn. */
+async function runAttemptTurn(parts: ComparisonParts, turn: AttemptTurn): Promise<TurnFields> {
+  const { comparisonId, round } = turn.input;
+  let { usage, durationMs = 0 } = turn.attempt;
+  for (let start = 1; ; start++) {
+    const end = await runTurnOnce(parts, turn, `${comparisonId}.${round}.${start}`);
+    if (end !== null) {
+      durationMs += await readTurnDuration(await upToDateQuery(parts.storage, end.sessionId), end);
+      if (end.usage !== undefined) usage = usage === undefined ? end.usage : addUsage(usage, end.usage);
+    }
+    const { outcome: state, error } = end === null ? ({ outcome: "stopped", error: null } as const) : turnOutcome(end);
+    const isInterrupted = error?.code === "GATEWAY_RESTARTED" || error?.code === "SHUTTING_DOWN";
+    if (!isInterrupted || start === MAX_TURN_STARTS)
+      return { state, durationMs, ...(usage && { usage }), ...(error && { error: error.message }) };
+  }
+}
+
+/** Returns null if the step was stopped before the turn began. */
+async function runTurnOnce(parts: ComparisonParts, turn: AttemptTurn, clientTurnId: string): Promise<TurnEnd | null> {
+  const { store, storage, sessions, log } = parts;
+  const { call, input, task, attempt, signal } = turn;
+  const { session } = call;
+  const sessionId = session.record.id;
+  const policy = { permissions: task.permissions, questions: task.permissions === "ask" ? "ask" : "dismiss" } as const;
+  const isStopped = async () => attemptAt((await store.read(input))?.progress, input)?.step.isStopped === true;
+  // A session without events has no database yet.
+  let turnId = session.log.lastSeq === 0 ? undefined : await readTurnId(await upToDateQuery(storage, sessionId), clientTurnId);
+  const onChange = () => {
+    if (turnId === undefined) return;
+    answerRequests(call, turnId, policy);
+    const isWaiting = [...session.state.requests.values()].some((request) => answerByPolicy(request, policy) === null);
+    store
+      .change(input, (progress) => updateAttempt(progress, input, { state: isWaiting ? "waiting" : "running" }))
+      .catch((error: unknown) => log.warn({ sessionId, error }, "storing the state of an attempt failed"));
+  };
+  const follower = new TurnFollower({ session, broadcaster: sessions.broadcaster, storage, onChange });
+  try {
+    if (turnId === undefined) {
+      if (await isStopped()) return null;
+      signal.throwIfAborted();
+      const attachments = attempt.step.kind === "task" ? await store.attachments(input) : [];
+      const prompt = { text: attempt.step.text ?? task.text, ...(attachments.length > 0 && { attachments }) };
+      // The member may have lost their access while the fork was cloned.
+      await callFor(parts, input, attempt.step.requester, session);
+      ({ turnId } = await sessions.turns.acceptTurn({ type: "run_turn", sessionId, clientTurnId, whenBusy: "queue", ...prompt }, call));
+      call.replied();
+    }
+    onChange();
+    // A stop during the acceptance has found no turn.
+    if (await isStopped()) await stopTurn(session, turnId, call.membership.userId);
+    const end = await follower.end(turnId, true, signal);
+    if (end === null) throw sessionNotFound(sessionId);
+    return end;
+  } finally {
+    follower.close();
+  }
 }

@@ -3,13 +3,12 @@ import type { Uploads } from "../../files/uploads/uploads.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
 import type { repositoriesModule } from "../repositories/repositories-module.ts";
-import { attemptForks } from "./attempt-forks.ts";
-import { attemptJob } from "./attempt-job.ts";
+import { attemptForks, attemptJob } from "./attempt-job.ts";
 import type { ComparisonFiles, ComparisonFilesOptions } from "./comparison-files.ts";
+import { outdatedResults } from "./comparison-reader.ts";
 import { ComparisonStore } from "./comparison-store.ts";
 import { ComparisonTerms, type ComparisonTermsOptions } from "./comparison-terms.ts";
 import { ComparisonsOperations } from "./comparisons-operations.ts";
-import { outdatedResults } from "./outdated-results.ts";
 import { announceJob, attemptEnds, endJob } from "./session-jobs.ts";
 import { testJob } from "./test-job.ts";
 

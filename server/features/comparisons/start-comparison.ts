@@ -1,10 +1,9 @@
 import { randomUUID } from "node:crypto";
-import type { NewComparison } from "../../../generated/gateway/types.ts";
+import type { NewAttempt, NewComparison } from "../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { titleOf } from "../../sessions/session-title.ts";
-import { attemptName } from "./attempt-names.ts";
 import type { ComparisonParts } from "./comparison-parts.ts";
 import type { Requester, StoredAttempt, StoredComparison, TestSettings } from "./stored-comparison.ts";
 
@@ -64,4 +63,10 @@ export function newComparison(
     updatedAt: now,
     version: 1,
   };
+}
+
+/** Returns the name of an attempt. By default it is that of its agent, with a number if the agent occurs several times. Pure. */
+function attemptName(attempt: NewAttempt, all: readonly NewAttempt[]): string {
+  const alike = all.filter(({ name, agentType }) => (name ?? agentType) === attempt.agentType);
+  return attempt.name ?? (alike.length === 1 ? attempt.agentType : `${attempt.agentType} ${alike.indexOf(attempt) + 1}`);
 }

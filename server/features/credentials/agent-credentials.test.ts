@@ -5,7 +5,7 @@ import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { agentCredentials } from "./agent-credentials.ts";
 import { CredentialUsers } from "./credential-users.ts";
-import { PersonalSecretsLookup } from "./personal-secrets.ts";
+import { PersonalSecretsLookup } from "./personal-credentials.ts";
 
 const BOB = { tenantId: "acme", userId: "bob" };
 const [ANTHROPIC, OAUTH, OPENAI] = ["ANTHROPIC_API_KEY", "CLAUDE_CODE_OAUTH_TOKEN", "OPENAI_API_KEY"];

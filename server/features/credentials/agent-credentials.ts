@@ -1,15 +1,21 @@
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import { readHomeFile } from "../../agents/home/home-files.ts";
 import { hasModelKey } from "../../agents/home/home-plan.ts";
 import { AgentError } from "../../agents/runtime/agent-runtime.ts";
 import { headerSecrets } from "../../agents/secret-variables.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
+import { isRecord } from "../../core/util/is-record.ts";
+import { parsedRecord } from "../../core/util/parsed-json.ts";
+import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { ProvisionSource, StartingSession } from "../../sessions/agent/provisions.ts";
+import { listFiles } from "../../sessions/agent/sign-in-home.ts";
 import type { Credentials } from "./credentials.ts";
-import type { PersonalCredentials } from "./personal-credentials.ts";
-import type { PersonalSecrets } from "./personal-secrets.ts";
-import { signInSecrets } from "./sign-in-secrets.ts";
+import type { PersonalCredentials, PersonalSecrets } from "./personal-credentials.ts";
 import type { SignInStore } from "./sign-in-store.ts";
+
+/** Names of fields with secrets, such as `refresh_token` and `primaryApiKey`. */
+const SECRET_FIELD = /(?:token|key|secret)$|^(?:access|refresh)$/i;
 
 export interface AgentCredentialsOptions {
   readonly credentials: Pick<Credentials, "find">;
@@ -79,4 +85,19 @@ function unreadable(name: string, error: unknown): never {
 
 function unavailable(message: string): AgentError {
   return new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
+}
+
+/** Returns the tokens in the files of a stored sign-in, so that sessions do not show them. */
+export async function signInSecrets(folder: string): Promise<string[]> {
+  const paths = (await listFiles(folder).catch(nullIfMissing)) ?? [];
+  const texts = await Promise.all(paths.map(async (path) => (await readHomeFile(folder, path))?.trim() ?? ""));
+  // A file with one word is a single token.
+  return texts.flatMap((text) => (/^[^\s{]+$/.test(text) ? text : secretsIn(parsedRecord(text))));
+}
+
+function secretsIn(value: unknown): string[] {
+  if (!isRecord(value)) return [];
+  return Object.entries(value).flatMap(([name, field]) =>
+    typeof field === "string" && SECRET_FIELD.test(name) ? field : secretsIn(field),
+  );
 }

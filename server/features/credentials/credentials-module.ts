@@ -9,15 +9,13 @@ import { agentCredentials } from "./agent-credentials.ts";
 import { CredentialUsers } from "./credential-users.ts";
 import { Credentials } from "./credentials.ts";
 import { CredentialsOperations } from "./credentials-operations.ts";
-import { KeyRotation } from "./key-rotation.ts";
-import { deleteCredentialsOf, PERSONAL_SECRETS, PersonalCredentials } from "./personal-credentials.ts";
+import { KeyRotation, TenantsRotation } from "./key-rotation.ts";
+import { deleteCredentialsOf, PERSONAL_SECRETS, PersonalCredentials, PersonalSecretsLookup } from "./personal-credentials.ts";
 import { PersonalCredentialsOperations } from "./personal-credentials-operations.ts";
-import { PersonalSecretsLookup } from "./personal-secrets.ts";
 import { sealedColumn } from "./sealed-column.ts";
 import { SignInStore } from "./sign-in-store.ts";
 import { SignedInAgentsOperations } from "./signed-in-agents-operations.ts";
 import { StoredSignIns } from "./stored-sign-ins.ts";
-import { TenantsRotation } from "./tenants-rotation.ts";
 
 interface Needs {
   readonly parts: SessionParts;

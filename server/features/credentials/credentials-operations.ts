@@ -6,7 +6,7 @@ import { checkPreconditions, created, found, versioned } from "../../core/reques
 import { storeActor } from "../settings/config-caller.ts";
 import type { CredentialUsers } from "./credential-users.ts";
 import type { CredentialRecord, Credentials } from "./credentials.ts";
-import type { TenantsRotation } from "./tenants-rotation.ts";
+import type { TenantsRotation } from "./key-rotation.ts";
 
 /** Returns the paths of what uses a credential. */
 type UsersOf = (name: string) => string[];

@@ -6,7 +6,7 @@ import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { signInSecrets } from "./sign-in-secrets.ts";
+import { signInSecrets } from "./agent-credentials.ts";
 import { agentsSignedInForAll, SignInStore } from "./sign-in-store.ts";
 import { StoredSignIns } from "./stored-sign-ins.ts";
 

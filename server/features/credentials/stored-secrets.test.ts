@@ -7,9 +7,9 @@ import { openTestStorage } from "../../core/storage/testing/test-storage.ts";
 import { ALONE } from "../../core/util/gateways.ts";
 import { TEST_SECRETS } from "../../identity/people/testing/test-people.ts";
 import { Credentials, USE_INTERVAL_MS } from "./credentials.ts";
+import { TenantsRotation } from "./key-rotation.ts";
 import { deleteCredentialsOf, PERSONAL_SECRETS, PersonalCredentials } from "./personal-credentials.ts";
 import { sealedColumn } from "./sealed-column.ts";
-import { TenantsRotation } from "./tenants-rotation.ts";
 
 const BOB = { tenantId: "acme", userId: "bob" };
 const EVE = { tenantId: "acme", userId: "eve" };

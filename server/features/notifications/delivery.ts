@@ -10,8 +10,7 @@ import type { PushChannel } from "./channels/push-channel.ts";
 import { type InboxStore, insertItem, type NewItem, type StoredItem } from "./inbox/inbox-store.ts";
 import { NOTIFY } from "./notice.ts";
 import type { AnswerLinks } from "./requests/answer-links.ts";
-import { offeredChoices } from "./requests/offered-answers.ts";
-import { findRequest } from "./requests/open-request.ts";
+import { findRequest, offeredChoices } from "./requests/open-request.ts";
 import { routesOf } from "./settings/routing.ts";
 import type { NotificationSettingsStore } from "./settings/settings-store.ts";
 

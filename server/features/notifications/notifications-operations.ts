@@ -12,7 +12,7 @@ import type { Channel } from "./channels/message.ts";
 import type { PushChannel } from "./channels/push-channel.ts";
 import type { PushKeys } from "./channels/push-keys.ts";
 import { insertItem } from "./inbox/inbox-store.ts";
-import { isTimeZone } from "./settings/quiet-hours.ts";
+import { isTimeZone } from "./settings/routing.ts";
 import { complete, type NotificationSettingsStore } from "./settings/settings-store.ts";
 
 export interface NotificationsOperationsOptions extends Pick<ModuleContext, "storage" | "now"> {

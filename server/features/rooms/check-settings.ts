@@ -1,10 +1,15 @@
+import { RoomsFile as validateFile } from "../../../generated/gateway/config-validators.js";
+import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { ErrorDetail, RoomPatch } from "../../../generated/gateway/types.ts";
+import { explain } from "../../../generated/runtime/validation.ts";
 import { ANY_EVENT } from "../../../packages/rooms/src/core/definitions.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { ignoredKeywordProblem } from "../../core/util/ignored-keywords.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import { eventsOf, type RoomSettings } from "./room-resource.ts";
 import { EventSchema } from "./schemas/event-schema.ts";
+
+const ROOM_ID = new RegExp(SCALARS.RoomId.pattern);
 
 /** Returns why the schema of an event cannot be used; null if it can. */
 type SchemaCheck = (schema: object) => string | null;
@@ -68,4 +73,15 @@ function* agentProblems(settings: RoomSettings): Generator<ErrorDetail> {
     for (const [at, name] of events.entries()) if (!accepts(name)) yield { path: `/agents/${index}/events/${at}`, message };
     if (!accepts(answerEvent)) yield { path: `/agents/${index}/answerEvent`, message };
   }
+}
+
+/** Whether a text can be the ID of a room. */
+export function isRoomId(id: string): boolean {
+  return ROOM_ID.test(id) && id.length <= SCALARS.RoomId.maxLength && !/^\.{0,2}$/.test(id);
+}
+
+/** Returns the fields of a room that do not match the spec, with paths below it. Pure. */
+export function specViolations(room: unknown): ErrorDetail[] {
+  if (validateFile({ room })) return [];
+  return explain(validateFile.errors).map(({ path, message }) => ({ path: path.slice("/room".length), message }));
 }

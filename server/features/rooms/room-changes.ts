@@ -8,11 +8,10 @@ import { GatewayError, invalidField } from "../../core/request/gateway-error.ts"
 import type { Membership } from "../../core/request/membership.ts";
 import { checkPreconditions, type Preconditions, rejectFixedFields } from "../../core/request/resource.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
-import { checkKeywords, checkSettings } from "./check-settings.ts";
+import { checkKeywords, checkSettings, isRoomId, specViolations } from "./check-settings.ts";
 import { settingsOf, toDefinition } from "./room-record.ts";
 import { definitionOf, type RecordedDefinition, type RoomRecord, type RoomSettings } from "./room-resource.ts";
 import { userOf } from "./room-user.ts";
-import { isRoomId, specViolations } from "./room-violations.ts";
 import type { TenantRooms } from "./tenant-rooms.ts";
 
 /** A member who sets the fields of a room, with the agents that can be chosen. */

@@ -1,10 +1,33 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { RoomsEventsInput } from "../../../generated/gateway/operations.ts";
+import { serializeRoomJoined } from "../../../generated/gateway/serializers.ts";
 import type { RoomEvent, RoomEventPage } from "../../../generated/gateway/types.ts";
+import type { JoinRequest } from "../../../packages/rooms/src/core/client.ts";
 import { ANY_EVENT } from "../../../packages/rooms/src/core/definitions.ts";
 import type { Room } from "../../../packages/rooms/src/core/room.ts";
+import type { Transport, Wire } from "../../../packages/rooms/src/core/wire.ts";
+import type { Call } from "../../core/request/call.ts";
 import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
+import { eventTypeOf } from "../../core/util/event-json.ts";
+import type { OpenAccess } from "../../identity/people/access/open-access.ts";
+import { type EventStream, sse } from "../../sessions/event-stream.ts";
+import type { EventStreams } from "../../sessions/event-streams.ts";
 import type { RoomLogs } from "./room-logs.ts";
+import { joinedMessage, noticeMessage } from "./room-messages.ts";
+import { holdRoomAccess, type MemberUser, userOf } from "./room-user.ts";
+import type { TenantRooms } from "./tenant-rooms.ts";
+
+const SERVER_SENT: Wire = {
+  encode: ({ frames, events }) =>
+    Buffer.from(events.map(({ seq, start, end }) => `id: ${seq}\n${sse("room_event", frames.toString("utf8", start, end))}`).join("")),
+  notice(notice) {
+    const json = noticeMessage(notice);
+    return Buffer.from(sse(eventTypeOf(json), json));
+  },
+};
+
+/** Events after which the client is no longer in the room. */
+const FINAL_EVENT = /^event: (room_deleted|error)\n/;
 
 /** Reads a page of the events of a room. */
 export async function readEventPage(logs: RoomLogs, { channel }: Room, request: RoomsEventsInput): Promise<RoomEventPage> {
@@ -27,4 +50,66 @@ export async function readEventPage(logs: RoomLogs, { channel }: Room, request: 
   const items = texts.slice(0, logs.pageLength(texts)).map((json) => JSON.parse(json) as RoomEvent);
   const next = items.length < texts.length ? (items.at(-1)?.seq ?? null) : stoppedAt;
   return { items, nextCursor: next === null ? null : encodeCursor([next]), lastSeq, epoch };
+}
+
+/** Writes the events of a room to a stream, which opens only when the response is read. */
+class StreamTransport implements Transport {
+  readonly wire = SERVER_SENT;
+  #stream: EventStream | null = null;
+  /** Notices from the time before. Events wait until the stream is open. */
+  readonly #early: Buffer[] = [];
+
+  open(stream: EventStream): void {
+    this.#stream = stream;
+    for (const bytes of this.#early.splice(0)) this.write(bytes);
+  }
+
+  write(bytes: Buffer): void {
+    if (this.#stream === null) {
+      this.#early.push(bytes);
+      return;
+    }
+    const text = bytes.toString("utf8");
+    this.#stream.push(text);
+    if (FINAL_EVENT.test(text)) void this.#stream.end();
+  }
+
+  flush(): void {
+    // Nothing to do: `push` wakes the reader.
+  }
+
+  async drained(): Promise<void> {
+    await this.#stream?.drained();
+  }
+}
+
+/**
+ * Joins a room, and returns its server-sent events. The caller leaves the room when the response is closed.
+ *
+ * @throws RoomError before the response begins
+ */
+export async function streamRoom(
+  { tenant, streams, access }: { tenant: TenantRooms; streams: EventStreams; access: OpenAccess },
+  request: JoinRequest,
+  { membership, http }: Call,
+): Promise<AsyncGenerator<string>> {
+  const transport = new StreamTransport();
+  const user: MemberUser = { ...userOf(membership), roomsMoved: () => void http.end() };
+  const client = tenant.connect(transport, user);
+  const release = holdRoomAccess(access, { membership, expiresAt: null }, () => void http.end());
+  const leave = () => {
+    release();
+    client.close();
+  };
+  if (http.closed.aborted) leave();
+  else http.closed.addEventListener("abort", leave, { once: true });
+  const joined = await client.join(request);
+  return streams.openFrom(http, (stream) => ({
+    join: () => transport.open(stream),
+    async start() {
+      void joined.start();
+      return sse("room_joined", serializeRoomJoined(joinedMessage(joined)));
+    },
+    leave: () => undefined,
+  }));
 }

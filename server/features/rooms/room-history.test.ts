@@ -9,9 +9,9 @@ import type { EventDefinition } from "../../../packages/rooms/src/core/definitio
 import { EventFormat, seqOf } from "../../../packages/rooms/src/core/events.ts";
 import { Rooms } from "../../../packages/rooms/src/core/rooms.ts";
 import type { HistorySelection } from "../../../packages/rooms/src/core/storage.ts";
-import { readLog } from "./agents/read-log.ts";
-import { pageLength } from "./page-length.ts";
+import { readLog } from "./agents/agent-events.ts";
 import { readEventPage } from "./room-events.ts";
+import { pageLength } from "./room-logs.ts";
 import { joinedMessage, noticeMessage } from "./room-messages.ts";
 import { openTestLogs, storing } from "./testing/test-logs.ts";
 

@@ -13,7 +13,7 @@ import type { DatabaseName } from "../../core/storage/database-pool.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { RoomSelection, SelectedEvents } from "../../core/storage/room-database.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { pageLength } from "./page-length.ts";
+import { exceededBound } from "../../core/util/json-bounds.ts";
 
 export interface RoomLogsOptions extends Pick<ModuleContext, "storage" | "gate" | "now"> {
   readonly eventLog: EventLog;
@@ -222,4 +222,16 @@ function removal(old: OldEvents, group: string, names: { condition: string; valu
     { sql: record, params: [group, ...params] },
     { sql: `DELETE FROM events WHERE ${where}`, params },
   ];
+}
+
+/** Returns how many of the first events fit into a reply. Their values are limited too, because the gateway parses and serializes them. */
+export function pageLength(events: readonly string[]): number {
+  let [count, bytes] = [0, 0];
+  for (const json of events) {
+    bytes += Buffer.byteLength(json);
+    if (bytes > LIMITS.eventsPageBytes) break;
+    count++;
+  }
+  while (count > 1 && exceededBound(`[${events.slice(0, count).join()}]`, LIMITS.jsonValues) !== null) count = Math.ceil(count / 2);
+  return count;
 }

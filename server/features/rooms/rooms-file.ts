@@ -3,9 +3,8 @@ import type { PredefinedRoom, RoomsFile } from "../../../generated/gateway/types
 import { ConfigError } from "../../core/config/environment.ts";
 import { parseSettingsFile, readSettingsFile } from "../../core/config/settings-file.ts";
 import { isRecord } from "../../core/util/is-record.ts";
-import { settingsProblems } from "./check-settings.ts";
+import { isRoomId, settingsProblems, specViolations } from "./check-settings.ts";
 import { settingsOf } from "./room-record.ts";
-import { isRoomId, specViolations } from "./room-violations.ts";
 import { schemaProblem } from "./schemas/compiled-schemas.ts";
 
 const VARIABLE = "ROOMS_FILE";

@@ -9,9 +9,8 @@ import type { AgentTurns } from "../automations/turns/agent-turns.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import { AgentStore } from "./agents/agent-store.ts";
 import { answerJob } from "./agents/answer-job.ts";
-import { RoomAgents } from "./agents/room-agents.ts";
+import { RoomAgents, roomHoldings } from "./agents/room-agents.ts";
 import { RoomDirectory, type SharedRooms } from "./room-directory.ts";
-import { roomHoldings } from "./room-holdings.ts";
 import { RoomsOperations } from "./rooms-operations.ts";
 import { RoomsService } from "./rooms-service.ts";
 

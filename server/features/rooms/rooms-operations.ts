@@ -11,10 +11,9 @@ import type { RoomAgents } from "./agents/room-agents.ts";
 import type { RoomChanges } from "./room-changes.ts";
 import type { RoomDirectory } from "./room-directory.ts";
 import { withGatewayErrors } from "./room-errors.ts";
-import { readEventPage } from "./room-events.ts";
+import { readEventPage, streamRoom } from "./room-events.ts";
 import { toSummary } from "./room-messages.ts";
 import { definitionOf, type RecordedDefinition, toResource } from "./room-resource.ts";
-import { streamRoom } from "./room-stream.ts";
 import { userOf } from "./room-user.ts";
 import type { TenantRooms } from "./tenant-rooms.ts";
 

@@ -17,10 +17,10 @@ import { storeActor } from "../settings/config-caller.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import { roomsNamespace } from "../settings/namespaces.ts";
 import type { TenantConfiguration } from "../settings/tenant-configuration.ts";
+import { isRoomId, specViolations } from "./check-settings.ts";
 import { settingsOf, toDefinition } from "./room-record.ts";
 import type { RecordedDefinition, RoomRecord } from "./room-resource.ts";
 import type { MemberUser } from "./room-user.ts";
-import { isRoomId, specViolations } from "./room-violations.ts";
 
 export interface StoredRoomsOptions extends Pick<ModuleContext, "log" | "now"> {
   readonly tenantId: string;

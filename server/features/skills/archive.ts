@@ -10,8 +10,7 @@ import { encodingOf, tryDecode } from "../../../packages/text-files/decode-text.
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { isTopFile, nameDecoder, storedName } from "../../core/util/archive-names.ts";
 import { syncPath } from "../../core/util/sync-files.ts";
-import { checkPath, isIgnored, SKILL_FILE } from "./file-rules.ts";
-import { invalidSkill, quoted } from "./invalid-skill.ts";
+import { checkPath, invalidSkill, isIgnored, quoted, SKILL_FILE } from "./file-rules.ts";
 import type { RawFile } from "./skill-files.ts";
 
 /** Maximum number of entries, including those of operating systems and folders. */

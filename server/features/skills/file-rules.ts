@@ -1,7 +1,8 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { truncate } from "../../core/security/error-message.ts";
 import { composedName, isSystemFile } from "../../core/util/archive-names.ts";
 import type { FormLimits } from "../../files/uploads/form-receiver.ts";
-import { invalidSkill, quoted } from "./invalid-skill.ts";
 
 /** Name of the file that makes a folder a skill. */
 export const SKILL_FILE = "SKILL.md";
@@ -17,6 +18,9 @@ const GIT_FOLDER = /(^|[/\\])\.git([/\\]|$)/i;
 /** Maximum lengths that file systems support, in bytes. */
 const NAME_BYTES = 255;
 const PATH_BYTES = 1000;
+
+/** Maximum length of a name or value in an error message, in code points. */
+const QUOTED_LENGTH = 100;
 
 /** Whether a file is not part of the skill, but was added by an operating system or by git. */
 export function isIgnored(path: string): boolean {
@@ -47,4 +51,14 @@ export function checkPath(given: string): string {
     throw invalidSkill(`The path ${quoted(given)} is too long. Rename the file.`);
   }
   return path;
+}
+
+/** Returns the error for an upload that is not a valid skill. @param problem names the problem, and then the remedy */
+export function invalidSkill(problem: string): GatewayError {
+  return new GatewayError("INVALID_MESSAGE", problem, { details: [{ path: "", message: "must be a valid skill" }] });
+}
+
+/** Puts a name or value from an upload into quotes for an error message. */
+export function quoted(text: string): string {
+  return `"${truncate(text.replace(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, " "), QUOTED_LENGTH)}"`;
 }

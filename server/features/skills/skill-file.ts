@@ -3,8 +3,7 @@ import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { Skill } from "../../../generated/gateway/types.ts";
 import { decodeText, TextFileError } from "../../../packages/text-files/decode-text.ts";
 import { shortened } from "../../core/util/shortened.ts";
-import { SKILL_FILE } from "./file-rules.ts";
-import { invalidSkill, quoted } from "./invalid-skill.ts";
+import { invalidSkill, quoted, SKILL_FILE } from "./file-rules.ts";
 
 /** The fields of a `SKILL.md` that the gateway uses. */
 export type SkillHeader = Pick<Skill, "name" | "description" | "compatibility" | "warnings">;

@@ -1,7 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { SKILL_FILE } from "./file-rules.ts";
-import { invalidSkill, quoted } from "./invalid-skill.ts";
+import { invalidSkill, quoted, SKILL_FILE } from "./file-rules.ts";
 import { readSkillFile, type SkillHeader } from "./skill-file.ts";
 
 /** An uploaded file. */

@@ -3,7 +3,7 @@ import type { ReceivedFile } from "../../../generated/runtime/operation-types.ts
 import { asBuffer } from "../../core/threads/as-buffer.ts";
 import { TaskLimitError } from "../../core/threads/task-limit-error.ts";
 import { TaskPool } from "../../core/threads/task-pool.ts";
-import { invalidSkill } from "./invalid-skill.ts";
+import { invalidSkill } from "./file-rules.ts";
 import type { RawFile, SkillFiles } from "./skill-files.ts";
 
 /** Work on skills that runs in threads: parsing YAML takes quadratic time, and checksums take long for large files. */

@@ -3,8 +3,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ReceivedFile } from "../../../generated/runtime/operation-types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { unpack } from "./archive.ts";
-import { checkPath, isIgnored, SKILL_FILE } from "./file-rules.ts";
-import { invalidSkill, quoted } from "./invalid-skill.ts";
+import { checkPath, invalidSkill, isIgnored, quoted, SKILL_FILE } from "./file-rules.ts";
 import { type RawFile, type SkillFiles, skillFiles } from "./skill-files.ts";
 
 /** First bytes of a ZIP archive, an empty one, and one that was split, in hexadecimal. */

@@ -12,12 +12,11 @@ import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import { registerSession } from "../../core/storage/testing/test-storage.ts";
 import { ALONE } from "../../core/util/gateways.ts";
 import { callOf, openPeople } from "../../identity/people/testing/test-people.ts";
-import { loadClosedTenants } from "./closed-tenants.ts";
 import { FlagStore } from "./flag-store.ts";
 import { Purges } from "./purges.ts";
 import { TenantData } from "./tenant-data.ts";
 import { TenantLifecycle, type TenantPart } from "./tenant-lifecycle.ts";
-import { newTenant, TenantStore, writeTenant } from "./tenant-store.ts";
+import { loadClosedTenants, newTenant, TenantStore, writeTenant } from "./tenant-store.ts";
 import { TenantsOperations } from "./tenants-operations.ts";
 
 async function open(parts: TenantPart[] = []) {

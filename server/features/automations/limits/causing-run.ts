@@ -1,7 +1,7 @@
 import type { NotificationKind } from "../../../../generated/gateway/types.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import { isRecord } from "../../../core/util/is-record.ts";
-import { notificationReason } from "../../notifications/channels/message-texts.ts";
+import { notificationReason } from "../../notifications/channels/message.ts";
 import { findPostingRun, findPushingRun } from "../github/own-work.ts";
 
 /** Fields in which chats send the text of a message. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { AuditPage, InboxPage } from "../../../../generated/gateway/types.ts";
 import type { Message } from "../../notifications/channels/message.ts";
-import { webhookBodyOf } from "../../notifications/channels/webhook-body.ts";
+import { webhookBodyOf } from "../../notifications/channels/webhook-channel.ts";
 import { AutomatedGateway } from "../testing/automated-gateway.ts";
 import { chainAfter } from "./causing-run.ts";
 

@@ -3,8 +3,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { CheckpointDiff, type DiffSide } from "./checkpoint-diff.ts";
-import { MAX_TEXT_BYTES } from "./read-texts.ts";
+import { CheckpointDiff, type DiffSide, MAX_TEXT_BYTES } from "./checkpoint-diff.ts";
 
 const root = await mkdtemp(join(tmpdir(), "with:colon "));
 afterAll(() => rm(root, { recursive: true }));

@@ -1,4 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
+import { safeMessage } from "../../../core/security/error-message.ts";
+import { HostNotPermittedError } from "../../../core/security/restricted-fetch.ts";
 import { parsedJson } from "../../../core/util/parsed-json.ts";
 import { RateError } from "./channel.ts";
 
@@ -68,4 +71,19 @@ export function retryAfterOf({ status, headers }: Pick<ServiceResponse, "status"
   if (status !== 429) return null;
   const seconds = Number(headers.get("retry-after") ?? "1");
   return Number.isFinite(seconds) ? Math.max(seconds, 0.1) * 1000 : 1000;
+}
+
+/**
+ * Returns the error for the check of a connection that got no answer from its service.
+ *
+ * @param ownUrl the URL in the settings. Without one, an unknown host is a fault of the network, which may pass.
+ */
+export function unansweredCheck(service: string, ownUrl: string | undefined, error: unknown): GatewayError {
+  if (error instanceof HostNotPermittedError && (error.isPrivate || ownUrl !== undefined)) {
+    const message = `The address of ${service} is forbidden: ${error.message} The operator can permit the network with INTEGRATION_NETWORKS.`;
+    return invalidField("/url", "must be a public address, or one in INTEGRATION_NETWORKS", message);
+  }
+  const isSlow = !(error instanceof Error) || error instanceof RateError || ["TimeoutError", "AbortError"].includes(error.name);
+  const message = isSlow ? `${service} does not answer. Retry later.` : `${service} cannot be reached: ${safeMessage(error.message)}`;
+  return new GatewayError("INTEGRATION_UNAVAILABLE", message);
 }

@@ -5,8 +5,8 @@ import { AppLogin } from "./app/app-login.ts";
 import { readPrivateKey } from "./app/private-key.ts";
 import { GITHUB_API, type GithubRequest } from "./github-client.ts";
 import type { GithubLogin, ReadPage, RejectedGitRequest, Repository } from "./github-login.ts";
+import { TokenLogin } from "./github-login.ts";
 import type { FoundRepository } from "./github-views.ts";
-import { TokenLogin } from "./token-login.ts";
 
 type Integrations = Pick<IntegrationsService, "connection" | "failed" | "worked">;
 

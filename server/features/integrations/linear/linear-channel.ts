@@ -1,10 +1,11 @@
 import { createHash } from "node:crypto";
 import { markdownWithoutMentions } from "../../../core/markdown/without-mentions.ts";
-import { type Channel, type Person, RejectedError, type ThreadHistory } from "../conversations/channel.ts";
+import { fenced } from "../../../core/util/fenced.ts";
+import { type Channel, type Person, type PostContext, RejectedError, type ThreadHistory } from "../conversations/channel.ts";
+import type { Post } from "../conversations/post.ts";
 import type { Progress } from "../conversations/thread-posts.ts";
 import type { IntegrationSettings } from "../integration.ts";
 import type { LinearApi } from "./linear-api.ts";
-import { toComments } from "./linear-comment.ts";
 import { isClosed, NOBODY } from "./linear-issue.ts";
 
 const SHOWN: Readonly<Record<Progress, string>> = {
@@ -16,6 +17,9 @@ const SHOWN: Readonly<Record<Progress, string>> = {
 };
 
 const BY_RULE = "A rule has given me this issue, and no person has created it. I begin when a member assigns it to me again.";
+
+/** Maximum length of a comment in characters. A longer answer continues in further comments. */
+const MAX_COMMENT_LENGTH = 20_000;
 
 /** Comments of issues in Linear. A link to the session shows how the agent gets on, and so does the state of the issue. */
 export class LinearChannel implements Channel<string> {
@@ -98,4 +102,50 @@ export class LinearChannel implements Channel<string> {
 function derivedUuid(key: string): string {
   const hex = createHash("sha256").update(key).digest("hex");
   return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-a${hex.slice(17, 20)}-${hex.slice(20, 32)}`;
+}
+
+/** Presents a post as comments in Markdown that mention nobody. */
+async function toComments(tenantId: string, post: Post, context: PostContext): Promise<string[]> {
+  const comments: string[] = [];
+  // Each by itself: code that was divided is no code in the next comment.
+  for (const text of commentTexts(post, context)) comments.push(await markdownWithoutMentions(tenantId, text));
+  return comments;
+}
+
+function commentTexts(post: Post, { author, url }: PostContext): string[] {
+  const session = url === null ? "the session in Diminuendo" : `[the session](${url})`;
+  switch (post.kind) {
+    case "answer":
+      return splitComment(post.markdown);
+    case "note":
+      return [post.text];
+    case "prompt":
+      return splitComment(`${author ?? "Somebody"} wrote in Diminuendo:\n\n${fenced(post.text)}`);
+    case "request": {
+      const { title, details, choices, isTyped, outcome } = post;
+      const labels = choices.filter(({ answer }) => !answer.dismissed).map(({ label }) => `**${escapedMarkdown(label)}**`);
+      const isQuestion = choices.every(({ effect }) => effect === "none");
+      const hint = isTyped ? "Answer with a comment." : `Answer with a comment: ${labels.join(", ")}.`;
+      const open = isQuestion && (isTyped || labels.length > 0) ? hint : `Open ${session} to answer.`;
+      const ended = outcome === null ? open : `${escapedMarkdown(outcome.text)}${author === null ? "" : ` (${escapedMarkdown(author)})`}`;
+      return [[escapedMarkdown(title), ...(details === "" ? [] : [fenced(details.slice(0, MAX_COMMENT_LENGTH))]), ended].join("\n\n")];
+    }
+  }
+}
+
+/** Escapes a text for Markdown. */
+function escapedMarkdown(text: string): string {
+  return text.replace(/[\\`*_{}[\]<>#|~]/g, "\\$&");
+}
+
+function splitComment(text: string): string[] {
+  const parts: string[] = [];
+  let rest = text;
+  while (rest.length > MAX_COMMENT_LENGTH) {
+    const line = rest.lastIndexOf("\n\n", MAX_COMMENT_LENGTH);
+    const end = line > MAX_COMMENT_LENGTH / 2 ? line : MAX_COMMENT_LENGTH;
+    parts.push(rest.slice(0, end));
+    rest = rest.slice(end).trimStart();
+  }
+  return [...parts, rest];
 }

@@ -1,5 +1,7 @@
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { restrictedFetch } from "../../../core/security/restricted-fetch.ts";
 import { isRecord } from "../../../core/util/is-record.ts";
-import { FormatError, RejectedError } from "../conversations/channel.ts";
+import { FormatError, type IncomingFile, RejectedError } from "../conversations/channel.ts";
 import { retryAfterOf, ServiceApi, type ServiceApiOptions } from "../conversations/service-api.ts";
 
 /** Errors after which the same call may succeed later, also with another token. Slack never accepts a call after any other one. */
@@ -10,6 +12,10 @@ const PASSING = new Set([
 
 /** Errors about the blocks or the length of a message. */
 const FORMAT = /blocks|^msg_too_long$|^invalid_arguments$/;
+
+const DOWNLOAD_TIMEOUT_MS = 30_000;
+/** Hosts that get the token of the bot. Files that people only link to are elsewhere. */
+const SLACK_HOST = /(^|\.)slack\.com$/;
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -59,5 +65,30 @@ export class SlackApi {
     const code = String(body["error"]).slice(0, 100);
     if (PASSING.has(code)) throw new SlackError(method, code);
     throw new (FORMAT.test(code) ? FormatError : RejectedError)(`Slack rejects ${method}: ${code}.`);
+  }
+}
+
+/** Downloads files that people attach to messages. */
+export class SlackFiles {
+  readonly #fetch: typeof fetch;
+  readonly #host: string;
+  readonly #token: string;
+
+  /** @param url URL of the API @param networks private networks in which Slack may be */
+  constructor(url: string, token: string, networks: readonly string[]) {
+    this.#fetch = restrictedFetch(networks, undefined, { timeoutMs: DOWNLOAD_TIMEOUT_MS, maxBytes: LIMITS.fileBytes });
+    this.#host = new URL(url).host;
+    this.#token = token;
+  }
+
+  /** Returns the content of a file. @throws RejectedError if Slack does not give it; Error if it does not answer, or if the file is too large */
+  async read({ url, mimeType }: IncomingFile): Promise<Buffer> {
+    const { host, hostname, protocol } = URL.canParse(url) ? new URL(url) : { host: "", hostname: "", protocol: "" };
+    if (host !== this.#host && !(protocol === "https:" && SLACK_HOST.test(hostname))) throw new RejectedError("The file is not in Slack.");
+    const response = await this.#fetch(url, { headers: { authorization: `Bearer ${this.#token}` } });
+    // Without the permission to read files, Slack answers with its sign-in page.
+    const isPage = response.headers.get("content-type")?.startsWith("text/html") === true && mimeType !== "text/html";
+    if (response.status !== 200 || isPage) throw new RejectedError(`Downloading the file from Slack failed: status ${response.status}.`);
+    return Buffer.from(await response.arrayBuffer());
   }
 }

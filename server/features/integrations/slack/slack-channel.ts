@@ -9,13 +9,13 @@ import {
   type ReadFile,
   RejectedError,
   type ThreadHistory,
+  Throttle,
 } from "../conversations/channel.ts";
-import { Throttle } from "../conversations/throttle.ts";
 import { plainMessages } from "./plain-messages.ts";
+import type { SlackFiles } from "./slack-api.ts";
 import { type SlackApi, SlackError } from "./slack-api.ts";
 import { fileOf, type SlackText } from "./slack-content.ts";
 import { parseThreadId } from "./slack-events.ts";
-import type { SlackFiles } from "./slack-files.ts";
 import { historyOf } from "./slack-history.ts";
 import { escaped } from "./slack-markup.ts";
 import { type SlackMessage, slackMessages } from "./slack-message.ts";

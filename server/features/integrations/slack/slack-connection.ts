@@ -4,9 +4,8 @@ import { isRecord } from "../../../core/util/is-record.ts";
 import type { Conversations } from "../conversations/conversations.ts";
 import { type ConversationParts, openConversations, reportCall } from "../conversations/open-conversations.ts";
 import type { Connection } from "../integration.ts";
-import { SlackApi } from "./slack-api.ts";
+import { SlackApi, SlackFiles } from "./slack-api.ts";
 import { toClick, toIncomingMessage } from "./slack-events.ts";
-import { SlackFiles } from "./slack-files.ts";
 import { isForBot, type SlackBot } from "./slack-workspace.ts";
 import { receiveBySocket } from "./socket-mode.ts";
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { addresseesOf } from "./slack-addressee.ts";
 import { messageContent } from "./slack-content.ts";
+import { addresseesOf } from "./slack-history.ts";
 
 const read = (message: object) => messageContent({ ts: "1.1", user: "U1", ...message }, "UBOT");
 const mrkdwn = (text: string) => ({ type: "mrkdwn", text });

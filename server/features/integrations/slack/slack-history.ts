@@ -1,9 +1,9 @@
 import { excerpt } from "../../../core/util/excerpt.ts";
 import { isRecord } from "../../../core/util/is-record.ts";
-import type { IncomingFile, IncomingMessage, Person, ThreadHistory } from "../conversations/channel.ts";
-import { addresseesOf } from "./slack-addressee.ts";
+import type { Addressee, IncomingFile, IncomingMessage, Person, ThreadHistory } from "../conversations/channel.ts";
 import { isByProgram, messageContent, type SlackText } from "./slack-content.ts";
 import { parseThreadId, writtenMessage } from "./slack-events.ts";
+import { mentionsOf } from "./slack-markup.ts";
 
 export interface HistoryOptions {
   /** User ID of the bot. */
@@ -62,4 +62,33 @@ async function authorOf(message: SlackText, { person }: HistoryOptions): Promise
   }
   const { name, isExternal } = await person(user);
   return isExternal === true ? `${name} (of another company)` : name;
+}
+
+/**
+ * Returns whom each message of a thread in a channel is for. Whoever mentions the bot continues without a mention, until somebody else joins in or
+ * is mentioned. From then on people talk to each other, until they mention the bot again. Pure.
+ *
+ * @param botId user ID of the bot
+ */
+export function addresseesOf(thread: readonly SlackText[], botId: string): Addressee[] {
+  /** People who talk to the agent; null before the first message of a person. */
+  let partners: Set<string> | null = null;
+  /** People who have talked to the agent, and have not learned yet that it stays out. */
+  const unaware = new Set<string>();
+  return thread.map((message, index): Addressee => {
+    const { user = "", text } = message;
+    if (user === botId || isByProgram(message)) return "others";
+    const { hasBot, hasOthers, isLeading } = mentionsOf(text, botId);
+    // The mention that began the session may have been deleted.
+    partners ??= new Set([user]);
+    if (hasBot) {
+      partners.add(user);
+      unaware.add(user);
+    }
+    if (hasBot || (partners.has(user) && !hasOthers)) return "agent";
+    partners.clear();
+    if (isLeading) return "others";
+    if (unaware.delete(user)) return "unclear";
+    return !hasOthers && thread[index - 1]?.user === botId ? "asker" : "others";
+  });
 }

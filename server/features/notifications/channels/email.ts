@@ -4,7 +4,7 @@ import { inOneLine } from "../../../core/util/in-one-line.ts";
 import { shortened } from "../../../core/util/shortened.ts";
 import type { Email } from "../../../identity/provider/email.ts";
 import type { Message } from "./message.ts";
-import { answerPath, consolePath, notificationReason } from "./message-texts.ts";
+import { answerPath, consolePath, notificationReason } from "./message.ts";
 
 const SUBJECT_LENGTH = 150;
 const HTML = new MarkdownPool<string>(new URL("./email-markdown.worker.ts", import.meta.url));

@@ -1,5 +1,18 @@
-import type { InboxEntry } from "../../../../generated/gateway/types.ts";
-import type { OfferedChoice } from "../requests/offered-answers.ts";
+import type { InboxEntry, NotificationKind } from "../../../../generated/gateway/types.ts";
+import type { OfferedChoice } from "../requests/open-request.ts";
+
+/** Sentences that say why a person is notified. */
+const REASONS: Readonly<Partial<Record<NotificationKind, string>>> = {
+  request: "An agent waits for you",
+  turnEnded: "A turn has ended",
+  jobDead: "A job has failed",
+  webhookDisabled: "A webhook was switched off",
+  automationFailed: "An automation has failed",
+  budgetExceeded: "A budget is spent",
+  approval: "An automation waits for you",
+  report: "Report",
+  test: "Test",
+};
 
 /** A notification for one person, as the channels send it. */
 export interface Message {
@@ -32,4 +45,20 @@ export interface Channel {
    * @throws GatewayError INTEGRATION_UNAVAILABLE if nobody accepts it now
    */
   send(to: Recipient, message: Message): Promise<number>;
+}
+
+/** Returns the reason of a notification. Pure. */
+export function notificationReason(kind: NotificationKind): string {
+  return REASONS[kind] ?? "Notification";
+}
+
+/** Path of the console's page about a resource, below the address of the gateway. Pure. */
+export function consolePath(subject: string): string {
+  if (subject.startsWith("automation")) return subject;
+  return subject.startsWith("sessions/") ? subject.replace("sessions/", "s/") : "inbox";
+}
+
+/** Path at which a request of an agent is answered without signing in, below the address of the gateway. Pure. */
+export function answerPath(token: string): string {
+  return `answer/${token}`;
 }

@@ -1,11 +1,29 @@
+import { createHash } from "node:crypto";
 import type { PushSubscription } from "web-push";
+import type { PushMessage } from "../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { isWriteConflict } from "../../../core/request/resource.ts";
+import { isRecord } from "../../../core/util/is-record.ts";
+import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { shortened } from "../../../core/util/shortened.ts";
 import type { ConfigStore } from "../../settings/config-store.ts";
-import type { Channel, Message, Recipient } from "./message.ts";
-import { pushDevices } from "./push-devices.ts";
+import { allDevices, devicePlaces } from "../../settings/devices/device-records.ts";
+import { writeRecord } from "../../settings/indexed-records.ts";
+import { answerPath, type Channel, type Message, notificationReason, type Recipient } from "./message.ts";
 import type { PushKeys } from "./push-keys.ts";
-import { pushMessageOf, pushTopic } from "./push-message.ts";
+
+/** Number of bytes of a browser's public key, and the least number of its secret. */
+const KEY_BYTES = { p256dh: 65, auth: 16 };
+/** Actor of the changes that the gateway makes itself. */
+const SYSTEM_ACTOR = "system";
+
+/** Maximum size of a message in bytes: what is left of the 4,096 that push services accept after encryption. */
+export const PUSH_BYTES = 3993;
+/** Number of buttons that browsers show. */
+const MAX_BUTTONS = 2;
+const TITLE_LENGTH = 200;
+const TOPIC_LENGTH = 32;
 
 export interface PushChannelOptions extends Pick<ModuleContext, "log"> {
   readonly store: ConfigStore;
@@ -89,5 +107,77 @@ export class PushChannel implements Channel {
       log.warn({ tenantId: to.tenantId, error }, "a push message failed");
       return 0;
     }
+  }
+}
+
+/** A device that has registered for push messages. */
+interface PushDevice {
+  readonly subscription: PushSubscription;
+  /** Removes the registration, unless the device has registered again. */
+  forget(): Promise<void>;
+}
+
+/** Returns the push subscription in the token of a device; null if the token is of another kind. Pure. */
+export function parseSubscription(pushToken: string | undefined): PushSubscription | null {
+  const token = parsedJson(pushToken ?? "");
+  if (!isRecord(token) || !isRecord(token["keys"]) || typeof token["endpoint"] !== "string") return null;
+  const { endpoint } = token;
+  const { p256dh, auth } = token["keys"];
+  const isWeb = URL.canParse(endpoint) && /^https?:$/.test(new URL(endpoint).protocol);
+  if (!isWeb || typeof p256dh !== "string" || typeof auth !== "string") return null;
+  const isUsable = decodedLength(p256dh) === KEY_BYTES.p256dh && decodedLength(auth) >= KEY_BYTES.auth;
+  return isUsable ? { endpoint, keys: { p256dh, auth } } : null;
+}
+
+/** Returns the devices of a person that take push messages. @throws GatewayError CONFIG_UNAVAILABLE */
+async function pushDevices(store: ConfigStore, owner: Recipient): Promise<PushDevice[]> {
+  if (!(await store.mayHaveEntries())) return [];
+  const tenant = await store.tenant(owner.tenantId);
+  const places = devicePlaces(owner);
+  return (await allDevices(tenant, places)).flatMap(({ device, version }) => {
+    const subscription = parseSubscription(device.pushToken);
+    if (subscription === null) return [];
+    const forget = async () => {
+      const { pushToken: _, ...rest } = device;
+      await writeRecord(tenant, places, device.id, rest, version, SYSTEM_ACTOR).catch((error: unknown) => {
+        if (!isWriteConflict(error)) throw error;
+      });
+    };
+    return [{ subscription, forget }];
+  });
+}
+
+function decodedLength(base64: string): number {
+  return Buffer.from(base64, "base64url").length;
+}
+
+/** Returns the message for a browser, which fits into the limit. Pure. @param closed text that says that nothing is left to do */
+export function pushMessageOf({ entry, key, answer }: Message, closed: string | null = null): string {
+  const { kind, title, text, subject } = entry;
+  const choices = answer?.choices ?? [];
+  const message: PushMessage = {
+    tag: key,
+    closed: closed !== null,
+    title: shortened(title || notificationReason(kind), TITLE_LENGTH),
+    text: "",
+    subject,
+    // More answers than buttons are given on the page.
+    ...(answer === null || choices.length === 0 || choices.length > MAX_BUTTONS
+      ? {}
+      : { answerPath: answerPath(answer.token), choices: choices.map(({ label, value }) => ({ label: shortened(label, 50), value })) }),
+  };
+  return withText(message, closed ?? text);
+}
+
+/** Returns the name under which a push service replaces an older message that it could not deliver yet. Pure. */
+export function pushTopic(key: string): string {
+  return createHash("sha256").update(key).digest("base64url").slice(0, TOPIC_LENGTH);
+}
+
+/** Adds as much of a text as fits. */
+function withText(message: PushMessage, text: string): string {
+  for (let length = text.length; ; length = Math.floor(length * 0.8)) {
+    const json = JSON.stringify({ ...message, text: shortened(text.toWellFormed(), length) });
+    if (Buffer.byteLength(json) <= PUSH_BYTES || length === 0) return json;
   }
 }

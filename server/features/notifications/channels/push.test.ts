@@ -2,8 +2,7 @@ import { createECDH } from "node:crypto";
 import { expect, test } from "vitest";
 import { decryptPush } from "../testing/decrypt-push.ts";
 import type { Message } from "./message.ts";
-import { parseSubscription } from "./push-devices.ts";
-import { PUSH_BYTES, pushMessageOf, pushTopic } from "./push-message.ts";
+import { PUSH_BYTES, parseSubscription, pushMessageOf, pushTopic } from "./push-channel.ts";
 
 const MESSAGE: Message = {
   key: "s r",

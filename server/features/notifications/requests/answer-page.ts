@@ -1,7 +1,7 @@
 import { escapedHtml } from "../../../core/util/escaped-html.ts";
 import { htmlPage, policyOf } from "../../../core/util/html-page.ts";
 import type { RequestPost } from "../../integrations/conversations/post.ts";
-import { offeredChoices } from "./offered-answers.ts";
+import { offeredChoices } from "./open-request.ts";
 
 /** Contents of the page that a link in an email opens. */
 export type AnswerPage =

@@ -8,8 +8,7 @@ import type { RequestPost } from "../../integrations/conversations/post.ts";
 import { typedAnswer } from "../../integrations/conversations/request-post.ts";
 import type { InboxStore } from "../inbox/inbox-store.ts";
 import type { AnswerLinks } from "./answer-links.ts";
-import { findOfferedChoice } from "./offered-answers.ts";
-import { findRequest, type OpenRequest } from "./open-request.ts";
+import { findOfferedChoice, findRequest, type OpenRequest } from "./open-request.ts";
 
 export interface AnswersOptions {
   readonly links: Pick<AnswerLinks, "read">;

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import type { NotificationSettings } from "../../../../generated/gateway/types.ts";
-import { isTimeZone, quietUntil } from "./quiet-hours.ts";
-import { routesOf } from "./routing.ts";
+import { isTimeZone, quietUntil, routesOf } from "./routing.ts";
 
 const at = (time: string) => Date.parse(time);
 const NIGHT = { from: "22:00", to: "07:00" };

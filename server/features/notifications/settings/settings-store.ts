@@ -2,8 +2,7 @@ import { NotificationsReplace_body as isSettings } from "../../../../generated/g
 import type { NotificationSettings } from "../../../../generated/gateway/types.ts";
 import type { ConfigStore } from "../../settings/config-store.ts";
 import { preferencesNamespace } from "../../settings/namespaces.ts";
-import { isTimeZone } from "./quiet-hours.ts";
-import { DEFAULT_CHANNELS } from "./routing.ts";
+import { DEFAULT_CHANNELS, isTimeZone } from "./routing.ts";
 
 /** Preference that holds the settings. */
 const KEY = "notifications";

@@ -4,9 +4,9 @@ import type { Room } from "../../../../packages/rooms/src/core/room.ts";
 import type { Rooms } from "../../../../packages/rooms/src/core/rooms.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
+import { AGENT_SENDER_PREFIX, readLog } from "./agent-events.ts";
 import { type AgentKey, type AgentProgress, type AgentStore, storeBacklog } from "./agent-store.ts";
 import { NO_EVENTS, withEvents } from "./backlog.ts";
-import { AGENT_SENDER_PREFIX, readLog } from "./read-log.ts";
 
 export interface AgentListenerOptions extends Pick<ModuleContext, "log"> {
   readonly tenantId: string;

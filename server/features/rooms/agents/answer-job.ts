@@ -14,10 +14,9 @@ import type { MemberDirectory } from "../../../identity/people/members/member-di
 import { hasNothingToReport } from "../../automations/answer.ts";
 import type { AgentTurns } from "../../automations/turns/agent-turns.ts";
 import type { AgentTurnResult } from "../../automations/turns/turn-outcome.ts";
+import { AGENT_SENDER_PREFIX, type AgentEvent, answerData } from "./agent-events.ts";
 import { type AgentKey, type AgentProgress, type AgentStore, ANSWER_JOB, beginTurn, endTurn, storeSession } from "./agent-store.ts";
 import { type Backlog, promptOf } from "./backlog.ts";
-import { AGENT_SENDER_PREFIX } from "./read-log.ts";
-import { type AgentEvent, answerData } from "./room-answer.ts";
 
 /** An agent with its room. */
 export interface PlacedAgent {

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { DATA_BYTES } from "../../../../packages/rooms/src/core/limits.ts";
+import { answerData } from "./agent-events.ts";
 import { NO_EVENTS, promptOf, withEvents } from "./backlog.ts";
-import { answerData } from "./room-answer.ts";
 
 const eventsOf = (...data: unknown[]) => data.map((each, at) => ({ roomId: "a", seq: at + 1, ts: 0, event: "e", from: "bob", data: each }));
 

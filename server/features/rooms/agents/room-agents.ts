@@ -1,17 +1,19 @@
-import type { RoomAgentState, Room as RoomResource } from "../../../../generated/gateway/types.ts";
+import type { Holding, RoomAgentState, Room as RoomResource } from "../../../../generated/gateway/types.ts";
 import type { Room } from "../../../../packages/rooms/src/core/room.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { nullIfDeleted } from "../../../sessions/owners/background-sessions.ts";
 import type { OwnerCalls, SessionOperation } from "../../../sessions/owners/owner-calls.ts";
 import { stopTurn } from "../../../sessions/stop-turns.ts";
+import type { ConfigStore } from "../../settings/config-store.ts";
+import { roomsNamespace } from "../../settings/namespaces.ts";
 import { defineOwnerCall, type OwnerCall } from "../owner-call.ts";
 import type { RoomDirectory } from "../room-directory.ts";
+import type { RoomRecord } from "../room-resource.ts";
 import type { TenantRooms } from "../tenant-rooms.ts";
+import { AGENT_SENDER_PREFIX, type AgentEvent, sendOnce } from "./agent-events.ts";
 import { AgentListener } from "./agent-listener.ts";
 import { type AgentKey, type AgentProgress, type AgentStore, deleteProgress, laneOf } from "./agent-store.ts";
 import type { PlacedAgent, PlacedAgents } from "./answer-job.ts";
-import { AGENT_SENDER_PREFIX } from "./read-log.ts";
-import { type AgentEvent, sendOnce } from "./room-answer.ts";
 
 export interface RoomAgentsOptions extends Pick<ModuleContext, "gateways" | "log" | "now"> {
   readonly directory: Pick<RoomDirectory, "use" | "onOpen">;
@@ -168,4 +170,14 @@ function agentId(tenantId: string, key: AgentKey): string {
 
 function agentKey({ id, channel }: Room, agentType: string): AgentKey {
   return { roomId: id, logId: channel.logId, agentType };
+}
+
+/** Lists the rooms whose agents answer in a member's name. They answer no more once the member has left. */
+export async function roomHoldings(store: ConfigStore, tenantId: string, userId: string): Promise<Holding[]> {
+  if (!(await store.mayHaveEntries())) return [];
+  const { entries } = await (await store.tenant(tenantId)).contents(roomsNamespace(tenantId));
+  return entries.flatMap(({ key, value }) => {
+    const { agents = [], agentsSetBy } = value as RoomRecord;
+    return agents.length > 0 && agentsSetBy === userId ? [{ kind: "roomAgents", id: key, outcome: "stopped" }] : [];
+  });
 }

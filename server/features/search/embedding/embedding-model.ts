@@ -5,8 +5,16 @@ import type { Meaning } from "../index/calls.ts";
 import type { Vector } from "../index/vectors.ts";
 import { Calibration } from "./calibration.ts";
 import { EmbeddingEndpoint } from "./embedding-endpoint.ts";
-import { modelPrefixes } from "./prefixes.ts";
 import { REFERENCE_NOISE, REFERENCE_QUERIES, REFERENCE_TEXTS } from "./reference-texts.ts";
+
+/** The first match applies. */
+const PREFIXES_BY_FAMILY: readonly (readonly [name: RegExp, prefixes: Prefixes])[] = [
+  [/(\b|_)e5-(small|base|large)(?!-instruct)/i, { query: "query: ", text: "passage: " }],
+  [/nomic-embed-text/i, { query: "search_query: ", text: "search_document: " }],
+  [/embeddinggemma/i, { query: "task: search result | query: ", text: "title: none | text: " }],
+  [/arctic-embed(2|-\w+-v2)/i, { query: "query: ", text: "" }],
+  [/arctic-embed|mxbai-embed-large|bge-\w+-en\b/i, { query: "Represent this sentence for searching relevant passages: ", text: "" }],
+];
 
 /** Returns the name under which the vectors of a model are stored. It changes with the inputs that they depend on. Pure. */
 export function vectorSpaceOf({ model }: EmbeddingConfig): string {
@@ -71,4 +79,15 @@ export class EmbeddingModel {
     const queries = await embed(this.#queries, REFERENCE_QUERIES);
     return new Calibration({ texts, queries, noise: await embed(this.#queries, REFERENCE_NOISE) });
   }
+}
+
+/** The prefixes that a model was trained with. `/embeddings` cannot distinguish queries from texts, so clients add them. */
+interface Prefixes {
+  readonly query: string;
+  readonly text: string;
+}
+
+/** Returns the prefixes for the name of a model; empty ones if it is unknown. Pure. */
+function modelPrefixes(model: string): Prefixes {
+  return PREFIXES_BY_FAMILY.find(([name]) => name.test(model))?.[1] ?? { query: "", text: "" };
 }

@@ -4,11 +4,10 @@ import type { SearchHit } from "../../../../generated/gateway/types.ts";
 import { yieldIfBusy } from "../../../core/util/time-slice.ts";
 import { type Expression, exactly, type Needle, type Phrase, parseQuery, type Query } from "../text/query.ts";
 import { markText, snippetOf } from "../text/snippet.ts";
+import { stemsOf } from "../text/word-forms.ts";
 import type { FindRequest, ResultPage } from "./calls.ts";
 import { COLUMNS, changeExpression, kindOf, type StoredDocument, sessionOf } from "./document.ts";
 import type { Matcher } from "./engine.ts";
-import { otherForms } from "./other-forms.ts";
-import { changesOfPastedPath } from "./pasted-path.ts";
 import { type Candidate, facetsOf, fuse, newestFirst } from "./ranking.ts";
 
 /** One more than is ranked, which shows that there are more. */
@@ -19,6 +18,19 @@ export const MAX_SIMILAR = 10;
 const CHANGE_WEIGHT = 6;
 const NAME_WEIGHT = 2;
 const PHRASE_WEIGHT = 2;
+
+/** Number of other forms of a word that are searched for. */
+const MAX_FORMS = 12;
+/** Maximum length of the ending that follows a stem. */
+const MAX_ENDING = 8;
+
+/** Line and column after a path, as in stack traces, messages of compilers and links. */
+const PATH_POSITION = /(?:(?::\d+){1,2}:?|\(\d+,\d+\):?|#L\d+(?:-L?\d+)?)$/;
+const ABSOLUTE_PATH = /^(?:~|[a-z]:|file:)?\//i;
+/** Maximum number of names in a relative path that is tried. */
+const MAX_PATH_DEPTH = 12;
+/** Number of documents whose paths are compared with each relative path. */
+const MAX_COMPARED_PATHS = 100;
 
 /** Searches an index. */
 export async function find(matcher: Matcher, { text, offset, limit, meaning }: FindRequest): Promise<ResultPage> {
@@ -107,4 +119,40 @@ function hitOf(document: StoredDocument, needles: readonly Needle[], matchedBy: 
     time: new Date(time).toISOString(),
     ...Object.fromEntries(Object.entries(optional).filter(([, value]) => value !== null)),
   };
+}
+
+/** Returns the words of an index that have the stem of a folded word. Omits those that begin with the word, which it matches anyway. */
+async function otherForms(matcher: Pick<Matcher, "beginning">, word: string): Promise<string[]> {
+  const forms = new Set<string>();
+  for (const [prefix, stems] of Map.groupBy(stemsOf(word), (stem) => stem.prefix)) {
+    if (prefix === word) continue;
+    for (const term of await matcher.beginning(prefix, prefix.length + MAX_ENDING)) {
+      if (!term.startsWith(word) && stems.some(({ isStemOf }) => isStemOf(term))) forms.add(term);
+    }
+  }
+  return [...forms].slice(0, MAX_FORMS);
+}
+
+/**
+ * Returns the changes of a file, if the query is its absolute path or has a position in it. Changes have neither, so they lack some of the
+ * query's words. The folder of the project is unknown: the longest end of the path that was changed counts as the relative path.
+ */
+async function changesOfPastedPath(matcher: Matcher, query: string): Promise<number[]> {
+  const pasted = query.trim().replaceAll("\\", "/");
+  if (/\s/.test(pasted)) return [];
+  const path = pasted.replace(PATH_POSITION, "");
+  if (!ABSOLUTE_PATH.test(path)) return path === pasted ? [] : changesOfPath(matcher, path);
+  const names = path.split("/").slice(-MAX_PATH_DEPTH);
+  for (const end of names.map((_, at) => names.slice(at).join("/"))) {
+    const ids = await changesOfPath(matcher, `./${end}`);
+    const documents = ids.length === 0 ? [] : await matcher.read(ids, ["id", "text"]);
+    const changes = documents.filter(({ text }) => text.split("\n").includes(end));
+    if (changes.length > 0) return changes.map(({ id }) => id);
+  }
+  return [];
+}
+
+async function changesOfPath(matcher: Matcher, path: string): Promise<number[]> {
+  const { paths } = parseQuery(path);
+  return paths.length === 0 ? [] : matcher.newest("words", paths.flatMap(changeExpression), MAX_COMPARED_PATHS);
 }

@@ -3,7 +3,6 @@ import { Ajv2020, type ErrorObject, type FuncKeywordDefinition, type ValidateFun
 import formats from "ajv-formats";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { findJson } from "./find-json.ts";
-import { isMultiple } from "./is-multiple.ts";
 
 /* Checks answers against schemas of users. Both can make that take any time and memory, so only `output.worker.ts` may call it. */
 
@@ -96,4 +95,24 @@ function describe({ instancePath, message = "is invalid", params }: ErrorObject)
 
 function cut(problem: string): string {
   return (problem.length > MAX_PROBLEM_LENGTH ? `${problem.slice(0, MAX_PROBLEM_LENGTH)}…` : problem).toWellFormed();
+}
+
+/** Checks whether a number is a multiple of another one as both are written. In binary, 19.99 is no multiple of 0.01. */
+function isMultiple(value: number, step: number): boolean {
+  const [dividend, divisor] = [decimal(value), decimal(step)];
+  const smallest = Math.min(dividend.exponent, divisor.exponent);
+  const scaled = ({ digits, exponent }: Decimal) => digits * 10n ** BigInt(exponent - smallest);
+  return scaled(dividend) % scaled(divisor) === 0n;
+}
+
+/** The number `digits` × 10 ^ `exponent`. */
+interface Decimal {
+  readonly digits: bigint;
+  readonly exponent: number;
+}
+
+function decimal(value: number): Decimal {
+  const [mantissa = "", exponent] = value.toExponential().split("e");
+  const [whole = "", fraction = ""] = mantissa.split(".");
+  return { digits: BigInt(whole + fraction), exponent: Number(exponent) - fraction.length };
 }

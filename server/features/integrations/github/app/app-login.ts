@@ -5,8 +5,7 @@ import type { GithubLogin, ReadPage, RejectedGitRequest, Repository } from "../g
 import type { FoundRepository } from "../github-views.ts";
 import { AppClient, type AppOptions } from "./app-client.ts";
 import { AppRejectedError, missingPermission, NotInstalledError } from "./app-errors.ts";
-import { type FoundInstallation, Installation } from "./installation.ts";
-import { installedRepositories, PER_PAGE } from "./installed-repositories.ts";
+import { type FoundInstallation, Installation, installedRepositories, PER_PAGE } from "./installation.ts";
 
 /** Number of repositories whose installation is remembered, and of installations. */
 const MAX_REMEMBERED = 1000;

@@ -1,9 +1,15 @@
 import type { AgentDefinition, NewAgent } from "../../../generated/gateway/types.ts";
 import { unsupportedSettings } from "../../agents/model/providers/model-entry.ts";
 import { addressOf } from "../../agents/model/providers/providers.ts";
+import { configOfProgram } from "../../agents/programs/agent-programs.ts";
+import type { TenantAgent } from "../../agents/tenant-agent.ts";
 import { checkPrice } from "../../billing/check-budget.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import { checkFields, checkSettingFields } from "../../core/request/known-fields.ts";
+
+/** Reason for rejecting what could read the operator's keys. */
+export const NEEDS_SANDBOX =
+  "A tenant's agent runs programs only in a sandbox or in development mode. The operator has to set up sandboxes.";
 
 type AgentKind = "model" | "programId" | "command";
 
@@ -109,4 +115,22 @@ function checkModel(definition: AgentDefinition, isPermitted: (url: URL) => bool
   if (!isPermitted(url)) {
     throw invalidField("/url", "must not be in a private network, unless the operator permits it by INTEGRATION_NETWORKS");
   }
+}
+
+/**
+ * Returns the catalogue entry of a valid definition on this gateway.
+ *
+ * @param mayRun whether the agent may run programs
+ */
+export async function resolveAgent(definition: AgentDefinition, mayRun: boolean): Promise<Pick<TenantAgent, "entry" | "problem">> {
+  const { env: _env, defaultSettings: settings, programId, command = "", api, model, ...others } = definition;
+  const fields = { ...others, ...(settings && { settings }) };
+  if (api !== undefined && model !== undefined) {
+    const limited = mayRun ? {} : { tools: (fields.tools ?? ["files" as const]).filter((tool) => tool === "files") };
+    return { entry: { ...fields, ...limited, runtime: "ensemble", api, model }, problem: null };
+  }
+  const program = programId === undefined ? { command } : await configOfProgram(programId);
+  const entry = { command, ...program, ...fields, runtime: "acp" } as const;
+  if (program === null) return { entry, problem: "The gateway no longer lists the agent's program. Choose another one." };
+  return { entry, problem: mayRun ? null : NEEDS_SANDBOX };
 }
