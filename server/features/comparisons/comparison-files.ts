@@ -8,7 +8,7 @@ import type { SessionOperation } from "../../sessions/owners/owner-calls.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
-import { CheckpointDiff } from "./changes/checkpoint-diff.ts";
+import { CheckpointDiff } from "./checkpoint-diff.ts";
 import type { ComparisonStore } from "./comparison-store.ts";
 import { attemptOf } from "./decisions.ts";
 import { type Cell, matrixOf, resultsOf } from "./progress.ts";

@@ -11,8 +11,8 @@ import { type InboxStore, insertItem, type NewItem, type StoredItem } from "./in
 import { NOTIFY } from "./notice.ts";
 import type { AnswerLinks } from "./requests/answer-links.ts";
 import { findRequest, offeredChoices } from "./requests/open-request.ts";
-import { routesOf } from "./settings/routing.ts";
-import type { NotificationSettingsStore } from "./settings/settings-store.ts";
+import { routesOf } from "./routing.ts";
+import type { NotificationSettingsStore } from "./settings-store.ts";
 
 export interface DeliveryOptions extends Pick<ModuleContext, "now"> {
   readonly inbox: InboxStore;

@@ -12,8 +12,8 @@ import { closeItems, type InboxStore } from "./inbox/inbox-store.ts";
 import { type Notice, notify } from "./notice.ts";
 import { recipientsOf } from "./recipients.ts";
 import type { Reminders } from "./requests/reminders.ts";
-import { routesOf } from "./settings/routing.ts";
-import type { NotificationSettingsStore } from "./settings/settings-store.ts";
+import { routesOf } from "./routing.ts";
+import type { NotificationSettingsStore } from "./settings-store.ts";
 
 export interface JournalWatchOptions extends Pick<ModuleContext, "storage" | "gateways"> {
   readonly members: Pick<MemberDirectory, "read" | "list">;

@@ -16,7 +16,7 @@ import { NotificationsOperations } from "./notifications-operations.ts";
 import { AnswerLinks } from "./requests/answer-links.ts";
 import { RequestAnswers } from "./requests/answers.ts";
 import { Reminders } from "./requests/reminders.ts";
-import { NotificationSettingsStore } from "./settings/settings-store.ts";
+import { NotificationSettingsStore } from "./settings-store.ts";
 
 /** Time for which notifications are kept, in ms. */
 const KEPT_MS = 90 * 24 * 60 * 60 * 1000;

@@ -12,8 +12,8 @@ import type { Channel } from "./channels/message.ts";
 import type { PushChannel } from "./channels/push-channel.ts";
 import type { PushKeys } from "./channels/push-keys.ts";
 import { insertItem } from "./inbox/inbox-store.ts";
-import { isTimeZone } from "./settings/routing.ts";
-import { complete, type NotificationSettingsStore } from "./settings/settings-store.ts";
+import { isTimeZone } from "./routing.ts";
+import { complete, type NotificationSettingsStore } from "./settings-store.ts";
 
 export interface NotificationsOperationsOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly settings: NotificationSettingsStore;

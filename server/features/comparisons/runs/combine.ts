@@ -6,7 +6,7 @@ import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts"
 import type { Git } from "../../../sessions/git/git.ts";
 import { abbreviatedPaths } from "../../repositories/clones/git-data.ts";
 import { overlayTree } from "../../repositories/deliveries/trees.ts";
-import { readTexts } from "../changes/checkpoint-diff.ts";
+import { readTexts } from "../checkpoint-diff.ts";
 import { testPathMatcher } from "../verdicts/test-paths.ts";
 import { isRunnerFile, mayAffectRunner, settingsMerge } from "./runner-settings.ts";
 import type { TestRunRequest } from "./test-run.ts";

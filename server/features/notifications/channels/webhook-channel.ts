@@ -4,7 +4,7 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { HostNotPermittedError } from "../../../core/security/restricted-fetch.ts";
 import { shortened } from "../../../core/util/shortened.ts";
-import type { NotificationSettingsStore } from "../settings/settings-store.ts";
+import type { NotificationSettingsStore } from "../settings-store.ts";
 import { type Channel, consolePath, type Message, notificationReason, type Recipient } from "./message.ts";
 
 /** Maximum length of `text` in a `WebhookNotification`. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { NotificationSettings } from "../../../../generated/gateway/types.ts";
+import type { NotificationSettings } from "../../../generated/gateway/types.ts";
 import { isTimeZone, quietUntil, routesOf } from "./routing.ts";
 
 const at = (time: string) => Date.parse(time);

@@ -1,7 +1,7 @@
-import { NotificationsReplace_body as isSettings } from "../../../../generated/gateway/body-validators.js";
-import type { NotificationSettings } from "../../../../generated/gateway/types.ts";
-import type { ConfigStore } from "../../settings/config-store.ts";
-import { preferencesNamespace } from "../../settings/namespaces.ts";
+import { NotificationsReplace_body as isSettings } from "../../../generated/gateway/body-validators.js";
+import type { NotificationSettings } from "../../../generated/gateway/types.ts";
+import type { ConfigStore } from "../settings/config-store.ts";
+import { preferencesNamespace } from "../settings/namespaces.ts";
 import { DEFAULT_CHANNELS, isTimeZone } from "./routing.ts";
 
 /** Preference that holds the settings. */

@@ -5,7 +5,7 @@ import type {
   NotificationKind,
   NotificationSettings,
   QuietHours,
-} from "../../../../generated/gateway/types.ts";
+} from "../../../generated/gateway/types.ts";
 
 /** Kinds of notifications whose channels a person can choose. */
 export type ChosenKind = keyof NotificationChannels;
