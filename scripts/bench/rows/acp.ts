@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { LineSplitter } from "../../../packages/text-files/line-splitter.ts";
 import { EventMapper } from "../../../server/agents/acp/event-mapper.ts";
-import { classify } from "../../../server/agents/acp/rpc-message.ts";
+import { classifyLine } from "../../../server/agents/acp/rpc-message.ts";
 import { UsageMeter } from "../../../server/agents/acp/usage-meter.ts";
 import type { AgentEvent } from "../../../server/agents/runtime/agent-runtime.ts";
 import { isRecord } from "../../../server/core/util/is-record.ts";
@@ -56,7 +56,7 @@ const fromUpdates = rateOf((mapper) => {
 });
 const fromBytes = rateOf((mapper) => {
   for (const line of new LineSplitter(LIMITS.agentLineBytes).push(lines)) {
-    const message = classify(line?.toString("utf8") ?? "");
+    const message = classifyLine(line?.toString("utf8") ?? "");
     if (message.kind === "notification" && isRecord(message.params)) mapper.update(message.params["update"]);
   }
 });

@@ -1,10 +1,10 @@
 import type { AgentAccount } from "../../../generated/gateway/types.ts";
 import { truncate } from "../../core/security/error-message.ts";
 import { isRecord } from "../../core/util/is-record.ts";
-import { type Fields, objectsOf, textField } from "./json-fields.ts";
+import { type Fields, objectsIn, textField } from "./json-fields.ts";
 
 /** Maximum length of each text, in code points. */
-const MAX_LENGTH = 200;
+const MAX_ACCOUNT_TEXT_LENGTH = 200;
 
 /** An agent's report of its sign-in state. */
 export interface AccountReport {
@@ -15,25 +15,27 @@ export interface AccountReport {
 }
 
 /** Reads the protocol's notification of the sign-in state, or the extension that preceded it. Returns null for others. Pure. */
-export function accountReportOf({ method, params }: { method: string; params: unknown }): AccountReport | null {
+export function readAccountReport({ method, params }: { method: string; params: unknown }): AccountReport | null {
   if (!isRecord(params)) return null;
   if (method === "auth/status_update") {
     if (params["state"] !== "authenticated") return { account: params["state"] === "unauthenticated" ? { signedIn: false } : undefined };
-    const accounts = objectsOf(params["accounts"]);
+    const accounts = objectsIn(params["accounts"]);
     const active = accounts.find((account) => account["active"] === true) ?? accounts[0] ?? {};
-    return { account: signedIn(active, active) };
+    return { account: signedInAccount(active, active) };
   }
   const status = params["authStatus"];
   if (method !== "_auth/status_update" || !isRecord(status)) return null;
   const { kind, account } = status;
   return {
-    account: kind === "none" ? { signedIn: false } : signedIn(status, isRecord(account) ? account : {}),
+    account: kind === "none" ? { signedIn: false } : signedInAccount(status, isRecord(account) ? account : {}),
     isExternal: kind === "gateway" || kind === "external",
   };
 }
 
-function signedIn(status: Fields, owner: Fields): AgentAccount {
+function signedInAccount(status: Fields, owner: Fields): AgentAccount {
   const texts = { method: textField(status, "label"), email: textField(owner, "email"), organization: textField(owner, "organization") };
-  const given = Object.entries(texts).flatMap(([name, text]) => (text === undefined ? [] : [[name, truncate(text, MAX_LENGTH)]]));
+  const given = Object.entries(texts).flatMap(([name, text]) =>
+    text === undefined ? [] : [[name, truncate(text, MAX_ACCOUNT_TEXT_LENGTH)]],
+  );
   return { signedIn: true, ...Object.fromEntries(given) };
 }

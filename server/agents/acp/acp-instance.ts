@@ -13,15 +13,15 @@ import type { TurnFailure, TurnOutcome } from "../runtime/turn-outcome.ts";
 import { Terminals } from "../terminals/terminals.ts";
 import { TurnCommands } from "../terminals/turn-commands.ts";
 import { AcpTurn } from "./acp-turn.ts";
-import { agentErrorOf, explain, explainExit } from "./agent-failure.ts";
+import { agentErrorOf, explainExit, programFailureMessage } from "./agent-failure.ts";
 import { AgentLog } from "./agent-log.ts";
 import { SessionWriter } from "./agent-memory.ts";
 import { AgentPrompts } from "./agent-prompts.ts";
 import { AgentSetup } from "./agent-setup.ts";
 import { AgentStream } from "./agent-stream.ts";
 import { Authentication } from "./authentication.ts";
-import { listsWork } from "./background-tasks.ts";
-import { connectTo, type RequestContext } from "./client-connection.ts";
+import { listsBackgroundWork } from "./background-tasks.ts";
+import { connectToAgent, type RequestContext } from "./client-connection.ts";
 import { ConfiguredSecrets } from "./configured-secrets.ts";
 import { ContextRestorer, showsAddition } from "./context-restorer.ts";
 import { EventMapper } from "./event-mapper.ts";
@@ -32,7 +32,7 @@ import { keepLargeMedia } from "./media.ts";
 import { PendingUpdates, requireTurn, showsActivity } from "./pending-updates.ts";
 import { promptContent } from "./prompt-content.ts";
 import { PromptFailure } from "./prompt-failure.ts";
-import { LINE_UNITS, readStderr } from "./read-stderr.ts";
+import { MAX_STDERR_LINE_UNITS, readStderr } from "./read-stderr.ts";
 import { deleteSessions } from "./session-delete.ts";
 import { SessionReports } from "./session-reports.ts";
 import { rejectClearCommand, slashCommandOf } from "./slash-command.ts";
@@ -141,7 +141,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
       onNotification: (notification) => {
         failure.notified(notification);
         this.#authentication.notified(notification);
-        if (notification.method === this.known?.taskListMethod) this.#hasTasks = listsWork(notification.params) ?? this.#hasTasks;
+        if (notification.method === this.known?.taskListMethod) this.#hasTasks = listsBackgroundWork(notification.params) ?? this.#hasTasks;
       },
       readsErrorsAsText: () => this.#setup.readsErrorsAsText,
       onResult: (request, result) => this.#setup.answered(request, result),
@@ -157,11 +157,11 @@ export class AcpInstance implements AgentInstance, RequestContext {
       clean,
       onText: (line) => {
         this.#authentication.printed(line);
-        this.#lastOutput.push(line.slice(0, LINE_UNITS), performance.now());
+        this.#lastOutput.push(line.slice(0, MAX_STDERR_LINE_UNITS), performance.now());
       },
     });
     const { readable, writable } = this.#stream.stream;
-    this.#connection = connectTo({ readable: readable.pipeThrough(requireTurn(() => this.#needTurn())), writable }, this);
+    this.#connection = connectToAgent({ readable: readable.pipeThrough(requireTurn(() => this.#needTurn())), writable }, this);
     this.#authentication = new Authentication({
       agent: this.#connection.agent,
       entry,
@@ -457,7 +457,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
   }
 
   #explain(what: string): string {
-    return explain(this.#command, what, this.#lastOutput);
+    return programFailureMessage(this.#command, what, this.#lastOutput);
   }
 
   /** Waits for a promise, but at most `ms`, and only while the agent is running. */

@@ -51,7 +51,7 @@ export function explainExit(status: ExitStatus, isolation: Isolation | undefined
 }
 
 /** Returns an error message with the program's name without its folder, the problem, and the program's last output. */
-export function explain(command: string, what: string, lastOutput?: LastOutput): string {
+export function programFailureMessage(command: string, what: string, lastOutput?: LastOutput): string {
   const program = basename(command) || command;
   const name = program.length <= NAME_UNITS ? program : `…${program.slice(1 - NAME_UNITS)}`.toWellFormed();
   const text = truncate(`The agent's program "${redactSecrets(name)}" ${what}`, LIMITS.errorMessageLength);

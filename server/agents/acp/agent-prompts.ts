@@ -10,7 +10,7 @@ import { type Authentication, KeyError } from "./authentication.ts";
 import type { PromptFailure } from "./prompt-failure.ts";
 
 /** Response to a cancelled prompt. */
-export const CANCELLED: PromptResponse = { stopReason: "cancelled" };
+export const CANCELLED_RESPONSE: PromptResponse = { stopReason: "cancelled" };
 
 const LOST_SESSION: TurnOutcome = {
   kind: "failed",
@@ -59,7 +59,7 @@ export class AgentPrompts {
     const { connection, authentication, sessionId } = this.#options;
     try {
       return await authentication.runPrompt(async () => {
-        if (turn.isCancelled) return CANCELLED;
+        if (turn.isCancelled) return CANCELLED_RESPONSE;
         this.#isPrompted = true;
         this.#keyError = null;
         this.#options.failure.reset();
@@ -68,12 +68,12 @@ export class AgentPrompts {
     } catch (error) {
       if (connection.signal.aborted) return await new Promise<never>(() => undefined);
       // The protocol requires a result for a cancelled prompt, but some agents return an error.
-      if (turn.isCancelled || turn.isGuided) return CANCELLED;
+      if (turn.isCancelled || turn.isGuided) return CANCELLED_RESPONSE;
       this.#hasLostSession = this.#showsLostSession(error);
-      if (this.#hasLostSession) return CANCELLED;
+      if (this.#hasLostSession) return CANCELLED_RESPONSE;
       if (!(error instanceof KeyError)) throw agentErrorOf(error, "AGENT_FAILED");
       this.#keyError = error;
-      return CANCELLED;
+      return CANCELLED_RESPONSE;
     } finally {
       this.#isPrompted = false;
     }
@@ -131,7 +131,7 @@ const STOP_REASONS: Readonly<Record<PromptResponse["stopReason"], TurnOutcome>> 
  *
  * @throws AgentError if the response has no valid stop reason
  */
-export function outcomeOf(response: unknown): TurnOutcome {
+export function promptOutcome(response: unknown): TurnOutcome {
   const stopReason = isRecord(response) ? response["stopReason"] : undefined;
   if (typeof stopReason === "string" && Object.hasOwn(STOP_REASONS, stopReason)) {
     return STOP_REASONS[stopReason as PromptResponse["stopReason"]];

@@ -5,13 +5,13 @@ import { type KnownAgent, knownAgentNamed } from "../known-agents.ts";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
 import { modeOptionOf } from "../runtime/agent-settings.ts";
 import { type Fields, textField } from "./json-fields.ts";
-import { commandsOf, modelOptionOf, modesOf, optionsOf } from "./settings-mapper.ts";
+import { toAgentCommands, toModelOption, toSessionModes, toSessionOptions } from "./settings-mapper.ts";
 
 const { session, initialize } = methods.agent;
 /** Method that changes the model of an agent that lists `models`. */
-const SET_MODEL = "session/set_model";
+const SET_MODEL_METHOD = "session/set_model";
 /** Method that forks a session. It is not part of the stable protocol, so the SDK does not list it. */
-export const FORK = "session/fork";
+export const FORK_METHOD = "session/fork";
 
 /** Tracks an agent's settings and commands from its updates and responses, and reports every change. */
 export class AgentSetup {
@@ -43,7 +43,7 @@ export class AgentSetup {
 
   /** Returns the request that sets an option, without the ID of the session. */
   optionRequest(configId: string, value: string | boolean): { method: string; params: object } {
-    if (configId === this.#modelOption?.optionId) return { method: SET_MODEL, params: { modelId: value } };
+    if (configId === this.#modelOption?.optionId) return { method: SET_MODEL_METHOD, params: { modelId: value } };
     return { method: session.setConfigOption, params: { configId, value, ...(typeof value === "boolean" ? { type: "boolean" } : {}) } };
   }
 
@@ -52,7 +52,7 @@ export class AgentSetup {
     if (!isRecord(update)) return false;
     switch (update["sessionUpdate"]) {
       case "available_commands_update":
-        if (Array.isArray(update["availableCommands"])) this.#context.commandsChanged(commandsOf(update["availableCommands"]));
+        if (Array.isArray(update["availableCommands"])) this.#context.commandsChanged(toAgentCommands(update["availableCommands"]));
         return true;
       case "current_mode_update":
         this.#enter(update["currentModeId"]);
@@ -85,10 +85,10 @@ export class AgentSetup {
       case session.new:
       case session.load:
       case session.resume:
-      case FORK:
-        if (isRecord(answer["modes"])) this.#modes = modesOf(answer["modes"]);
-        if (Array.isArray(answer["configOptions"])) this.#options = optionsOf(answer["configOptions"]);
-        if (isRecord(answer["models"])) this.#models = modelOptionOf(answer["models"]);
+      case FORK_METHOD:
+        if (isRecord(answer["modes"])) this.#modes = toSessionModes(answer["modes"]);
+        if (Array.isArray(answer["configOptions"])) this.#options = toSessionOptions(answer["configOptions"]);
+        if (isRecord(answer["models"])) this.#models = toModelOption(answer["models"]);
         // Report the settings even if there are none, because a former process may have reported some.
         this.#report();
         break;
@@ -98,7 +98,7 @@ export class AgentSetup {
       case session.setConfigOption:
         this.#replaceOptions(answer["configOptions"]);
         break;
-      case SET_MODEL:
+      case SET_MODEL_METHOD:
         if (this.#models !== null && isRecord(params)) this.#models = { ...this.#models, value: String(params["modelId"]) };
         this.#report();
         break;
@@ -139,7 +139,7 @@ export class AgentSetup {
 
   #replaceOptions(list: unknown): void {
     if (!Array.isArray(list)) return;
-    this.#options = optionsOf(list);
+    this.#options = toSessionOptions(list);
     if (!this.#enter(this.#modeOption?.value)) this.#report();
   }
 

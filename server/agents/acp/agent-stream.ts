@@ -13,9 +13,9 @@ import { readChunks } from "../process/read-chunks.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { OutputThrottle } from "../terminals/output-throttle.ts";
 import type { AgentLog } from "./agent-log.ts";
-import { textOfError } from "./handle-request.ts";
+import { requestErrorText } from "./handle-request.ts";
 import { splitLongText } from "./long-text.ts";
-import { classify, classifyLarge, type RpcId, type RpcMessage } from "./rpc-message.ts";
+import { classifyLine, classifyLongLine, type RpcId, type RpcMessage } from "./rpc-message.ts";
 
 /** Maximum number of open requests of an agent. */
 const MAX_OPEN_REQUESTS = 256;
@@ -135,12 +135,12 @@ export class AgentStream {
   #take(line: Buffer, incoming: ReadableStreamDefaultController<AnyMessage>): Promise<void> | undefined {
     if (line.length > SMALL_JSON) return this.#takeLarge(line, incoming);
     const text = line.toString("utf8").trim();
-    return text === "" ? undefined : this.#handle(classify(text), text, incoming);
+    return text === "" ? undefined : this.#handle(classifyLine(text), text, incoming);
   }
 
   async #takeLarge(line: Buffer, incoming: ReadableStreamDefaultController<AnyMessage>): Promise<void> {
     const text = (await decodeInSlices(line)).trim();
-    if (text !== "") await this.#handle(await classifyLarge(text), text, incoming);
+    if (text !== "") await this.#handle(await classifyLongLine(text), text, incoming);
     await pauseIfLarge(line);
   }
 
@@ -207,7 +207,7 @@ export class AgentStream {
 
   #send(message: AnyMessage): void {
     const isTextError = "error" in message && this.#options.readsErrorsAsText?.() === true;
-    this.#options.stdin.write(`${lineOf(isTextError ? { ...message, error: textOfError(message.error) } : message)}\n`);
+    this.#options.stdin.write(`${messageLine(isTextError ? { ...message, error: requestErrorText(message.error) } : message)}\n`);
     if (!("id" in message)) return;
     if ("method" in message) {
       this.#sent.set(message.id, { method: message.method, params: message.params });
@@ -232,7 +232,7 @@ export class AgentStream {
 }
 
 /** Serializes a message on a single line, also for programs that split lines at other characters than a line feed. */
-function lineOf(message: object): string {
+function messageLine(message: object): string {
   return wellFormedJson(JSON.stringify(message)).replace(LINE_ENDS, (end) => `\\u${end.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 

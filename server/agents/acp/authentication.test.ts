@@ -2,7 +2,7 @@ import { type ClientContext, RequestError } from "@agentclientprotocol/sdk";
 import { expect, test } from "vitest";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
 import { knownAgentNamed } from "../known-agents.ts";
-import { accountReportOf } from "./account-report.ts";
+import { readAccountReport } from "./account-report.ts";
 import { Authentication } from "./authentication.ts";
 import { keyRemedy } from "./key-remedy.ts";
 import { PromptFailure } from "./prompt-failure.ts";
@@ -94,5 +94,5 @@ test.each([
   [{ state: "unauthenticated" }, { signedIn: false }],
   [{ state: "not_required" }, undefined],
 ])("the status %j is read", (params, account) => {
-  expect(accountReportOf({ method: "auth/status_update", params })).toEqual({ account });
+  expect(readAccountReport({ method: "auth/status_update", params })).toEqual({ account });
 });

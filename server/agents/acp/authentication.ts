@@ -4,7 +4,7 @@ import { safeMessage } from "../../core/security/error-message.ts";
 import { announcesSignIn } from "../known-agents.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { blamesKey } from "../runtime/blames-key.ts";
-import { accountReportOf } from "./account-report.ts";
+import { readAccountReport } from "./account-report.ts";
 import { agentErrorOf, asksForAuthentication } from "./agent-failure.ts";
 import type { AgentSetup } from "./agent-setup.ts";
 import { keyRemedy } from "./key-remedy.ts";
@@ -52,7 +52,7 @@ export class Authentication {
 
   /** Handles a notification of the agent. */
   notified(notification: { method: string; params: unknown }): void {
-    const report = accountReportOf(notification);
+    const report = readAccountReport(notification);
     if (report === null) return;
     this.#isSignedOut = report.account?.signedIn === false;
     this.#isExternal = report.isExternal ?? this.#isExternal;

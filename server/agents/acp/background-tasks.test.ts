@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { listsWork } from "./background-tasks.ts";
+import { listsBackgroundWork } from "./background-tasks.ts";
 
 test.each([
   [{ message: { tasks: [{ task_id: "a", ambient: true }, { task_id: "b" }] } }, true],
@@ -8,5 +8,5 @@ test.each([
   [{ message: { type: "result" } }, undefined],
   [null, undefined],
 ])("the notification %j lists work: %s", (params, hasWork) => {
-  expect(listsWork(params)).toBe(hasWork);
+  expect(listsBackgroundWork(params)).toBe(hasWork);
 });

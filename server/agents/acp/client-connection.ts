@@ -33,7 +33,7 @@ export interface RequestContext extends PermissionContext {
 }
 
 /** Connects to an agent and answers its requests. */
-export function connectTo(stream: Stream, context: RequestContext): ClientConnection {
+export function connectToAgent(stream: Stream, context: RequestContext): ClientConnection {
   const { fs, terminal, session, elicitation } = methods.client;
   const checked = <T extends { sessionId: string }>(params: T): T => {
     const isKnown = context.sessionId === null || params.sessionId === context.sessionId || context.subagents.has(params.sessionId);
@@ -45,7 +45,7 @@ export function connectTo(stream: Stream, context: RequestContext): ClientConnec
     .onRequest(elicitation.create, ({ params, signal }) => handleRequest(() => elicit(context.turn, params, signal)))
     .onRequest(fs.readTextFile, ({ params, signal }) =>
       handleRequest(() => {
-        const file = readHostedFile(context.host?.files.read ?? null, context.root, checked(params), withdrawn(context, signal));
+        const file = readHostedFile(context.host?.files.read ?? null, context.root, checked(params), withdrawalSignal(context, signal));
         return context.readsMissingFilesAsEmpty ? file.catch(emptyIfMissing) : file;
       }),
     )
@@ -53,23 +53,25 @@ export function connectTo(stream: Stream, context: RequestContext): ClientConnec
       handleRequest(() => {
         const write = context.host?.files.write ?? null;
         const writeFile = context.isInPlace ? writeProjectFile : writeHostedFile;
-        return writeFile(write, context.root, checked(params), context.turn?.output ?? null, withdrawn(context, signal));
+        return writeFile(write, context.root, checked(params), context.turn?.output ?? null, withdrawalSignal(context, signal));
       }),
     )
     .onRequest(terminal.create, ({ params }) => handleRequest(() => createTerminal(context, checked(params))))
-    .onRequest(terminal.output, ({ params }) => handleRequest(async () => terminalsOf(context, checked(params)).output(params.terminalId)))
-    .onRequest(terminal.waitForExit, ({ params }) =>
-      handleRequest(async () => terminalsOf(context, checked(params)).waitForExit(params.terminalId)),
+    .onRequest(terminal.output, ({ params }) =>
+      handleRequest(async () => terminalHandler(context, checked(params)).output(params.terminalId)),
     )
-    .onRequest(terminal.kill, ({ params }) => handleRequest(async () => terminalsOf(context, checked(params)).kill(params.terminalId)))
+    .onRequest(terminal.waitForExit, ({ params }) =>
+      handleRequest(async () => terminalHandler(context, checked(params)).waitForExit(params.terminalId)),
+    )
+    .onRequest(terminal.kill, ({ params }) => handleRequest(async () => terminalHandler(context, checked(params)).kill(params.terminalId)))
     .onRequest(terminal.release, ({ params }) =>
-      handleRequest(async () => terminalsOf(context, checked(params)).release(params.terminalId)),
+      handleRequest(async () => terminalHandler(context, checked(params)).release(params.terminalId)),
     )
     .connect(stream);
 }
 
 /** Aborted when the agent cancels its request, or its prompt is cancelled. */
-function withdrawn({ turn }: RequestContext, signal: AbortSignal): AbortSignal {
+function withdrawalSignal({ turn }: RequestContext, signal: AbortSignal): AbortSignal {
   return turn === null ? signal : AbortSignal.any([signal, turn.withdrawn]);
 }
 
@@ -81,7 +83,7 @@ async function createTerminal({ host, turn, terminals }: RequestContext, params:
 }
 
 /** Returns the handler for a terminal, which runs in the gateway or on a client. */
-function terminalsOf({ turn, terminals }: RequestContext, { terminalId }: { terminalId: string }): TerminalHandler {
+function terminalHandler({ turn, terminals }: RequestContext, { terminalId }: { terminalId: string }): TerminalHandler {
   if (hostTerminalId(terminalId) === null) return terminals;
   if (turn === null) throw unknownTerminal(terminalId);
   return turn.hosted;

@@ -1,11 +1,11 @@
 import type { ToolContent } from "../../../generated/gateway/types.ts";
 import { isRecord } from "../../core/util/is-record.ts";
-import { type Fields, objectsOf, textField } from "./json-fields.ts";
-import { mediaOf } from "./media.ts";
+import { type Fields, objectsIn, textField } from "./json-fields.ts";
+import { blockMedia } from "./media.ts";
 import { relativeLocation } from "./workspace-location.ts";
 
 /** Returns a text representation of a content block. Empty if the value is not a content block. */
-export function textOfBlock(block: unknown): string {
+export function blockText(block: unknown): string {
   if (!isRecord(block)) return "";
   switch (block["type"]) {
     case "text":
@@ -13,7 +13,7 @@ export function textOfBlock(block: unknown): string {
     case "resource_link":
       return `[${textField(block, "title") ?? textField(block, "name") ?? "file"}](${textField(block, "uri") ?? ""})`;
     case "resource":
-      return textOfResource(block["resource"]);
+      return resourceText(block["resource"]);
     case "image":
     case "audio":
       return `[${block["type"]} ${textField(block, "mimeType") ?? ""}]`;
@@ -22,22 +22,22 @@ export function textOfBlock(block: unknown): string {
   }
 }
 
-function textOfResource(resource: unknown): string {
+function resourceText(resource: unknown): string {
   if (!isRecord(resource)) return "";
   return textField(resource, "text") ?? `[file ${textField(resource, "uri") ?? ""}]`;
 }
 
 /** Converts the content of a tool call to the format of the gateway's events. Skips invalid items. */
 export function toolContent(root: string, items: unknown): ToolContent[] {
-  return objectsOf(items).flatMap((item) => contentItem(root, item) ?? []);
+  return objectsIn(items).flatMap((item) => contentItem(root, item) ?? []);
 }
 
 function contentItem(root: string, item: Fields): ToolContent | null {
   switch (item["type"]) {
     case "content": {
       const block = item["content"];
-      const text = textOfBlock(block);
-      const media = isRecord(block) ? mediaOf(root, block) : undefined;
+      const text = blockText(block);
+      const media = isRecord(block) ? blockMedia(root, block) : undefined;
       return text === "" && media === undefined ? null : { type: "text", text, ...(media === undefined ? {} : { media }) };
     }
     case "diff": {
@@ -55,6 +55,6 @@ function contentItem(root: string, item: Fields): ToolContent | null {
 }
 
 /** Returns the text in the content of a tool call. */
-export function textOfContent(content: readonly ToolContent[]): string {
+export function toolContentText(content: readonly ToolContent[]): string {
   return content.flatMap((item) => (item.type === "text" ? [item.text] : [])).join("\n");
 }

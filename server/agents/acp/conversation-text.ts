@@ -33,15 +33,15 @@ export function formatConversation(newest: readonly EarlierMessage[], total: num
   const included: string[] = [];
   let room = maxBytes;
   for (const message of newest) {
-    const whole = written(message, tag, TOOL_CALLS);
-    const text = Buffer.byteLength(whole) <= room ? whole : written({ ...message, outputs: [] }, tag, FEW_TOOL_CALLS);
+    const whole = messageText(message, tag, TOOL_CALLS);
+    const text = Buffer.byteLength(whole) <= room ? whole : messageText({ ...message, outputs: [] }, tag, FEW_TOOL_CALLS);
     const size = Buffer.byteLength(text);
     if (size <= room) {
       included.push(text);
       room -= size;
     } else if (included.length === 0) {
       // Reserve half of the space for earlier messages, which provide the context.
-      included.push(written({ ...message, outputs: [], text: shortened(message.text, maxBytes / 2) }, tag, FEW_TOOL_CALLS));
+      included.push(messageText({ ...message, outputs: [], text: shortened(message.text, maxBytes / 2) }, tag, FEW_TOOL_CALLS));
       room = maxBytes / 2;
     } else {
       break;
@@ -61,7 +61,7 @@ function freeTag(messages: readonly EarlierMessage[]): string {
   return `history-${number}`;
 }
 
-function written(
+function messageText(
   { role, text, attachments = [], toolCalls = [], outputs = [], stopReason }: EarlierMessage,
   tag: string,
   maxCalls: number,

@@ -32,13 +32,18 @@ export class CostCounter {
 
   /** Cost of the turn so far; undefined if it is not known yet. */
   get turn(): Cost | undefined {
-    return this.#turn === null || this.#currency === null ? undefined : { amount: text(this.#turn), currency: this.#currency };
+    return this.#turn === null || this.#currency === null ? undefined : { amount: amountText(this.#turn), currency: this.#currency };
   }
 
   /** State for the next process. Undefined without a total, and for a total of zero, which Claude also reports when it crashes. */
   get state(): FormerCost | undefined {
     if (this.#currency === null || this.#total === 0n) return undefined;
-    return { amount: text(this.#total), currency: this.#currency, initial: text(this.#initial), isOneTurn: this.#turn === this.#total };
+    return {
+      amount: amountText(this.#total),
+      currency: this.#currency,
+      initial: amountText(this.#initial),
+      isOneTurn: this.#turn === this.#total,
+    };
   }
 
   /** Continues a session of a former process. No-op if this process has already replayed its total. */
@@ -52,7 +57,7 @@ export class CostCounter {
   replay({ amount, currency }: Cost): void {
     this.#currency = currency;
     this.#former = null;
-    this.#total = scaled(amount);
+    this.#total = scaledAmount(amount);
     this.#initial = this.#total;
   }
 
@@ -63,14 +68,14 @@ export class CostCounter {
 
   /** Handles a total that the agent reports in a turn. */
   report({ amount, currency }: Cost): void {
-    const total = scaled(amount);
+    const total = scaledAmount(amount);
     if (currency !== this.#currency) {
       this.replay({ amount: "0", currency });
       this.#turn = null;
     } else if (this.#former !== null) {
-      const [last, initial] = [scaled(this.#former.amount), scaled(this.#former.initial)];
+      const [last, initial] = [scaledAmount(this.#former.amount), scaledAmount(this.#former.initial)];
       this.#isRepeated = this.#former.isOneTurn && total === last;
-      this.replay({ amount: text(total >= last ? last : total > initial ? initial : 0n), currency });
+      this.replay({ amount: amountText(total >= last ? last : total > initial ? initial : 0n), currency });
     } else if (total < this.#total) {
       this.replay({ amount: "0", currency });
     }
@@ -93,10 +98,10 @@ export class CostCounter {
   }
 }
 
-function scaled(amount: string): bigint {
+function scaledAmount(amount: string): bigint {
   return toScaled(amount, COST_PLACES);
 }
 
-function text(amount: bigint): string {
+function amountText(amount: bigint): string {
   return fromScaled(amount, COST_PLACES);
 }

@@ -3,7 +3,7 @@ import { untilAborted } from "../../../packages/async/timeout.ts";
 import type { DeleteCommand } from "../known-agents.ts";
 import type { Environment } from "../process/process-environment.ts";
 import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
-import { describeExit, explain } from "./agent-failure.ts";
+import { describeExit, programFailureMessage } from "./agent-failure.ts";
 import { readStderr } from "./read-stderr.ts";
 import { startProgram } from "./start-program.ts";
 
@@ -30,5 +30,8 @@ export async function runDeleteCommand(
   group.stdout.resume();
   const [status] = await untilAborted(Promise.all([group.ended, read]), signal).finally(() => group.kill());
   if (status.exitCode === 0 || isMissing) return;
-  throw new AgentError({ code: "AGENT_FAILED", message: explain(entry.command, `${describeExit(status)} when it deleted a session.`) });
+  throw new AgentError({
+    code: "AGENT_FAILED",
+    message: programFailureMessage(entry.command, `${describeExit(status)} when it deleted a session.`),
+  });
 }

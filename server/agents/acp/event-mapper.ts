@@ -2,11 +2,11 @@ import type { PlanEntry } from "../../../generated/gateway/types.ts";
 import { truncate } from "../../core/security/error-message.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 import type { AgentPermission, TextDetail, TurnOutput } from "../runtime/agent-runtime.ts";
-import { textOfBlock } from "./content-blocks.ts";
-import { type Fields, objectsOf, textField } from "./json-fields.ts";
-import { mediaOf } from "./media.ts";
+import { blockText } from "./content-blocks.ts";
+import { type Fields, objectsIn, textField } from "./json-fields.ts";
+import { blockMedia } from "./media.ts";
 import type { PossibleOwner, TerminalOwners } from "./terminal-owners.ts";
-import { parentOf, ToolCalls, type UnfinishedCalls } from "./tool-calls.ts";
+import { parentCallId, ToolCalls, type UnfinishedCalls } from "./tool-calls.ts";
 import { SUBAGENT_REQUEST, type UsageMeter } from "./usage-meter.ts";
 
 /** Maximum length of a message ID, in code points. */
@@ -47,14 +47,14 @@ export class EventMapper {
   update(update: unknown): void {
     if (!isRecord(update)) return;
     const { output, usage } = this.#options;
-    const parent = parentOf(update);
+    const parent = parentCallId(update);
     switch (update["sessionUpdate"]) {
       case "agent_message_chunk":
-        if (parent === undefined) output.text(textOfBlock(update["content"]), this.#detailOf(update));
+        if (parent === undefined) output.text(blockText(update["content"]), this.#detailOf(update));
         else this.#subagentText(parent, "message", update);
         break;
       case "agent_thought_chunk":
-        if (parent === undefined) output.thought(textOfBlock(update["content"]), textField(update, "messageId"));
+        if (parent === undefined) output.thought(blockText(update["content"]), textField(update, "messageId"));
         else this.#subagentText(parent, "thought", update);
         break;
       case "tool_call":
@@ -63,7 +63,7 @@ export class EventMapper {
         if (parent === undefined && (update["status"] === "completed" || update["status"] === "failed")) usage.toolEnded();
         break;
       case "plan":
-        if (Array.isArray(update["entries"])) output.emit({ type: "plan.updated", entries: planOf(update["entries"]) });
+        if (Array.isArray(update["entries"])) output.emit({ type: "plan.updated", entries: planEntries(update["entries"]) });
         break;
       case "usage_update":
       case SUBAGENT_REQUEST: {
@@ -81,14 +81,14 @@ export class EventMapper {
   }
 
   #subagentText(parentToolCallId: string, kind: "message" | "thought", { content }: Fields): void {
-    const text = textOfBlock(content);
+    const text = blockText(content);
     if (text !== "") this.#options.output.emit({ type: "subagent.text", parentToolCallId, kind, text });
   }
 
   #detailOf(update: Fields): TextDetail {
     const { content } = update;
     const messageId = textField(update, "messageId");
-    const media = isRecord(content) ? mediaOf(this.#options.root, content) : undefined;
+    const media = isRecord(content) ? blockMedia(this.#options.root, content) : undefined;
     return { ...(messageId === undefined ? {} : { messageId: truncate(messageId, ID_LENGTH) }), ...(media === undefined ? {} : { media }) };
   }
 
@@ -129,8 +129,8 @@ export class EventMapper {
   }
 }
 
-function planOf(entries: unknown): PlanEntry[] {
-  return objectsOf(entries).flatMap(({ content, priority, status }) => {
+function planEntries(entries: unknown): PlanEntry[] {
+  return objectsIn(entries).flatMap(({ content, priority, status }) => {
     if (typeof content !== "string") return [];
     return [{ content, priority: isPriority(priority) ? priority : "medium", status: isStatus(status) ? status : "pending" }];
   });

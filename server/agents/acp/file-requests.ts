@@ -17,7 +17,7 @@ type FileWrite = Omit<WriteTextFileRequest, "sessionId">;
 export async function readTextFile(root: string, { path, line, limit }: FileRead): Promise<ReadTextFileResponse> {
   const { content, encoding } = await readWorkspaceFile(root, relativeToWorkspace(root, path));
   if (encoding !== "utf8") throw RequestError.invalidParams(undefined, "the file is not text");
-  return { content: linesOf(content, line ?? 1, limit ?? Number.POSITIVE_INFINITY) };
+  return { content: lineRange(content, line ?? 1, limit ?? Number.POSITIVE_INFINITY) };
 }
 
 /**
@@ -107,15 +107,15 @@ export async function writeProjectFile(
 ): Promise<void> {
   const path = await hostedPath(root, request.path);
   if (write !== null && path !== "") {
-    const before = await stampOf(root, path);
+    const before = await fileStamp(root, path);
     await write(path, request.content, withdrawn);
-    if ((await stampOf(root, path)) !== before) return output?.wroteFile(path);
+    if ((await fileStamp(root, path)) !== before) return output?.wroteFile(path);
   }
   await writeTextFile(root, request, output);
 }
 
 /** Returns a text that changes when a file is written; null if there is no file. */
-function stampOf(root: string, path: string): Promise<string | null> {
+function fileStamp(root: string, path: string): Promise<string | null> {
   return withEntry(root, path, {}, async ({ facts }) => (facts ? `${facts.ino} ${facts.size} ${facts.ctimeMs}` : null));
 }
 
@@ -130,7 +130,7 @@ async function hostedPath(root: string, path: string): Promise<string> {
 }
 
 /** Returns a range of lines, including their line ends. */
-export function linesOf(text: string, first: number, limit: number): string {
+export function lineRange(text: string, first: number, limit: number): string {
   if (first <= 1 && limit === Number.POSITIVE_INFINITY) return text;
   const start = startOfLine(text, 0, first - 1);
   return text.slice(start, startOfLine(text, start, limit));

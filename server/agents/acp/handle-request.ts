@@ -12,7 +12,7 @@ export async function handleRequest<T>(answer: () => Promise<T>): Promise<T> {
 }
 
 /** Returns an error as a text that begins with the protocol's words for a missing resource, if that is its cause. */
-export function textOfError({ code, message }: Pick<RequestError, "code" | "message">): string {
+export function requestErrorText({ code, message }: Pick<RequestError, "code" | "message">): string {
   const missing = RequestError.resourceNotFound();
   return code === missing.code ? `${missing.message}: ${message}` : message;
 }

@@ -16,8 +16,8 @@ import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
 import { agentErrorOf } from "./agent-failure.ts";
 import { copiesOf, formerCostOf, readStoredSession, type StoredSession, storeSession } from "./agent-memory.ts";
 import type { Authentication } from "./authentication.ts";
-import { objectsOf, textField } from "./json-fields.ts";
-import { announces, forkOriginal } from "./session-fork.ts";
+import { objectsIn, textField } from "./json-fields.ts";
+import { announcesSessionMethod, forkOriginal } from "./session-fork.ts";
 import { announcesSteering } from "./steering.ts";
 import { usableServers } from "./usable-servers.ts";
 
@@ -68,11 +68,11 @@ export async function openSession(
   try {
     const { subagentCapabilities = SUBAGENTS, outputCapabilities } = knownAgent() ?? {};
     const initialized = await initialize(agent, { ...CAPABILITIES, ...subagentCapabilities, ...outputCapabilities });
-    authentication.offered = methodIds(initialized);
+    authentication.offered = authMethodIds(initialized);
     const capabilities = isRecord(initialized.agentCapabilities) ? initialized.agentCapabilities : {};
     const promptCapabilities: PromptCapabilities = isRecord(capabilities.promptCapabilities) ? capabilities.promptCapabilities : {};
     const { fork = {}, sessionMeta } = knownAgent() ?? {};
-    const canFork = announces(initialized, "fork") && fork.staysInFolder !== true;
+    const canFork = announcesSessionMethod(initialized, "fork") && fork.staysInFolder !== true;
     const abilities = { promptCapabilities, canSteer: announcesSteering(initialized), canFork };
     const meta = sessionMeta === undefined ? {} : { _meta: sessionMeta };
     const servers = usableServers({ provisions, mcpServers, warn }, initialized);
@@ -83,7 +83,7 @@ export async function openSession(
       reason = "The agent's former process exited before it had received the conversation.";
     } else if (stored !== null) {
       const { acpSessionId: sessionId } = stored;
-      const reopen = reopening(agent, initialized, { ...opening, sessionId });
+      const reopen = reopenRequest(agent, initialized, { ...opening, sessionId });
       try {
         if (reopen !== null) {
           const cost = stored.cost ?? formerCostOf(await conversation.cost().catch(() => null));
@@ -103,7 +103,7 @@ export async function openSession(
     const forked = mayFork ? await forkOriginal(agent, authentication, opening, { memory, warn }, fork) : null;
     const earlier = copiesOf(stored ?? forked?.stored ?? null).ids;
     if (forked?.isExact) {
-      const own = { ...forked.stored, ...deletable(initialized, knownAgent(), earlier) };
+      const own = { ...forked.stored, ...deletionFields(initialized, knownAgent(), earlier) };
       await storeSession(memory, own, warn);
       return { sessionId: own.acpSessionId, ...abilities, isFormer: true, reason: "", attempts: 0, stored: own };
     }
@@ -112,7 +112,7 @@ export async function openSession(
     if (sessionId === undefined) throw new AgentError({ code: "AGENT_UNAVAILABLE", message: "The agent opened a session without an ID." });
     const attempts = stored?.attempts ?? 0;
     const knowsAll = (await conversation.count().catch(() => null)) === 0;
-    const copies = deletable(initialized, knownAgent(), [...earlier, sessionId]);
+    const copies = deletionFields(initialized, knownAgent(), [...earlier, sessionId]);
     const fresh = { acpSessionId: sessionId, ...(knowsAll ? {} : { attempts }), ...copies };
     await storeSession(memory, fresh, warn);
     return { sessionId, ...abilities, isFormer: false, reason, attempts, stored: fresh };
@@ -122,12 +122,13 @@ export async function openSession(
 }
 
 /** Returns the fields of a stored session by which the agent's sessions are deleted later. */
-function deletable(
+function deletionFields(
   initialized: InitializeResponse,
   known: KnownAgent | undefined,
   sessionIds: readonly string[],
 ): Pick<StoredSession, "copies" | "program"> {
-  if (!announces(initialized, "delete") && (known?.projectFolders ?? known?.deleteCommand) === undefined) return { copies: [] };
+  if (!announcesSessionMethod(initialized, "delete") && (known?.projectFolders ?? known?.deleteCommand) === undefined)
+    return { copies: [] };
   const { agentInfo } = initialized;
   return {
     copies: [...new Set(sessionIds)],
@@ -154,7 +155,7 @@ export async function initialize(agent: ClientContext, clientCapabilities = CAPA
  * Returns the request that reopens a session, or null if the agent does not support that. Prefers the request that does not
  * replay the session.
  */
-function reopening(
+function reopenRequest(
   agent: ClientContext,
   { agentCapabilities }: InitializeResponse,
   request: LoadSessionRequest,
@@ -165,8 +166,8 @@ function reopening(
 }
 
 /** Returns the authentication methods that do not require a user at a terminal. */
-export function methodIds({ authMethods }: InitializeResponse): string[] {
-  return objectsOf(authMethods).flatMap((method) => {
+export function authMethodIds({ authMethods }: InitializeResponse): string[] {
+  return objectsIn(authMethods).flatMap((method) => {
     const id = textField(method, "id");
     return id === undefined || method["type"] === "terminal" ? [] : [id];
   });

@@ -18,6 +18,6 @@ export function fieldsAt(fields: Fields, ...path: string[]): Fields {
 }
 
 /** Returns the objects in a list, without any other items. Empty if the value is not a list. */
-export function objectsOf(list: unknown): Fields[] {
+export function objectsIn(list: unknown): Fields[] {
   return Array.isArray(list) ? list.filter(isRecord) : [];
 }

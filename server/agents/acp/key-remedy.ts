@@ -1,7 +1,7 @@
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
 
 /** Names of variables that hold a key. */
-const KEY_NAME = /KEY|TOKEN/i;
+const KEY_VARIABLE_NAME = /KEY|TOKEN/i;
 
 /** Facts about an agent whose key is missing or rejected. */
 export interface KeyProblem {
@@ -17,7 +17,7 @@ export interface KeyProblem {
 
 /** Describes why an agent cannot use its provider, and what to do. */
 export function keyRemedy(entry: AcpAgent, { isSignedOut, canSignIn, isPersonal, offered }: KeyProblem, environment = process.env): string {
-  const named = (names: readonly string[] = []) => names.filter((name) => KEY_NAME.test(name));
+  const named = (names: readonly string[] = []) => names.filter((name) => KEY_VARIABLE_NAME.test(name));
   const unset = named(entry.passEnv).filter((name) => !environment[name]);
   const sources = [
     ...named(entry.credentials).map((name) => `the credential ${name}`),

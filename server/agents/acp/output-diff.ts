@@ -13,7 +13,7 @@ export class OutputDiff {
 
   /** Returns the part that is new since the last call. */
   take(output: string): string {
-    const shown = endOf(output);
+    const shown = keptSuffix(output);
     const known = this.#known;
     if (known.startsWith(shown)) return "";
     this.#known = shown;
@@ -22,7 +22,7 @@ export class OutputDiff {
 }
 
 /** Returns the end of a text, without splitting a code point. */
-function endOf(text: string): string {
+function keptSuffix(text: string): string {
   const end = text.slice(-KEPT_UNITS);
   return end.length < text.length && (end.charCodeAt(0) & 0xfc00) === 0xdc00 ? end.slice(1) : end;
 }

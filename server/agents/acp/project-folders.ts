@@ -19,23 +19,27 @@ export async function removeProjectFiles(folders: ProjectFolders, environment: E
   const named = environment[folders.homeVariable] || environment["HOME"] || homedir();
   const home = (await realpath(named).catch(nullIfMissing)) ?? named;
   const isOfCopy = (path: string) => ids.some((id) => posix.basename(path).includes(id.slice(0, folders.idLength)));
-  const found = await foldersOf(folders, home, (workspace) =>
+  const found = await findProjectFolders(folders, home, (workspace) =>
     // Each gateway of a cluster has another path for the workspace.
     session.project === undefined ? workspace.split(sep).includes(session.id) : workspace.trim() === session.project,
   );
   for (const folder of found) {
     if (session.isDeleted && session.project === undefined) await removeFromHome(home, folder);
-    for (const { path, isFolder } of await entriesOf(home, folder)) {
+    for (const { path, isFolder } of await homeEntries(home, folder)) {
       if (isOfCopy(path)) await removeFromHome(home, path);
       else if (isFolder) found.push(path);
     }
   }
 }
 
-async function foldersOf({ parents, marker }: ProjectFolders, home: string, isWanted: (workspace: string) => boolean): Promise<string[]> {
+async function findProjectFolders(
+  { parents, marker }: ProjectFolders,
+  home: string,
+  isWanted: (workspace: string) => boolean,
+): Promise<string[]> {
   const found: string[] = [];
   for (const parent of parents) {
-    for (const { path } of await entriesOf(home, parent)) {
+    for (const { path } of await homeEntries(home, parent)) {
       const workspace = await readHomeFile(home, posix.join(path, marker));
       if (workspace && isWanted(workspace)) found.push(path);
     }
@@ -43,7 +47,7 @@ async function foldersOf({ parents, marker }: ProjectFolders, home: string, isWa
   return found;
 }
 
-async function entriesOf(home: string, folder: string): Promise<{ path: string; isFolder: boolean }[]> {
+async function homeEntries(home: string, folder: string): Promise<{ path: string; isFolder: boolean }[]> {
   const entries = await withFolder(home, folder, {}, ({ location }) => readdir(location, { withFileTypes: true })).catch(nullIfOutside);
   return (entries ?? []).map((entry) => ({ path: posix.join(folder, entry.name), isFolder: entry.isDirectory() }));
 }

@@ -43,10 +43,10 @@ export async function promptContent(
     const units = "data" in attachment ? 0 : Math.ceil(size / 3) * 4;
     if (type !== null && units <= room) {
       room -= units;
-      const data = await dataOf(attachment);
+      const data = await attachmentBase64(attachment);
       blocks.push(type === "image" ? { type, mimeType, data, uri } : { type, mimeType, data });
     } else if (capabilities.embeddedContext === true) {
-      const content = size > MAX_TEXT_BYTES || mimeType === "application/pdf" ? null : textOf(await dataOf(attachment));
+      const content = size > MAX_TEXT_BYTES || mimeType === "application/pdf" ? null : decodeText(await attachmentBase64(attachment));
       blocks.push(
         content === null
           ? fileNote(supportFolder === undefined ? path : location)
@@ -79,12 +79,12 @@ function mediaType(mimeType: string, { image, audio }: PromptCapabilities): "ima
 }
 
 /** Returns the content of an attachment in base64. */
-async function dataOf(attachment: InlineAttachment | LocalAttachment): Promise<string> {
+async function attachmentBase64(attachment: InlineAttachment | LocalAttachment): Promise<string> {
   return "data" in attachment ? attachment.data : readFile(attachment.path, "base64");
 }
 
 /** Decodes text. Returns null if the data is binary. */
-function textOf(base64: string): string | null {
+function decodeText(base64: string): string | null {
   const bytes = Buffer.from(base64, "base64");
   if (bytes.includes(0)) return null;
   try {

@@ -5,7 +5,7 @@ import { blamesKey } from "../runtime/blames-key.ts";
 /** Number of rejections of a key after which a prompt fails. The agent may renew an expired token after the first ones. */
 const MAX_KEY_REJECTIONS = 3;
 /** Maximum length of an error message to keep, in UTF-16 units. */
-const MAX_REASON_UNITS = 4096;
+const MAX_FAILURE_REASON_UNITS = 4096;
 
 export interface PromptFailureOptions {
   readonly known: () => KnownAgent | undefined;
@@ -56,7 +56,7 @@ export class PromptFailure {
     // The model answers, so the key works again.
     if (this.#rejections < MAX_KEY_REJECTIONS) this.#rejections = 0;
     const { text } = update["content"];
-    if (this.#reason !== null && typeof text === "string") this.#reason = (this.#reason + text).slice(0, MAX_REASON_UNITS);
+    if (this.#reason !== null && typeof text === "string") this.#reason = (this.#reason + text).slice(0, MAX_FAILURE_REASON_UNITS);
   }
 }
 

@@ -12,7 +12,7 @@ export function noticeIn(update: Fields): Notice | undefined {
 }
 
 /** Reads a failed request to the model from `_meta` of an update, in the form of Codex. Pure. */
-export function failureIn(update: Fields): Notice | undefined {
+export function failureNoticeIn(update: Fields): Notice | undefined {
   const error = fieldsAt(update, "_meta", "codex", "error");
   const message = textField(error, "message");
   if (message === undefined) return undefined;
@@ -23,7 +23,7 @@ export function failureIn(update: Fields): Notice | undefined {
  * Reads the state of a subscription's usage limit from `_meta` of an update, in the form of Claude Code. Returns undefined unless the
  * limit is near or reached. Pure.
  */
-export function usageLimitIn(update: Fields): Notice | undefined {
+export function usageLimitNoticeIn(update: Fields): Notice | undefined {
   const limit = fieldsAt(update, "_meta", "_claude/rateLimit");
   const { status, resetsAt } = limit;
   if (status !== "allowed_warning" && status !== "rejected") return undefined;

@@ -29,12 +29,12 @@ export function terminalReportOf({ _meta: meta }: Fields): TerminalReport | unde
   return {
     terminalId: textField(part, "terminal_id"),
     data: isRecord(output) ? (textField(output, "data") ?? "") : "",
-    exit: isRecord(exit) ? exitOf(exit) : undefined,
+    exit: isRecord(exit) ? reportedExit(exit) : undefined,
   };
 }
 
 /** Reads an exit status from `terminal_exit`, or from the raw output of a command that has none, such as a search. */
-export function exitOf(fields: unknown): ReportedExit {
+export function reportedExit(fields: unknown): ReportedExit {
   if (!isRecord(fields)) return {};
   const signal = textField(fields, "signal");
   if (signal !== undefined) return { signal: truncate(signal, MAX_SIGNAL_LENGTH) };

@@ -2,7 +2,7 @@ import type { ModelUsage } from "../../../generated/gateway/types.ts";
 import { truncate } from "../../core/security/error-message.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 import { count, MAX_MODEL_LENGTH, MAX_MODELS, type ReportedUsage, sum, type TokenCounts } from "../runtime/token-counts.ts";
-import { type Fields, objectsOf, textField } from "./json-fields.ts";
+import { type Fields, objectsIn, textField } from "./json-fields.ts";
 
 /**
  * Reads the usage in the response to a prompt: its `usage`, and by model `_meta.quota`. Returns undefined if there is none.
@@ -13,14 +13,14 @@ import { type Fields, objectsOf, textField } from "./json-fields.ts";
 export function reportedUsage(response: Fields): ReportedUsage | undefined {
   const meta = isRecord(response["_meta"]) ? response["_meta"] : {};
   const quota = isRecord(meta["quota"]) ? meta["quota"] : {};
-  const total = countsOf(response["usage"], isSnakeCase(quota["token_count"])) ?? countsOf(quota["token_count"]);
+  const total = tokenCounts(response["usage"], isSnakeCase(quota["token_count"])) ?? tokenCounts(quota["token_count"]);
   if (total === undefined) return undefined;
-  const models = modelsOf(quota["model_usage"], total);
+  const models = usageByModel(quota["model_usage"], total);
   return { ...total, ...(models.length === 0 ? {} : { models }) };
 }
 
 /** @param isReasoningApart whether the agent is known to leave the tokens of reasoning out of `outputTokens` and `totalTokens` */
-function countsOf(reported: unknown, isReasoningApart = false): TokenCounts | undefined {
+function tokenCounts(reported: unknown, isReasoningApart = false): TokenCounts | undefined {
   if (!isRecord(reported)) return undefined;
   const input = count(reported["inputTokens"] ?? reported["input_tokens"]);
   const output = count(reported["outputTokens"] ?? reported["output_tokens"]);
@@ -45,9 +45,9 @@ function countsOf(reported: unknown, isReasoningApart = false): TokenCounts | un
  * Reads the usage by model. Reports in the form of the Gemini CLI have neither cached tokens nor those of reasoning, so each model gets a
  * share of those in the total.
  */
-function modelsOf(reported: unknown, total: TokenCounts): ModelUsage[] {
-  const rows = objectsOf(reported).flatMap((row) => {
-    const [model, counts] = [textField(row, "model"), countsOf(row["token_count"])];
+function usageByModel(reported: unknown, total: TokenCounts): ModelUsage[] {
+  const rows = objectsIn(reported).flatMap((row) => {
+    const [model, counts] = [textField(row, "model"), tokenCounts(row["token_count"])];
     return model === undefined || counts === undefined
       ? []
       : [{ model: truncate(model, MAX_MODEL_LENGTH), isPartial: isSnakeCase(row["token_count"]), counts }];

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { classify } from "./rpc-message.ts";
+import { classifyLine } from "./rpc-message.ts";
 
 test.each([
   ['{"jsonrpc":"2.0","id":1,"method":"a"}', "request"],
@@ -21,15 +21,15 @@ test.each([
   ["{", "invalid"],
   ["Starting server...", "invalid"],
 ])("%s is %s", (line, kind) => {
-  expect(classify(line).kind).toBe(kind);
+  expect(classifyLine(line).kind).toBe(kind);
 });
 
 test("any line is told what it is, and none breaks anything", () => {
-  fc.assert(fc.property(fc.oneof(fc.string(), fc.json()), (line) => void classify(line)));
+  fc.assert(fc.property(fc.oneof(fc.string(), fc.json()), (line) => void classifyLine(line)));
 });
 
 test("a line nested deeper than a stack is told what it is", () => {
   const deep = `${"[".repeat(200_000)}${"]".repeat(200_000)}`;
-  expect(classify(deep).kind).toBe("invalid");
-  expect(classify(`{"jsonrpc":"2.0","method":"a","params":${deep}}`).kind).toBe("notification");
+  expect(classifyLine(deep).kind).toBe("invalid");
+  expect(classifyLine(`{"jsonrpc":"2.0","method":"a","params":${deep}}`).kind).toBe("notification");
 });

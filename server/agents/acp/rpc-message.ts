@@ -13,12 +13,12 @@ export type RpcMessage =
 const INVALID: RpcMessage = { kind: "invalid" };
 
 /** Classifies a line. Pure. */
-export function classify(line: string): RpcMessage {
+export function classifyLine(line: string): RpcMessage {
   return toMessage(parsedRecord(line));
 }
 
 /** Classifies a long line, and lets other work run. */
-export async function classifyLarge(line: string): Promise<RpcMessage> {
+export async function classifyLongLine(line: string): Promise<RpcMessage> {
   return toMessage(await parsedLargeRecord(line));
 }
 

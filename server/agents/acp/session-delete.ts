@@ -3,8 +3,8 @@ import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import type { KnownAgent } from "../known-agents.ts";
 import { agentErrorOf, isSessionNotFound } from "./agent-failure.ts";
 import type { Authentication } from "./authentication.ts";
-import { CAPABILITIES, initialize, methodIds } from "./handshake.ts";
-import { announces } from "./session-fork.ts";
+import { authMethodIds, CAPABILITIES, initialize } from "./handshake.ts";
+import { announcesSessionMethod } from "./session-fork.ts";
 
 /**
  * Initializes an agent, and lets it delete sessions of its former processes. No-op if it does not announce `session/delete`.
@@ -23,8 +23,8 @@ export async function deleteSessions(
       throw agentErrorOf(error, "AGENT_UNAVAILABLE");
     },
   );
-  if (!announces(initialized, "delete")) return;
-  authentication.offered = methodIds(initialized);
+  if (!announcesSessionMethod(initialized, "delete")) return;
+  authentication.offered = authMethodIds(initialized);
   for (const sessionId of sessionIds) {
     await authentication
       .run(() => agent.request(methods.agent.session.delete, { sessionId }))

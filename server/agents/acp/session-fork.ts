@@ -4,12 +4,12 @@ import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import type { ForkFacts } from "../known-agents.ts";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
 import { isForkable, parseStoredSession, type StoredSession } from "./agent-memory.ts";
-import { FORK } from "./agent-setup.ts";
+import { FORK_METHOD } from "./agent-setup.ts";
 import type { Authentication } from "./authentication.ts";
 import { textField } from "./json-fields.ts";
 
 /** Whether an agent announces a method of its sessions. */
-export function announces({ agentCapabilities }: InitializeResponse, method: "fork" | "delete"): boolean {
+export function announcesSessionMethod({ agentCapabilities }: InitializeResponse, method: "fork" | "delete"): boolean {
   const announced: unknown = agentCapabilities?.sessionCapabilities;
   return isRecord(announced) && isRecord(announced[method]);
 }
@@ -37,7 +37,7 @@ export async function forkOriginal(
     if (!isForkable(original)) return null;
     const { acpSessionId: sessionId, instructions } = original;
     const cost = countsCostFromZero ? undefined : original.cost;
-    const forked: unknown = await authentication.run(() => agent.request(FORK, { ...opening, sessionId }));
+    const forked: unknown = await authentication.run(() => agent.request(FORK_METHOD, { ...opening, sessionId }));
     const acpSessionId = isRecord(forked) ? textField(forked, "sessionId") : undefined;
     if (acpSessionId === undefined || acpSessionId === sessionId) throw new Error("The agent returned no new session.");
     const isExact = typeof (await memory.ofOriginal?.().catch(() => null)) === "string";

@@ -4,7 +4,7 @@ import { isRecord } from "../../core/util/is-record.ts";
 import type { KnownAgent } from "../known-agents.ts";
 import type { AgentContext, TurnOutput } from "../runtime/agent-runtime.ts";
 import { textField } from "./json-fields.ts";
-import { failureIn, type Notice, noticeIn, usageLimitIn } from "./reported-notices.ts";
+import { failureNoticeIn, type Notice, noticeIn, usageLimitNoticeIn } from "./reported-notices.ts";
 
 /** Maximum number of notices that wait for a turn. The oldest ones are discarded. */
 const MAX_WAITING_NOTICES = 20;
@@ -39,7 +39,7 @@ export class SessionReports {
   update(update: unknown, output: Output | undefined, { resumedModelNotice }: Pick<KnownAgent, "resumedModelNotice"> = {}): void {
     if (!isRecord(update)) return;
     if (update["sessionUpdate"] === "session_info_update") this.#setTitle(textField(update, "title"));
-    const found = noticeIn(update) ?? failureIn(update) ?? this.#ifNew(usageLimitIn(update));
+    const found = noticeIn(update) ?? failureNoticeIn(update) ?? this.#ifNew(usageLimitNoticeIn(update));
     if (found === undefined || (resumedModelNotice !== undefined && found.title.includes(resumedModelNotice))) return;
     const notice = { ...found, title: this.#shown(found.title, MAX_TITLE_LENGTH) };
     if (found.description !== undefined) notice.description = this.#shown(found.description, MAX_DESCRIPTION_LENGTH);

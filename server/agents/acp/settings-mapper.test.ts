@@ -3,15 +3,15 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DurableEvent } from "../../../generated/gateway/types.ts";
 import { eventChecker } from "../testing/event-schema.ts";
-import { commandsOf, modesOf, optionsOf } from "./settings-mapper.ts";
+import { toAgentCommands, toSessionModes, toSessionOptions } from "./settings-mapper.ts";
 
 const violation = eventChecker();
 const HEAD = { sessionId: "00000000-0000-4000-8000-000000000000", seq: 1, ts: 0 };
 
 /** Checks that the resulting events are valid and within the size limit, whatever the input. */
 function expectFits(modes: unknown, options: unknown, commands: unknown): void {
-  const settings = { ...HEAD, type: "settings.updated", modes: modesOf(modes), options: optionsOf(options) } as DurableEvent;
-  const told = { ...HEAD, type: "commands.updated", commands: commandsOf(commands) } as DurableEvent;
+  const settings = { ...HEAD, type: "settings.updated", modes: toSessionModes(modes), options: toSessionOptions(options) } as DurableEvent;
+  const told = { ...HEAD, type: "commands.updated", commands: toAgentCommands(commands) } as DurableEvent;
   for (const event of [settings, told]) {
     expect(violation(event)).toBeNull();
     expect(Buffer.byteLength(JSON.stringify(event))).toBeLessThan(LIMITS.eventBytes);
@@ -26,7 +26,7 @@ test("modes are taken as they stand", () => {
       { id: "code", name: "Code", description: null },
     ],
   };
-  expect(modesOf(state)).toEqual({
+  expect(toSessionModes(state)).toEqual({
     currentModeId: "code",
     available: [
       { modeId: "ask", name: "Ask", description: "Asks." },
@@ -38,7 +38,7 @@ test("modes are taken as they stand", () => {
 test("options of both kinds are taken as they stand, groups and all", () => {
   const grouped = [{ group: "g", name: "Fast ones", options: [{ value: "a", name: "A" }] }];
   expect(
-    optionsOf([
+    toSessionOptions([
       { id: "model", name: "Model", category: "model", type: "select", currentValue: "a", options: grouped },
       { id: "loud", name: "Loud", type: "boolean", currentValue: false, description: "Shouts." },
     ]),
@@ -60,7 +60,7 @@ test("commands are taken as they stand", () => {
     { name: "plan", description: "Plans.", input: { hint: "what" } },
     { name: "stop", description: "Stops.", input: null },
   ];
-  expect(commandsOf(list)).toEqual([
+  expect(toAgentCommands(list)).toEqual([
     { name: "plan", description: "Plans.", hint: "what" },
     { name: "stop", description: "Stops." },
   ]);
@@ -74,7 +74,7 @@ test.each([
   ["only modes without a usable id", { currentModeId: "a", availableModes: [{ id: "" }, { id: "x".repeat(257) }, { id: 5 }, null] }],
   ["a current mode with an id that is too long", { currentModeId: "x".repeat(257), availableModes: [{ id: "a", name: "A" }] }],
 ])("modes with %s are none", (_name, state) => {
-  expect(modesOf(state)).toBeNull();
+  expect(toSessionModes(state)).toBeNull();
 });
 
 test.each([
@@ -84,31 +84,33 @@ test.each([
   ["no id", { type: "boolean", currentValue: true }],
   ["a value that is too long", { id: "o", type: "select", currentValue: "x".repeat(257), options: [] }],
 ])("an option with %s is passed over", (_name, option) => {
-  expect(optionsOf([option, { id: "good", type: "boolean", currentValue: true }])).toMatchObject([{ optionId: "good", name: "good" }]);
+  expect(toSessionOptions([option, { id: "good", type: "boolean", currentValue: true }])).toMatchObject([
+    { optionId: "good", name: "good" },
+  ]);
 });
 
 test("an id just as long as it may be is kept whole, what people read is cut, and each name counts once", () => {
   const id = "x".repeat(256);
-  const [option, ...others] = optionsOf([
+  const [option, ...others] = toSessionOptions([
     { id, name: "n".repeat(201), description: "d".repeat(1001), type: "boolean", currentValue: true },
     { id, name: "again", type: "boolean", currentValue: false },
   ]);
   expect(others).toEqual([]);
   expect(option).toMatchObject({ optionId: id, value: true });
   expect([option?.name.length, option?.description?.length]).toEqual([200, 1000]);
-  expect(commandsOf([{ name: "c".repeat(200) }, { name: "c".repeat(201) }])).toEqual([{ name: "c".repeat(200), description: "" }]);
+  expect(toAgentCommands([{ name: "c".repeat(200) }, { name: "c".repeat(201) }])).toEqual([{ name: "c".repeat(200), description: "" }]);
 });
 
 test("of a list that is too long as many are taken as there is room for, the first ones first", () => {
   const modes = Array.from({ length: 101 }, (_, index) => ({ id: `mode-${index}`, name: "Mode" }));
-  expect(modesOf({ currentModeId: "mode-0", availableModes: modes })?.available.at(-1)?.modeId).toBe("mode-99");
+  expect(toSessionModes({ currentModeId: "mode-0", availableModes: modes })?.available.at(-1)?.modeId).toBe("mode-99");
   const options = Array.from({ length: 5000 }, (_, index) => ({
     value: `value-${index}`,
     name: "n".repeat(200),
     description: "💡".repeat(1000),
   }));
   const select = { id: "o", name: "O", type: "select", currentValue: "value-0", options };
-  const [fits] = optionsOf([select]);
+  const [fits] = toSessionOptions([select]);
   expect(fits?.choices?.length).toBeGreaterThan(10);
   expect(fits?.choices?.[0]?.value).toBe("value-0");
   expectFits(

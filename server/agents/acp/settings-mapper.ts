@@ -2,7 +2,7 @@ import type { AgentCommand, SessionMode, SessionModes, SessionOption, SessionOpt
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
 import { truncate } from "../../core/security/error-message.ts";
 import { isRecord } from "../../core/util/is-record.ts";
-import { type Fields, objectsOf, textField } from "./json-fields.ts";
+import { type Fields, objectsIn, textField } from "./json-fields.ts";
 
 /*
  * Converts the modes, options and commands of an agent to the format of the gateway's events. Truncates texts that are too
@@ -26,37 +26,37 @@ const MAX_COMMANDS = 1000;
 const LIST_BYTES = 256 * 1024;
 
 /** Returns an agent's modes, or null if it has none. */
-export function modesOf(state: unknown): SessionModes | null {
+export function toSessionModes(state: unknown): SessionModes | null {
   if (!isRecord(state)) return null;
   const currentModeId = idField(state, "currentModeId");
-  const available = listOf(state["availableModes"], MAX_MODES, modeOf, ({ modeId }) => modeId);
+  const available = convertList(state["availableModes"], MAX_MODES, toSessionMode, ({ modeId }) => modeId);
   return currentModeId === undefined || available.length === 0 ? null : { currentModeId, available };
 }
 
-export function optionsOf(list: unknown): SessionOption[] {
-  return listOf(list, MAX_OPTIONS, optionOf, ({ optionId }) => optionId);
+export function toSessionOptions(list: unknown): SessionOption[] {
+  return convertList(list, MAX_OPTIONS, toSessionOption, ({ optionId }) => optionId);
 }
 
 /** Converts the `models` of a session, which preceded options in the protocol, to an option. Returns null if there are none. */
-export function modelOptionOf(state: unknown): SessionOption | null {
+export function toModelOption(state: unknown): SessionOption | null {
   if (!isRecord(state)) return null;
-  const options = objectsOf(state["availableModels"]).map(({ modelId, name, description }) => ({ value: modelId, name, description }));
-  const [option] = optionsOf([
+  const options = objectsIn(state["availableModels"]).map(({ modelId, name, description }) => ({ value: modelId, name, description }));
+  const [option] = toSessionOptions([
     { id: "model", name: "Model", category: "model", type: "select", currentValue: state["currentModelId"], options },
   ]);
   return option?.choices?.length ? option : null;
 }
 
-export function commandsOf(list: unknown): AgentCommand[] {
-  return listOf(list, MAX_COMMANDS, commandOf, ({ name }) => name);
+export function toAgentCommands(list: unknown): AgentCommand[] {
+  return convertList(list, MAX_COMMANDS, toAgentCommand, ({ name }) => name);
 }
 
-function modeOf(fields: Fields): SessionMode | undefined {
+function toSessionMode(fields: Fields): SessionMode | undefined {
   const modeId = idField(fields, "id");
   return modeId === undefined ? undefined : { modeId, ...described(fields, modeId) };
 }
 
-function optionOf(fields: Fields): SessionOption | undefined {
+function toSessionOption(fields: Fields): SessionOption | undefined {
   const optionId = idField(fields, "id");
   if (optionId === undefined) return undefined;
   const category = textField(fields, "category");
@@ -68,29 +68,29 @@ function optionOf(fields: Fields): SessionOption | undefined {
   const { type, currentValue: value } = fields;
   if (type === "boolean" && typeof value === "boolean") return { ...head, kind: "boolean", value };
   if (type === "select" && typeof value === "string" && value.length <= ID_LENGTH) {
-    return { ...head, kind: "select", value, choices: choicesOf(fields["options"]) };
+    return { ...head, kind: "select", value, choices: toOptionChoices(fields["options"]) };
   }
   return undefined;
 }
 
 /** Returns the choices of a `select`, which may be grouped. */
-function choicesOf(options: unknown): SessionOptionChoice[] {
-  const flat = objectsOf(options).flatMap((item) => {
+function toOptionChoices(options: unknown): SessionOptionChoice[] {
+  const flat = objectsIn(options).flatMap((item) => {
     if (!Array.isArray(item["options"])) return [item];
     const group = textField(item, "name") ?? textField(item, "group");
-    return objectsOf(item["options"]).map((choice) => ({ ...choice, group }));
+    return objectsIn(item["options"]).map((choice) => ({ ...choice, group }));
   });
-  return listOf(flat, MAX_CHOICES, choiceOf, ({ value }) => value);
+  return convertList(flat, MAX_CHOICES, toOptionChoice, ({ value }) => value);
 }
 
-function choiceOf(fields: Fields): SessionOptionChoice | undefined {
+function toOptionChoice(fields: Fields): SessionOptionChoice | undefined {
   const value = fields["value"];
   if (typeof value !== "string" || value.length > ID_LENGTH) return undefined;
   const group = textField(fields, "group");
   return { value, ...described(fields, value), ...(group === undefined ? {} : { group: truncate(group, NAME_LENGTH) }) };
 }
 
-function commandOf(fields: Fields): AgentCommand | undefined {
+function toAgentCommand(fields: Fields): AgentCommand | undefined {
   const name = textField(fields, "name");
   if (name === undefined || name.length > COMMAND_LENGTH) return undefined;
   const hint = isRecord(fields["input"]) ? textField(fields["input"], "hint") : undefined;
@@ -116,10 +116,15 @@ function idField(fields: Fields, name: string): string | undefined {
 }
 
 /** Converts the items of a list. Skips invalid and duplicate items, and stops at the maximum number or size. */
-function listOf<Item>(list: unknown, most: number, itemOf: (fields: Fields) => Item | undefined, nameOf: (item: Item) => string): Item[] {
+function convertList<Item>(
+  list: unknown,
+  most: number,
+  itemOf: (fields: Fields) => Item | undefined,
+  nameOf: (item: Item) => string,
+): Item[] {
   const found = new Map<string, Item>();
   let bytes = 0;
-  for (const fields of objectsOf(list)) {
+  for (const fields of objectsIn(list)) {
     const item = itemOf(fields);
     if (item === undefined || found.has(nameOf(item))) continue;
     bytes += jsonBytes(item) + 1;

@@ -3,10 +3,10 @@ import { methods } from "@agentclientprotocol/sdk";
 const { session, elicitation, fs, terminal } = methods.client;
 
 /** Requests that wait for a user or a command. */
-const SLOW: ReadonlySet<string> = new Set([session.requestPermission, elicitation.create, terminal.waitForExit]);
+const SLOW_METHODS: ReadonlySet<string> = new Set([session.requestPermission, elicitation.create, terminal.waitForExit]);
 
 /** Requests that wait for the client if it provides files and terminals. */
-const SLOW_WHEN_HOSTED: ReadonlySet<string> = new Set([
+const SLOW_HOSTED_METHODS: ReadonlySet<string> = new Set([
   fs.readTextFile,
   fs.writeTextFile,
   terminal.create,
@@ -17,5 +17,5 @@ const SLOW_WHEN_HOSTED: ReadonlySet<string> = new Set([
 
 /** Whether a request of an agent waits for a user, a command or a client. Later messages are then handled before it is answered. */
 export function isSlowRequest(method: string, isHosted: boolean): boolean {
-  return SLOW.has(method) || (isHosted && SLOW_WHEN_HOSTED.has(method));
+  return SLOW_METHODS.has(method) || (isHosted && SLOW_HOSTED_METHODS.has(method));
 }

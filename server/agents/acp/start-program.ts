@@ -5,10 +5,10 @@ import type { Environment } from "../process/process-environment.ts";
 import type { RunningProcess } from "../process/process-group.ts";
 import type { Sandbox } from "../process/sandbox.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
-import { explain } from "./agent-failure.ts";
+import { programFailureMessage } from "./agent-failure.ts";
 
 /** Explanations for system errors when starting a program. */
-const REASONS: Readonly<Record<string, string>> = {
+const START_ERROR_REASONS: Readonly<Record<string, string>> = {
   ENOENT: "it was not found",
   EACCES: "it is not executable",
   ENOEXEC: "it is not a program for this system",
@@ -34,7 +34,10 @@ export async function startProgram(
     const { code = "unknown error" } = error as NodeJS.ErrnoException;
     const ofSandbox = error instanceof MissingProgramError ? ` ${error.message}` : "";
     const advice = code === "ENOENT" && /\s/.test(command) ? " Set arguments in args, not in command." : ofSandbox;
-    const message = explain(command, `could not be started: ${REASONS[code] ?? "system error"} (${code}).${advice}`);
+    const message = programFailureMessage(
+      command,
+      `could not be started: ${START_ERROR_REASONS[code] ?? "system error"} (${code}).${advice}`,
+    );
     throw new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
   }
 }

@@ -1,10 +1,10 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { eventually } from "../../../scripts/test/eventually.ts";
-import { announcesSteering, type Delivery, Steering } from "./steering.ts";
+import { announcesSteering, type GuidanceDelivery, Steering } from "./steering.ts";
 
 /** Creates a running turn whose agent answers `_session/steering` with `answer`. */
-function running(answer: () => Promise<unknown>, delivery: Delivery = { isHeld: false, isInjected: true }) {
+function running(answer: () => Promise<unknown>, delivery: GuidanceDelivery = { isHeld: false, isInjected: true }) {
   const tool = Promise.withResolvers<void>();
   const requests = new AbortController();
   const kept: string[] = [];
@@ -24,7 +24,7 @@ function running(answer: () => Promise<unknown>, delivery: Delivery = { isHeld: 
   return { turn, kept, prompts, steering, endTool: tool.resolve };
 }
 
-const HELD: Delivery = { isHeld: true, isInjected: false };
+const HELD: GuidanceDelivery = { isHeld: true, isInjected: false };
 const never = () => new Promise<never>(() => undefined);
 
 test.each([

@@ -14,7 +14,7 @@ type SteeredTurn = Pick<AcpTurn, "isCancelled" | "isGuided" | "withdrawn" | "gui
 type Prompts = Pick<AgentPrompts, "isPrompted" | "steer" | "cancel">;
 
 /** Way in which guidance reaches an agent. */
-export interface Delivery {
+export interface GuidanceDelivery {
   /** Whether it first waits for the running tool calls, for at most `guidanceHold`. */
   readonly isHeld: boolean;
   /** Whether it is sent by `_session/steering`. Otherwise the prompt is cancelled, and the guidance becomes the next one. */
@@ -50,7 +50,7 @@ export class Steering {
     return this.#accepted === turn;
   }
 
-  steer(turn: SteeredTurn, content: string, { isHeld, isInjected }: Delivery): void {
+  steer(turn: SteeredTurn, content: string, { isHeld, isInjected }: GuidanceDelivery): void {
     if (!isHeld && !isInjected) {
       this.#interrupt(turn, content);
       return;

@@ -50,7 +50,7 @@ export class SubagentSessions {
     const { sessionUpdate } = update;
     if (sessionUpdate === "subagent_update") return this.#change(sender, update);
     if (sender === undefined || sessionUpdate === "notice") return [update];
-    if (sessionUpdate === "usage_update" && this.#countsTokens()) return requestOf(sender, update);
+    if (sessionUpdate === "usage_update" && this.#countsTokens()) return requestUpdates(sender, update);
     if (!SHOWN.has(sessionUpdate)) return [];
     // A command may report its end after the task.
     const started = sender.isWorking || sessionUpdate === "tool_call_update" ? [] : [startTask(sender)];
@@ -69,12 +69,12 @@ export class SubagentSessions {
     const description = textField(fieldsAt(state, "error"), "message");
     return description === undefined
       ? []
-      : [{ sessionUpdate: "notice", severity: "error", title: `${nameOf(subagent)} failed.`, description }];
+      : [{ sessionUpdate: "notice", severity: "error", title: `${subagentName(subagent)} failed.`, description }];
   }
 }
 
 /** Converts a new size of a sub-agent's context to a request, which reads the previous context from the cache. */
-function requestOf(subagent: Subagent, { used }: Fields): Fields[] {
+function requestUpdates(subagent: Subagent, { used }: Fields): Fields[] {
   const [before, tokens] = [subagent.tokens, count(used)];
   if (tokens === undefined || tokens === before) return [];
   subagent.tokens = tokens;
@@ -84,10 +84,17 @@ function requestOf(subagent: Subagent, { used }: Fields): Fields[] {
 function startTask(subagent: Subagent): Fields {
   const toolCallId = `subagent-${randomUUID()}`;
   Object.assign(subagent, { toolCallId, isWorking: true });
-  const call = { sessionUpdate: "tool_call", toolCallId, name: "subagent", title: nameOf(subagent), kind: "think", status: "completed" };
+  const call = {
+    sessionUpdate: "tool_call",
+    toolCallId,
+    name: "subagent",
+    title: subagentName(subagent),
+    kind: "think",
+    status: "completed",
+  };
   return withParent(call, subagent.parent?.toolCallId);
 }
 
-function nameOf({ title }: Subagent): string {
+function subagentName({ title }: Subagent): string {
   return title === undefined ? "Sub-agent" : `Sub-agent ${title}`;
 }

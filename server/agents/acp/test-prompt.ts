@@ -2,10 +2,10 @@ import { randomUUID } from "node:crypto";
 import { untilAborted } from "../../../packages/async/timeout.ts";
 import { AgentError, type AgentInstance, type TurnOutput } from "../runtime/agent-runtime.ts";
 
-const PROMPT = "Answer with OK. Use no tools.";
+const TEST_PROMPT = "Answer with OK. Use no tools.";
 
 /** Discards the output, and rejects all requests. */
-const UNATTENDED: TurnOutput = {
+const UNATTENDED_OUTPUT: TurnOutput = {
   turnId: randomUUID(),
   text: () => undefined,
   thought: () => undefined,
@@ -22,7 +22,7 @@ const UNATTENDED: TurnOutput = {
  * @throws AgentError unless it completes
  */
 export async function sendTestPrompt(instance: AgentInstance, signal: AbortSignal): Promise<void> {
-  const turn = instance.prompt({ text: PROMPT, attachments: [] }, UNATTENDED);
+  const turn = instance.prompt({ text: TEST_PROMPT, attachments: [] }, UNATTENDED_OUTPUT);
   const exit = instance.exited.then((failure) => (failure === null ? null : ({ kind: "failed", ...failure } as const)));
   const outcome = await untilAborted(Promise.race([turn, exit]), signal);
   if (outcome?.kind === "failed") throw new AgentError({ code: outcome.code, message: outcome.message }, { isSafe: true });

@@ -5,10 +5,10 @@ import type { ToolContent, ToolKind, ToolLocation } from "../../../generated/gat
 import { truncate } from "../../core/security/error-message.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 import type { AgentEvent, AgentPermission, TurnOutput } from "../runtime/agent-runtime.ts";
-import { textOfContent, toolContent } from "./content-blocks.ts";
+import { toolContent, toolContentText } from "./content-blocks.ts";
 import { InterruptedWork } from "./interrupted-work.ts";
-import { type Fields, fieldsAt, objectsOf, textField } from "./json-fields.ts";
-import { exitOf, failureOfExit, type ReportedExit, type TerminalReport, terminalReportOf } from "./reported-terminal.ts";
+import { type Fields, fieldsAt, objectsIn, textField } from "./json-fields.ts";
+import { failureOfExit, type ReportedExit, reportedExit, type TerminalReport, terminalReportOf } from "./reported-terminal.ts";
 import type { PossibleOwner, TerminalOwners } from "./terminal-owners.ts";
 import { relativeLocation } from "./workspace-location.ts";
 
@@ -125,7 +125,7 @@ export class ToolCalls {
    * @param isAsked whether it belongs to a permission request, whose event contains the result of `describe`
    */
   update(fields: Fields, isAsked = false): void {
-    const toolCallId = idOf(fields);
+    const toolCallId = toolCallIdField(fields);
     if (toolCallId === undefined || this.#ended.has(toolCallId)) return;
     const call = this.#open.get(toolCallId) ?? this.#start(toolCallId, fields);
     if (call === undefined) return;
@@ -143,8 +143,8 @@ export class ToolCalls {
       this.#emit({ type: "terminal.stream", terminalId: terminal.terminalId, toolCallId, stream: "stdout", data });
     }
     if (ends) {
-      if (terminal !== undefined) terminal.exit ??= exitOf(call.known.output);
-      this.#end(call, status === "failed" ? failureOf(call.known, terminal?.exit) : null);
+      if (terminal !== undefined) terminal.exit ??= reportedExit(call.known.output);
+      this.#end(call, status === "failed" ? failureMessage(call.known, terminal?.exit) : null);
       return;
     }
     if (isAsked) {
@@ -156,7 +156,7 @@ export class ToolCalls {
 
   /** Whether the agent has ended a tool call. Further reports of it contain nothing new. */
   hasEnded(fields: Fields): boolean {
-    const toolCallId = idOf(fields) ?? "";
+    const toolCallId = toolCallIdField(fields) ?? "";
     return this.#ended.has(toolCallId) && !this.#unfinished.has(toolCallId);
   }
 
@@ -174,7 +174,7 @@ export class ToolCalls {
 
   /** Returns the details of an open tool call for a permission request, or undefined if there is no such call. */
   describe(fields: Fields): Omit<AgentPermission, "options"> | undefined {
-    const call = this.#open.get(idOf(fields) ?? "");
+    const call = this.#open.get(toolCallIdField(fields) ?? "");
     if (call === undefined) return undefined;
     const { toolCallId, toolName } = call;
     const { title = toolName, kind, input, locations = [], content = [] } = call.known;
@@ -209,17 +209,17 @@ export class ToolCalls {
     this.#end(call, failure);
     const { toolCallId, toolName, parent, known } = call;
     if (this.#unfinished.size < MAX_OPEN_CALLS)
-      this.#unfinished.set(toolCallId, { toolName, ...parent, ...labelOf(known.title, known.kind) });
+      this.#unfinished.set(toolCallId, { toolName, ...parent, ...toolLabel(known.title, known.kind) });
   }
 
   #start(toolCallId: string, fields: Fields): OpenCall | undefined {
     if (this.#open.size >= MAX_OPEN_CALLS) return undefined;
     const earlier = this.#unfinished.get(toolCallId);
     this.#unfinished.delete(toolCallId);
-    const kind = kindOf(fields["kind"]) ?? earlier?.kind;
-    const label = labelOf(titleOf(fields) ?? earlier?.title, kind);
+    const kind = toolKind(fields["kind"]) ?? earlier?.kind;
+    const label = toolLabel(titleField(fields) ?? earlier?.title, kind);
     const toolName = truncate(textField(fields, "name") ?? earlier?.toolName ?? kind ?? "other", NAME_LENGTH);
-    const parentToolCallId = parentOf(fields) ?? earlier?.parentToolCallId;
+    const parentToolCallId = parentCallId(fields) ?? earlier?.parentToolCallId;
     const parent = parentToolCallId === undefined ? {} : { parentToolCallId };
     const known: Reported = { ...label, status: "pending" };
     // Agents often report empty values until they know the actual ones. These need no event.
@@ -238,11 +238,11 @@ export class ToolCalls {
     if (progress !== undefined) known.output = withProgress(known.output, progress);
     if (rawOutput !== undefined && rawOutput !== null) known.output = rawOutput;
     if (Array.isArray(content)) known.content = toolContent(this.#root, content);
-    if (Array.isArray(locations)) known.locations = objectsOf(locations).flatMap((place) => this.#location(place));
+    if (Array.isArray(locations)) known.locations = objectsIn(locations).flatMap((place) => this.#location(place));
     if (status === "pending" || status === "in_progress") known.status = status;
-    const title = titleOf(fields);
+    const title = titleField(fields);
     if (title !== undefined) known.title = title;
-    const kind = kindOf(fields["kind"]);
+    const kind = toolKind(fields["kind"]);
     if (kind !== undefined) known.kind = kind;
   }
 
@@ -283,7 +283,7 @@ export class ToolCalls {
       this.#emit({ type: "terminal.complete", terminalId: terminal.terminalId, toolCallId, ...terminal.exit });
     this.#open.delete(toolCallId);
     this.#ended.add(toolCallId);
-    const said = textOfContent(content);
+    const said = toolContentText(content);
     this.work.record(known.title ?? call.toolName, failure ?? said);
     if (failure !== null) {
       this.#emit({ type: "tool_error", toolCallId, message: failure });
@@ -320,32 +320,32 @@ function withProgress(output: unknown, message: string): string {
 }
 
 /** Returns the tool call that started the sub-agent from which an update comes; undefined if it comes from the agent itself. */
-export function parentOf(update: Fields): string | undefined {
-  return idOf(fieldsAt(update, "_meta", "claudeCode"), "parentToolUseId");
+export function parentCallId(update: Fields): string | undefined {
+  return toolCallIdField(fieldsAt(update, "_meta", "claudeCode"), "parentToolUseId");
 }
 
-/** Marks an update as that of a sub-agent, in the form that `parentOf` reads. */
+/** Marks an update as that of a sub-agent, in the form that `parentCallId` reads. */
 export function withParent(update: Fields, parentToolUseId: string | undefined): Fields {
   return { ...update, _meta: { ...fieldsAt(update, "_meta"), claudeCode: { parentToolUseId } } };
 }
 
 /** Returns the ID of a tool call. Replaces an ID that is too long for the spec by its hash. */
-function idOf(fields: Fields, name = "toolCallId"): string | undefined {
+function toolCallIdField(fields: Fields, name = "toolCallId"): string | undefined {
   const given = textField(fields, name);
   if (given === undefined || given.length <= ID_LENGTH) return given;
   return createHash("sha256").update(given).digest("hex");
 }
 
-function titleOf(fields: Fields): string | undefined {
+function titleField(fields: Fields): string | undefined {
   const title = textField(fields, "title");
   return title === undefined ? undefined : truncate(title, TITLE_LENGTH);
 }
 
-function labelOf(title: string | undefined, kind: ToolKind | undefined): Omit<ToolLabel, "toolName"> {
+function toolLabel(title: string | undefined, kind: ToolKind | undefined): Omit<ToolLabel, "toolName"> {
   return { ...(title === undefined ? {} : { title }), ...(kind === undefined ? {} : { kind }) };
 }
 
-function kindOf(kind: unknown): ToolKind | undefined {
+function toolKind(kind: unknown): ToolKind | undefined {
   return typeof kind === "string" && Object.hasOwn(KINDS, kind) ? (kind as ToolKind) : undefined;
 }
 
@@ -357,12 +357,12 @@ function isKnown(input: unknown): boolean {
 
 /** Whether the content consists only of the error message. */
 function isSaidBy(failure: string, content: readonly ToolContent[]): boolean {
-  return content.every((item) => item.type === "text" && item.media === undefined) && textOfContent(content) === failure;
+  return content.every((item) => item.type === "text" && item.media === undefined) && toolContentText(content) === failure;
 }
 
 /** Returns the reason for a failed tool call, as far as the agent has reported one. */
-function failureOf({ content = [], output }: Reported, exit: ReportedExit = {}): string {
-  const said = textOfContent(content);
+function failureMessage({ content = [], output }: Reported, exit: ReportedExit = {}): string {
+  const said = toolContentText(content);
   if (said !== "") return said;
   if (typeof output === "string" && output !== "") return output;
   if (isRecord(output)) {

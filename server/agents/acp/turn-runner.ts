@@ -3,8 +3,8 @@ import { isRecord } from "../../core/util/is-record.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
 import type { TurnCommands } from "../terminals/turn-commands.ts";
 import type { AcpTurn } from "./acp-turn.ts";
-import { type AgentPrompts, CANCELLED, outcomeOf } from "./agent-prompts.ts";
-import { type Delivery, Steering } from "./steering.ts";
+import { type AgentPrompts, CANCELLED_RESPONSE, promptOutcome } from "./agent-prompts.ts";
+import { type GuidanceDelivery, Steering } from "./steering.ts";
 
 /**
  * Runs the turns of an agent: sends a prompt, sends another one each time guidance interrupts it, and waits until the agent
@@ -56,7 +56,7 @@ export class TurnRunner {
   }
 
   /** See `AgentInstance.steer`. */
-  steer(content: string, delivery: Delivery): boolean {
+  steer(content: string, delivery: GuidanceDelivery): boolean {
     if (this.#steerable === null) return false;
     this.#steering.steer(this.#steerable, content, delivery);
     return true;
@@ -99,10 +99,10 @@ export class TurnRunner {
   async #prompt(turn: AcpTurn, blocks: ContentBlock[]): Promise<TurnOutcome> {
     const response = await this.#prompts.prompt(turn, blocks).finally(() => this.#steering.promptEnded());
     this.#wasInterrupted = isRecord(response) && response["stopReason"] === "cancelled";
-    if (response !== CANCELLED) this.#onAnswer();
+    if (response !== CANCELLED_RESPONSE) this.#onAnswer();
     if (isRecord(response)) turn.mapper.promptUsage(response);
     if (turn.isCancelled || turn.isGuided) return { kind: "cancelled" };
-    return this.#prompts.failure ?? outcomeOf(response);
+    return this.#prompts.failure ?? promptOutcome(response);
   }
 
   async #waitForSilence(turn: AcpTurn, isAnswered: boolean): Promise<void> {

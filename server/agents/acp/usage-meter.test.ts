@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { fromScaled } from "../../core/util/decimal.ts";
-import { decimalOf, UsageMeter } from "./usage-meter.ts";
+import { decimalAmount, UsageMeter } from "./usage-meter.ts";
 
 const usd = (amount: number) => ({ amount, currency: "USD" });
 
@@ -106,18 +106,18 @@ test.each([
   [Number.POSITIVE_INFINITY, undefined],
   ["1", undefined],
 ])("the amount %d is %s", (amount, decimal) => {
-  expect(decimalOf(amount)).toBe(decimal);
+  expect(decimalAmount(amount)).toBe(decimal);
 });
 
 test("a sum of whole millionths comes out exactly, and always as the spec writes decimals", () => {
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 10 ** 12 }), (millionths) => {
-      expect(decimalOf(millionths / 1e6)).toBe(fromScaled(BigInt(millionths), 6));
+      expect(decimalAmount(millionths / 1e6)).toBe(fromScaled(BigInt(millionths), 6));
     }),
   );
   fc.assert(
     fc.property(fc.double({ min: 0, max: 1e11, noNaN: true }), (amount) => {
-      expect(decimalOf(amount)).toMatch(/^\d{1,18}(\.\d{1,18})?$/);
+      expect(decimalAmount(amount)).toMatch(/^\d{1,18}(\.\d{1,18})?$/);
     }),
   );
 });

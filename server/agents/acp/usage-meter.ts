@@ -50,7 +50,7 @@ export class UsageMeter {
 
   /** Handles a replayed update, whose cost was already reported by the former process. */
   replay(update: unknown): void {
-    const total = isRecord(update) && update["sessionUpdate"] === "usage_update" ? costOf(update["cost"]) : undefined;
+    const total = isRecord(update) && update["sessionUpdate"] === "usage_update" ? reportedCost(update["cost"]) : undefined;
     if (total !== undefined) this.cost.replay(total);
   }
 
@@ -69,7 +69,7 @@ export class UsageMeter {
       this.#isNextRequest = false;
       this.#contextTokens = context;
     }
-    const total = costOf(cost);
+    const total = reportedCost(cost);
     if (total !== undefined) this.cost.report(total);
     return this.#event();
   }
@@ -116,17 +116,17 @@ export class UsageMeter {
 }
 
 /** Converts a number to decimal text with up to 12 places. Returns undefined if it is not a valid amount. */
-export function decimalOf(amount: unknown): string | undefined {
+export function decimalAmount(amount: unknown): string | undefined {
   if (typeof amount !== "number" || !(amount >= 0) || amount >= MAX_AMOUNT) return undefined;
   // A double has 15 reliable digits. Further ones are artefacts of the binary representation.
   const digits = amount.toPrecision(15);
   return fromScaled(toScaled(digits.includes("e") ? amount.toFixed(18) : digits, COST_PLACES), COST_PLACES);
 }
 
-function costOf(cost: unknown): Cost | undefined {
+function reportedCost(cost: unknown): Cost | undefined {
   if (!isRecord(cost)) return undefined;
   const { currency } = cost;
-  const amount = decimalOf(cost["amount"]);
+  const amount = decimalAmount(cost["amount"]);
   if (amount === undefined || typeof currency !== "string" || currency === "" || currency.length > CURRENCY_LENGTH) return undefined;
   return { amount, currency };
 }

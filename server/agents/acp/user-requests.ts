@@ -51,7 +51,7 @@ export async function requestPermission(
   const answer = await turn.askUser(withdrawn, (signal) =>
     turn.output.requestPermission({ title: "The agent asks for permission.", ...asked, options: offered }, signal),
   );
-  const chosen = answer === null ? -1 : choiceOf(offered, answer);
+  const chosen = answer === null ? -1 : selectedIndex(offered, answer);
   const option = options[chosen];
   return option === undefined ? CANCELLED : { outcome: { outcome: "selected", optionId: option.optionId } };
 }
@@ -76,7 +76,7 @@ export async function elicit(
   const question = truncate(request.message, QUESTION_LENGTH);
   const answer = await turn.askUser(withdrawn, (signal) => turn.output.ask({ question, fields }, signal));
   if (answer === null) return { action: "cancel" };
-  return answer.dismissed ? { action: "decline" } : { action: "accept", content: contentOf(answer.answers ?? {}) };
+  return answer.dismissed ? { action: "decline" } : { action: "accept", content: elicitationContent(answer.answers ?? {}) };
 }
 
 /**
@@ -89,14 +89,14 @@ function offer({ optionId, name, kind }: PermissionOption, index: number): Permi
 }
 
 /** Returns the index of the selected option, or -1. Dismissing the request rejects it once, not always. */
-function choiceOf(offered: readonly PermissionOption[], { dismissed, optionId }: RequestAnswer): number {
+function selectedIndex(offered: readonly PermissionOption[], { dismissed, optionId }: RequestAnswer): number {
   return offered.findIndex((option) => (dismissed ? option.kind === "reject_once" : option.optionId === optionId));
 }
 
 type ElicitationValue = string | number | boolean | string[];
 
 /** Returns the answers whose types the protocol supports. */
-function contentOf(answers: Readonly<Record<string, unknown>>): Record<string, ElicitationValue> {
+function elicitationContent(answers: Readonly<Record<string, unknown>>): Record<string, ElicitationValue> {
   return Object.fromEntries(Object.entries(answers).filter((entry): entry is [string, ElicitationValue] => isElicitationValue(entry[1])));
 }
 

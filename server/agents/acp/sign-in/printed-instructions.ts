@@ -28,7 +28,7 @@ export class PrintedInstructions {
     if (line === "" || UNRELATED.test(line)) return;
     const url = LINK.exec(line)?.[0];
     // Links in error messages do not replace that of the sign-in. A new attempt has the same address with other parameters.
-    const isSignInLink = url !== undefined && (this.#url === undefined || addressOf(url) === addressOf(this.#url));
+    const isSignInLink = url !== undefined && (this.#url === undefined || withoutQuery(url) === withoutQuery(this.#url));
     if (isSignInLink) this.#url = url;
     const text = isSignInLink ? line.replace(url, "").trim() : line;
     if (text === "" || INTRODUCTION.test(text)) return;
@@ -41,6 +41,6 @@ export class PrintedInstructions {
   }
 }
 
-function addressOf(url: string): string {
+function withoutQuery(url: string): string {
   return url.replace(/[?#].*/, "");
 }

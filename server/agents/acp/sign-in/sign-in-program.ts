@@ -7,11 +7,11 @@ import { minimalEnvironment } from "../../process/process-environment.ts";
 import type { ExitStatus, RunningProcess } from "../../process/process-group.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
 import type { SignInContext } from "../../runtime/sign-in-context.ts";
-import { describeExit, explain } from "../agent-failure.ts";
+import { describeExit, programFailureMessage } from "../agent-failure.ts";
 import { ConfiguredSecrets } from "../configured-secrets.ts";
 import { LastOutput } from "../last-output.ts";
-import { LINE_UNITS } from "../read-stderr.ts";
-import { classify } from "../rpc-message.ts";
+import { MAX_STDERR_LINE_UNITS } from "../read-stderr.ts";
+import { classifyLine } from "../rpc-message.ts";
 import { startProgram } from "../start-program.ts";
 import { PrintedInstructions } from "./printed-instructions.ts";
 
@@ -81,7 +81,7 @@ export class SignInProgram {
   /** Creates the error for a failed sign-in. @param what a sentence that follows the program's name, or the exit status */
   failure(what: string | ExitStatus): AgentError {
     const problem = typeof what === "string" ? this.#clean(what) : `${describeExit(what)}.`;
-    return new AgentError({ code: "AGENT_UNAVAILABLE", message: explain(this.#entry.command, problem, this.#lastOutput) });
+    return new AgentError({ code: "AGENT_UNAVAILABLE", message: programFailureMessage(this.#entry.command, problem, this.#lastOutput) });
   }
 
   async end(): Promise<void> {
@@ -100,7 +100,7 @@ export class SignInProgram {
         open = (lines.pop() ?? "").slice(0, MAX_LINE_UNITS);
         for (const line of lines) this.#take(line);
         if (!this.#showsText) continue;
-        this.#instructions.openLine(open.slice(-LINE_UNITS));
+        this.#instructions.openLine(open.slice(-MAX_STDERR_LINE_UNITS));
         const { progress } = this.#instructions;
         if (progress !== null) this.#context.report({ ...progress, message: this.#clean(progress.message ?? "") });
       }
@@ -113,12 +113,12 @@ export class SignInProgram {
   #take(line: string): void {
     // A message may follow a prompt or a control sequence in the same line.
     const start = line.indexOf("{");
-    const message = start < 0 ? null : classify(line.slice(start).trim());
+    const message = start < 0 ? null : classifyLine(line.slice(start).trim());
     if (message !== null && message.kind !== "invalid") {
       this.#incoming?.enqueue(message.raw);
       return;
     }
-    const text = line.slice(0, LINE_UNITS);
+    const text = line.slice(0, MAX_STDERR_LINE_UNITS);
     // The parameters of a link belong to this attempt only, and explain no failure.
     this.#lastOutput.push(text.replace(/(https?:\/\/[^\s?]*)\?\S*/g, "$1"), performance.now());
     if (this.#showsText) this.#instructions.line(text);

@@ -10,7 +10,7 @@ import { AgentError } from "../../runtime/agent-runtime.ts";
 import type { SignInContext } from "../../runtime/sign-in-context.ts";
 import { agentErrorOf } from "../agent-failure.ts";
 import { initialize } from "../handshake.ts";
-import { objectsOf, textField } from "../json-fields.ts";
+import { objectsIn, textField } from "../json-fields.ts";
 import { SignInProgram } from "./sign-in-program.ts";
 
 const CAPABILITIES: ClientCapabilities = { auth: { terminal: true }, elicitation: { url: {} } };
@@ -70,7 +70,7 @@ async function authenticate(entry: AcpAgent, program: SignInProgram, context: Si
   try {
     const initialized = await initialize(agent, CAPABILITIES);
     const name = isRecord(initialized.agentInfo) ? textField(initialized.agentInfo, "name") : undefined;
-    const method = choose(methodsOf(initialized, knownAgentOf(entry) ?? knownAgentNamed(name ?? "")), context);
+    const method = choose(signInMethods(initialized, knownAgentOf(entry) ?? knownAgentNamed(name ?? "")), context);
     if (method.terminal !== null) return method;
     program.showsText = true;
     await agent.request(methods.agent.authenticate, { methodId: method.methodId });
@@ -80,8 +80,8 @@ async function authenticate(entry: AcpAgent, program: SignInProgram, context: Si
   }
 }
 
-function methodsOf({ authMethods }: InitializeResponse, known: KnownAgent | undefined): Method[] {
-  return objectsOf(authMethods).flatMap((method) => {
+function signInMethods({ authMethods }: InitializeResponse, known: KnownAgent | undefined): Method[] {
+  return objectsIn(authMethods).flatMap((method) => {
     const methodId = textField(method, "id");
     if (methodId === undefined || known?.signIn?.methods.includes(methodId) === false) return [];
     const { type, args, env } = method;

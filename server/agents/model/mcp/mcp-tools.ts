@@ -1,7 +1,7 @@
 import type { McpServer } from "@agentclientprotocol/sdk";
 import type { CallToolResult, Tool as McpTool } from "@modelcontextprotocol/client";
 import { isRecord } from "../../../core/util/is-record.ts";
-import { textOfContent, toolContent } from "../../acp/content-blocks.ts";
+import { toolContent, toolContentText } from "../../acp/content-blocks.ts";
 import { keepLargeMedia } from "../../acp/media.ts";
 import { McpConnection, type McpServerPlace } from "../../mcp/mcp-connection.ts";
 import { type McpFailure, mcpFailureOf } from "../../mcp/mcp-failure.ts";
@@ -105,7 +105,7 @@ export class McpTools implements ToolSource {
     const items = blocks.map((content) => ({ type: "content", content }));
     await keepLargeMedia({ content: items }, keepFile);
     const content = toolContent(root, items);
-    const complete = textOfContent(content) || (structuredContent === undefined ? "" : JSON.stringify(structuredContent));
+    const complete = toolContentText(content) || (structuredContent === undefined ? "" : JSON.stringify(structuredContent));
     const text = startOf(complete, resultUnits);
     const images = blocks.flatMap((block): ToolImage[] => (block.type === "image" ? [{ mimeType: block.mimeType, data: block.data }] : []));
     return {

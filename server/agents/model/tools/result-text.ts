@@ -1,5 +1,5 @@
 import type { ExtractedText } from "../../../files/documents/extracted-text.ts";
-import { linesOf } from "../../acp/file-requests.ts";
+import { lineRange } from "../../acp/file-requests.ts";
 
 /** Lines of a file, as shown to a model. */
 export interface Excerpt {
@@ -15,7 +15,7 @@ export interface Excerpt {
  * @param units maximum length
  */
 export function excerptOf(text: string, first: number, limit: number, units: number): Excerpt {
-  const rest = linesOf(text, first, limit);
+  const rest = lineRange(text, first, limit);
   const total = countLines(text);
   if (first > Math.max(total, 1)) return { text: "", note: `The file has only ${total} lines.` };
   if (rest.length <= units) {
