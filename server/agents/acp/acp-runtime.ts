@@ -1,29 +1,49 @@
+import { randomUUID } from "node:crypto";
 import { realpath } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
-import { waitAtMost } from "../../../packages/async/timeout.ts";
+import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import { knownAgentNamed, knownAgentOf } from "../known-agents.ts";
 import type { McpFailure } from "../mcp/mcp-failure.ts";
 import { probeServers } from "../mcp/probe-servers.ts";
 import { serversOf } from "../mcp/session-servers.ts";
 import { modelKeyNames } from "../personal-credential-names.ts";
 import { type Environment, minimalEnvironment } from "../process/process-environment.ts";
-import type { AgentContext, AgentCopies, AgentInstance, AgentRuntime } from "../runtime/agent-runtime.ts";
+import {
+  type AgentContext,
+  type AgentCopies,
+  AgentError,
+  type AgentInstance,
+  type AgentRuntime,
+  type TurnOutput,
+} from "../runtime/agent-runtime.ts";
 import type { SignInContext } from "../runtime/sign-in-context.ts";
 import { createSandbox } from "../sandbox/create-sandbox.ts";
 import { serverFetch } from "../sandbox/network/server-fetch.ts";
 import { checkHooks } from "../user-setup/check-hooks.ts";
 import { AcpInstance } from "./acp-instance.ts";
 import { copiesOf, readStoredSession } from "./agent-memory.ts";
-import { runDeleteCommand } from "./delete-command.ts";
-import { removeProjectFiles } from "./project-folders.ts";
+import { startProgram } from "./run-program.ts";
+import { removeProjectFiles, runDeleteCommand } from "./session-deletion.ts";
 import { signIn } from "./sign-in/sign-in.ts";
-import { startProgram } from "./start-program.ts";
-import { sendTestPrompt } from "./test-prompt.ts";
 
 /** Maximum time for which a test waits until the agent's session is deleted, in ms. */
 const CHECK_END_MS = 2_000;
+
+const TEST_PROMPT = "Answer with OK. Use no tools.";
+
+/** Discards the output, and rejects all requests. */
+const UNATTENDED_OUTPUT: TurnOutput = {
+  turnId: randomUUID(),
+  text: () => undefined,
+  thought: () => undefined,
+  emit: () => undefined,
+  ask: async () => ({ dismissed: true }),
+  requestPermission: async () => ({ dismissed: true }),
+  wroteFile: async () => undefined,
+  ready: async () => undefined,
+};
 
 /** Runs agents that speak version 1 of the Agent Client Protocol over standard input and output. */
 export class AcpRuntime implements AgentRuntime {
@@ -140,4 +160,17 @@ export class AcpRuntime implements AgentRuntime {
 async function hasSession({ memory }: AgentContext): Promise<boolean> {
   const stored = await readStoredSession(memory);
   return stored !== null && stored.attempts === undefined;
+}
+
+/**
+ * Runs a short turn.
+ *
+ * @throws AgentError unless it completes
+ */
+async function sendTestPrompt(instance: AgentInstance, signal: AbortSignal): Promise<void> {
+  const turn = instance.prompt({ text: TEST_PROMPT, attachments: [] }, UNATTENDED_OUTPUT);
+  const exit = instance.exited.then((failure) => (failure === null ? null : ({ kind: "failed", ...failure } as const)));
+  const outcome = await untilAborted(Promise.race([turn, exit]), signal);
+  if (outcome?.kind === "failed") throw new AgentError({ code: outcome.code, message: outcome.message }, { isSafe: true });
+  if (outcome?.kind !== "complete") throw new AgentError({ code: "AGENT_FAILED", message: "The agent did not answer a prompt." });
 }

@@ -1,7 +1,7 @@
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";
 import { AgentLog } from "./agent-log.ts";
-import { readStderr } from "./read-stderr.ts";
+import { readStderr } from "./run-program.ts";
 
 /** Creates a log that collects its entries. */
 function kept(): { notes: AgentLog; texts: unknown[] } {

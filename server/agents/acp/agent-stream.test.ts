@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { AgentLog } from "./agent-log.ts";
 import { AgentStream, type SentRequest } from "./agent-stream.ts";
-import { isSlowRequest } from "./slow-requests.ts";
+import { isSlowRequest } from "./client-connection.ts";
 
 const MIB = 1024 * 1024;
 

@@ -2,10 +2,8 @@ import { type ClientContext, RequestError } from "@agentclientprotocol/sdk";
 import { expect, test } from "vitest";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
 import { knownAgentNamed } from "../known-agents.ts";
-import { readAccountReport } from "./account-report.ts";
-import { Authentication } from "./authentication.ts";
-import { keyRemedy } from "./key-remedy.ts";
-import { PromptFailure } from "./prompt-failure.ts";
+import { PromptFailure } from "./agent-prompts.ts";
+import { Authentication, keyRemedy, readAccountReport } from "./authentication.ts";
 
 const ENTRY: AcpAgent = { runtime: "acp", command: "agent", credentials: ["MY_KEY"] };
 

@@ -1,16 +1,22 @@
 import { type ClientContext, methods, RequestError } from "@agentclientprotocol/sdk";
-import type { AcpAgent } from "../../../generated/gateway/types.ts";
-import { safeMessage } from "../../core/security/error-message.ts";
+import type { AcpAgent, AgentAccount } from "../../../generated/gateway/types.ts";
+import { safeMessage, truncate } from "../../core/security/error-message.ts";
+import { isRecord } from "../../core/util/is-record.ts";
 import { announcesSignIn } from "../known-agents.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { blamesKey } from "../runtime/blames-key.ts";
-import { readAccountReport } from "./account-report.ts";
 import { agentErrorOf, asksForAuthentication } from "./agent-failure.ts";
 import type { AgentSetup } from "./agent-setup.ts";
-import { keyRemedy } from "./key-remedy.ts";
+import { type Fields, objectsIn, textField } from "./json-fields.ts";
 
 /** Some agents use the HTTP status of their provider as the code of an error. */
 const UNAUTHORIZED = 401;
+
+/** Maximum length of each text, in code points. */
+const MAX_ACCOUNT_TEXT_LENGTH = 200;
+
+/** Names of variables that hold a key. */
+const KEY_VARIABLE_NAME = /KEY|TOKEN/i;
 
 /** Failure because the agent's key is missing or rejected. */
 export class KeyError extends AgentError {}
@@ -127,4 +133,73 @@ export class Authentication {
     const { entry, setup } = this.#options;
     return this.#offered.find((id) => id === entry.authMethod && setup.known?.signIn?.methods.includes(id) !== true);
   }
+}
+
+/** An agent's report of its sign-in state. */
+interface AccountReport {
+  /** Undefined if the agent needs no sign-in, or does not know its state. */
+  readonly account: AgentAccount | undefined;
+  /** Whether the agent uses a provider of its own configuration, which `authenticate` does not affect. Absent if the report does not say. */
+  readonly isExternal?: boolean;
+}
+
+/** Reads the protocol's notification of the sign-in state, or the extension that preceded it. Returns null for others. Pure. */
+export function readAccountReport({ method, params }: { method: string; params: unknown }): AccountReport | null {
+  if (!isRecord(params)) return null;
+  if (method === "auth/status_update") {
+    if (params["state"] !== "authenticated") return { account: params["state"] === "unauthenticated" ? { signedIn: false } : undefined };
+    const accounts = objectsIn(params["accounts"]);
+    const active = accounts.find((account) => account["active"] === true) ?? accounts[0] ?? {};
+    return { account: signedInAccount(active, active) };
+  }
+  const status = params["authStatus"];
+  if (method !== "_auth/status_update" || !isRecord(status)) return null;
+  const { kind, account } = status;
+  return {
+    account: kind === "none" ? { signedIn: false } : signedInAccount(status, isRecord(account) ? account : {}),
+    isExternal: kind === "gateway" || kind === "external",
+  };
+}
+
+function signedInAccount(status: Fields, owner: Fields): AgentAccount {
+  const texts = { method: textField(status, "label"), email: textField(owner, "email"), organization: textField(owner, "organization") };
+  const given = Object.entries(texts).flatMap(([name, text]) =>
+    text === undefined ? [] : [[name, truncate(text, MAX_ACCOUNT_TEXT_LENGTH)]],
+  );
+  return { signedIn: true, ...Object.fromEntries(given) };
+}
+
+/** Facts about an agent whose key is missing or rejected. */
+interface KeyProblem {
+  /** Whether the agent has reported that it has neither a key nor a sign-in. */
+  readonly isSignedOut: boolean;
+  /** False if the agent is known to have no sign-in that the gateway supports. */
+  readonly canSignIn: boolean;
+  /** Whether the session uses a key or sign-in of its creator. */
+  readonly isPersonal?: boolean | undefined;
+  /** Methods to suggest for `authMethod`. */
+  readonly offered: readonly string[];
+}
+
+/** Describes why an agent cannot use its provider, and what to do. */
+export function keyRemedy(entry: AcpAgent, { isSignedOut, canSignIn, isPersonal, offered }: KeyProblem, environment = process.env): string {
+  const named = (names: readonly string[] = []) => names.filter((name) => KEY_VARIABLE_NAME.test(name));
+  const unset = named(entry.passEnv).filter((name) => !environment[name]);
+  const sources = [
+    ...named(entry.credentials).map((name) => `the credential ${name}`),
+    ...named(entry.passEnv).flatMap((name) => (unset.includes(name) ? [] : [`the gateway's variable ${name}`])),
+    ...named(Object.keys(entry.env ?? {})).map((name) => `${name} in its catalogue entry`),
+  ];
+  const signIn = canSignIn ? "sign in with `diminuendo agents sign-in --personal`" : "sign in with the agent's own program";
+  const methods = offered.length === 0 ? "" : ` It may need authMethod in its catalogue entry. It offers: ${offered.join(", ")}.`;
+  if (isPersonal) {
+    return `The agent's key or sign-in is missing or rejected. Replace yours with \`diminuendo credentials set --personal\`, or ${signIn}.${methods}`;
+  }
+  if (sources.length > 0) {
+    const cause = isSignedOut || offered.length > 0 ? "The agent is not signed in." : "The agent's provider rejects its key.";
+    return `${cause} Check ${sources.join(" and ")}, or ${signIn}.${methods}`;
+  }
+  const cause = isSignedOut ? "The agent has no key and is not signed in." : "The agent's key or sign-in is missing or rejected.";
+  const pass = unset.length > 0 ? `Set the gateway's variable ${unset.join(" or ")}` : "Pass a key with credentials or passEnv";
+  return `${cause} ${pass}, or ${signIn}.${methods}`;
 }

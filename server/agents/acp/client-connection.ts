@@ -12,8 +12,8 @@ import type { TurnHost } from "../runtime/turn-host.ts";
 import { emptyIfMissing, readHostedFile, writeHostedFile, writeProjectFile } from "./file-requests.ts";
 import { handleRequest } from "./handle-request.ts";
 import type { SubagentSessions } from "./subagent-sessions.ts";
-import { type TerminalHandler, unknownTerminal } from "./terminal-handler.ts";
 import type { TerminalRequests } from "./terminal-requests.ts";
+import { type TerminalHandler, unknownTerminal } from "./terminal-requests.ts";
 import { elicit, type PermissionContext, requestPermission } from "./user-requests.ts";
 
 /** State of an agent that is needed to answer its requests. */
@@ -87,4 +87,24 @@ function terminalHandler({ turn, terminals }: RequestContext, { terminalId }: { 
   if (hostTerminalId(terminalId) === null) return terminals;
   if (turn === null) throw unknownTerminal(terminalId);
   return turn.hosted;
+}
+
+const { session, elicitation, fs, terminal } = methods.client;
+
+/** Requests that wait for a user or a command. */
+const SLOW_METHODS: ReadonlySet<string> = new Set([session.requestPermission, elicitation.create, terminal.waitForExit]);
+
+/** Requests that wait for the client if it provides files and terminals. */
+const SLOW_HOSTED_METHODS: ReadonlySet<string> = new Set([
+  fs.readTextFile,
+  fs.writeTextFile,
+  terminal.create,
+  terminal.output,
+  terminal.kill,
+  terminal.release,
+]);
+
+/** Whether a request of an agent waits for a user, a command or a client. Later messages are then handled before it is answered. */
+export function isSlowRequest(method: string, isHosted: boolean): boolean {
+  return SLOW_METHODS.has(method) || (isHosted && SLOW_HOSTED_METHODS.has(method));
 }

@@ -3,7 +3,9 @@ import {
   type ClientContext,
   type InitializeResponse,
   type LoadSessionRequest,
+  type McpServer,
   methods,
+  type NewSessionRequest,
   PROTOCOL_VERSION,
   type PromptCapabilities,
   RequestError,
@@ -11,15 +13,23 @@ import {
 import { isRecord } from "../../core/util/is-record.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { ownVersion } from "../../core/util/own-version.ts";
-import type { KnownAgent } from "../known-agents.ts";
+import type { ForkFacts, KnownAgent } from "../known-agents.ts";
+import { serversOf } from "../mcp/session-servers.ts";
 import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
 import { agentErrorOf } from "./agent-failure.ts";
-import { copiesOf, formerCostOf, readStoredSession, type StoredSession, storeSession } from "./agent-memory.ts";
+import {
+  copiesOf,
+  formerCostOf,
+  isForkable,
+  parseStoredSession,
+  readStoredSession,
+  type StoredSession,
+  storeSession,
+} from "./agent-memory.ts";
+import { FORK_METHOD } from "./agent-setup.ts";
 import type { Authentication } from "./authentication.ts";
 import { objectsIn, textField } from "./json-fields.ts";
-import { announcesSessionMethod, forkOriginal } from "./session-fork.ts";
 import { announcesSteering } from "./steering.ts";
-import { usableServers } from "./usable-servers.ts";
 
 /** Capabilities of the gateway as a client of agents. */
 export const CAPABILITIES: ClientCapabilities = {
@@ -171,4 +181,67 @@ export function authMethodIds({ authMethods }: InitializeResponse): string[] {
     const id = textField(method, "id");
     return id === undefined || method["type"] === "terminal" ? [] : [id];
   });
+}
+
+/**
+ * Returns the MCP servers to pass to an agent. All agents support servers that run as a program, but only some support HTTP or SSE. Omits
+ * other servers of an editor, which passes the same ones to every agent, and logs only their names, because the rest may be secret.
+ *
+ * @throws AgentError if the agent does not support a server that users have set
+ */
+function usableServers(
+  context: Pick<AgentContext, "provisions" | "mcpServers" | "warn">,
+  { agentCapabilities }: InitializeResponse,
+): McpServer[] {
+  const capabilities: unknown = isRecord(agentCapabilities) ? agentCapabilities["mcpCapabilities"] : undefined;
+  return serversOf(context).filter((server) => {
+    if (!("type" in server) || (isRecord(capabilities) && capabilities[server.type] === true)) return true;
+    if (!context.mcpServers.includes(server)) {
+      const message = `The agent does not support the transport ${server.type} of the MCP server ${server.name}. Change or remove the server.`;
+      throw new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
+    }
+    context.warn("omitted an MCP server that the agent does not support", { name: server.name, transport: server.type });
+    return false;
+  });
+}
+
+/** Whether an agent announces a method of its sessions. */
+export function announcesSessionMethod({ agentCapabilities }: InitializeResponse, method: "fork" | "delete"): boolean {
+  const announced: unknown = agentCapabilities?.sessionCapabilities;
+  return isRecord(announced) && isRecord(announced[method]);
+}
+
+/** A session that an agent has created by `session/fork`. */
+interface ForkedSession {
+  readonly stored: StoredSession;
+  /** False if the original has changed meanwhile. The fork may then contain later turns, and must not be used. */
+  readonly isExact: boolean;
+}
+
+/**
+ * Lets an agent fork its own session of the original, if that contains exactly the conversation of the fork. Returns null if it does not,
+ * or if the agent fails.
+ */
+async function forkOriginal(
+  agent: ClientContext,
+  authentication: Authentication,
+  opening: NewSessionRequest,
+  { memory, warn }: Pick<AgentContext, "memory" | "warn">,
+  { countsCostFromZero }: ForkFacts,
+): Promise<ForkedSession | null> {
+  try {
+    const original = parseStoredSession((await memory.ofOriginal?.()) ?? null);
+    if (!isForkable(original)) return null;
+    const { acpSessionId: sessionId, instructions } = original;
+    const cost = countsCostFromZero ? undefined : original.cost;
+    const forked: unknown = await authentication.run(() => agent.request(FORK_METHOD, { ...opening, sessionId }));
+    const acpSessionId = isRecord(forked) ? textField(forked, "sessionId") : undefined;
+    if (acpSessionId === undefined || acpSessionId === sessionId) throw new Error("The agent returned no new session.");
+    const isExact = typeof (await memory.ofOriginal?.().catch(() => null)) === "string";
+    if (!isExact) await agent.request(methods.agent.session.close, { sessionId: acpSessionId }).catch(() => undefined);
+    return { stored: { acpSessionId, ...omitUndefined({ instructions, cost }), movedTo: opening.cwd }, isExact };
+  } catch (error) {
+    warn("failed to fork the session of an agent, creating a new one", { reason: String(error) });
+    return null;
+  }
 }

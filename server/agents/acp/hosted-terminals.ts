@@ -6,7 +6,7 @@ import { nameHostTerminal } from "../runtime/host-terminal-id.ts";
 import type { HostExit, HostOutput, HostTerminals } from "../runtime/turn-host.ts";
 import { MAX_OUTPUT_BYTES, MAX_TERMINALS, TooManyTerminalsError } from "../terminals/terminals.ts";
 import { OutputDiff } from "./output-diff.ts";
-import { type TerminalHandler, unknownTerminal } from "./terminal-handler.ts";
+import { type TerminalHandler, unknownTerminal } from "./terminal-requests.ts";
 
 /** Maximum length of a client's terminal ID, in UTF-16 units. */
 const NAME_LENGTH = 256;

@@ -5,9 +5,10 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { InlineAttachment } from "../../../generated/gateway/types.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { knownAgentNamed } from "../known-agents.ts";
 import type { TurnInput } from "../runtime/agent-runtime.ts";
 import { RecordingOutput } from "../testing/recording-output.ts";
-import { promptContent } from "./prompt-content.ts";
+import { promptContent, rejectClearCommand, slashCommandOf } from "./prompt-content.ts";
 
 const base64 = (bytes: string | Buffer) => Buffer.from(bytes).toString("base64");
 const PNG: InlineAttachment = { name: "a.png", mimeType: "image/png", data: base64(Buffer.from([0x89, 0x50, 0])) };
@@ -120,4 +121,20 @@ test("an attachment whose content is missing fails the turn with its name", asyn
   await expect(content([attachment], {})).rejects.toMatchObject({
     failure: { code: "FILE_NOT_FOUND", message: expect.stringContaining("gone.pdf") },
   });
+});
+
+test.each([
+  ["/status", "status"],
+  [" /review the parser\nand its tests", "review"],
+  ["/etc/hosts is wrong", undefined],
+  ["Explain /status", undefined],
+])("the slash command of %j is %s", (text, command) => {
+  expect(slashCommandOf(text)).toBe(command);
+});
+
+test("a command that clears the conversation is rejected only for an agent that is known to lose it", () => {
+  const claude = knownAgentNamed("claude-agent-acp");
+  expect(() => rejectClearCommand("/clear", claude)).toThrow('does not support the command "clear"');
+  expect(() => rejectClearCommand("/clear-cache", claude)).not.toThrow();
+  expect(() => rejectClearCommand("/clear", undefined)).not.toThrow();
 });

@@ -2,9 +2,8 @@ import { isDeepStrictEqual } from "node:util";
 import { truncate } from "../../core/security/error-message.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 import type { KnownAgent } from "../known-agents.ts";
-import type { AgentContext, TurnOutput } from "../runtime/agent-runtime.ts";
-import { textField } from "./json-fields.ts";
-import { failureNoticeIn, type Notice, noticeIn, usageLimitNoticeIn } from "./reported-notices.ts";
+import type { AgentContext, AgentEvent, TurnOutput } from "../runtime/agent-runtime.ts";
+import { type Fields, fieldsAt, objectsIn, textField } from "./json-fields.ts";
 
 /** Maximum number of notices that wait for a turn. The oldest ones are discarded. */
 const MAX_WAITING_NOTICES = 20;
@@ -68,4 +67,51 @@ export class SessionReports {
     this.#usageLimit = usageLimit;
     return usageLimit;
   }
+}
+
+type Notice = Extract<AgentEvent, { type: "agent.notice" }>;
+
+/** Reads a `notice` update. Returns undefined for other updates. Pure. */
+function noticeIn(update: Fields): Notice | undefined {
+  const { sessionUpdate, severity } = update;
+  const title = textField(update, "title");
+  if (sessionUpdate !== "notice" || title === undefined) return undefined;
+  return notice(severity === "warning" || severity === "error" ? severity : "info", title, textField(update, "description"));
+}
+
+/** Reads a failed request to the model from `_meta` of an update, in the form of Codex. Pure. */
+function failureNoticeIn(update: Fields): Notice | undefined {
+  const error = fieldsAt(update, "_meta", "codex", "error");
+  const message = textField(error, "message");
+  if (message === undefined) return undefined;
+  return notice(error["willRetry"] === true ? "warning" : "error", message, textField(error, "additionalDetails"));
+}
+
+/**
+ * Reads the state of a subscription's usage limit from `_meta` of an update, in the form of Claude Code. Returns undefined unless the
+ * limit is near or reached. Pure.
+ */
+function usageLimitNoticeIn(update: Fields): Notice | undefined {
+  const limit = fieldsAt(update, "_meta", "_claude/rateLimit");
+  const { status, resetsAt } = limit;
+  if (status !== "allowed_warning" && status !== "rejected") return undefined;
+  const kind = textField(limit, "rateLimitType")?.replaceAll("_", " ");
+  const state = status === "rejected" ? "is reached" : "is nearly reached";
+  const reset = typeof resetsAt === "number" ? new Date(resetsAt * 1000).toJSON() : null;
+  const description = reset === null ? undefined : `It resets at ${reset.slice(0, 16).replace("T", " ")} UTC.`;
+  return notice("warning", `The agent's usage limit${kind === undefined ? "" : ` (${kind})`} ${state}.`, description);
+}
+
+function notice(severity: Notice["severity"], title: string, description: string | undefined): Notice {
+  return { type: "agent.notice", severity, title, ...(description === undefined ? {} : { description }) };
+}
+
+/**
+ * Reads a notification that lists all background tasks of an agent, see `KnownAgent.taskListMethod`. Returns whether any of them works for
+ * the user, as opposed to `ambient` housekeeping; undefined if it contains no list. Pure.
+ */
+export function listsBackgroundWork(params: unknown): boolean | undefined {
+  const message = isRecord(params) ? params["message"] : undefined;
+  const tasks = isRecord(message) ? message["tasks"] : undefined;
+  return Array.isArray(tasks) ? objectsIn(tasks).some((task) => task["ambient"] !== true) : undefined;
 }

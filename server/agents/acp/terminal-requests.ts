@@ -10,7 +10,6 @@ import type { Environment } from "../process/process-environment.ts";
 import type { ExitStatus } from "../process/process-group.ts";
 import type { Terminal } from "../terminals/terminal.ts";
 import type { Terminals } from "../terminals/terminals.ts";
-import { type TerminalHandler, unknownTerminal } from "./terminal-handler.ts";
 
 /** Answers `terminal/*`: runs commands in the workspace, with a minimal environment. */
 export class TerminalRequests implements TerminalHandler {
@@ -82,4 +81,20 @@ export class TerminalRequests implements TerminalHandler {
 
 function acpExitStatus({ exitCode, signal }: ExitStatus): TerminalExitStatus {
   return { exitCode, signal };
+}
+
+/**
+ * Handler of requests about an existing terminal, which runs in the gateway or on a client. Throws RequestError for unknown
+ * terminals.
+ */
+export interface TerminalHandler {
+  output(terminalId: string): Promise<TerminalOutputResponse>;
+  waitForExit(terminalId: string): Promise<TerminalExitStatus>;
+  kill(terminalId: string): Promise<void>;
+  release(terminalId: string): Promise<void>;
+}
+
+/** Creates the error for an unknown terminal. */
+export function unknownTerminal(terminalId: string): RequestError {
+  return RequestError.resourceNotFound(`terminal:${terminalId}`);
 }

@@ -13,7 +13,7 @@ import { isRecord } from "../../core/util/is-record.ts";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
 import type { RequestAnswer } from "../runtime/turn-outcome.ts";
 import type { AcpTurn } from "./acp-turn.ts";
-import { keepLargeMedia } from "./media.ts";
+import { keepLargeMedia } from "./content-blocks.ts";
 
 /** Maximum length of a question, in code points. */
 const QUESTION_LENGTH = 10_000;

@@ -10,9 +10,8 @@ import type { SignInContext } from "../../runtime/sign-in-context.ts";
 import { describeExit, programFailureMessage } from "../agent-failure.ts";
 import { ConfiguredSecrets } from "../configured-secrets.ts";
 import { LastOutput } from "../last-output.ts";
-import { MAX_STDERR_LINE_UNITS } from "../read-stderr.ts";
 import { classifyLine } from "../rpc-message.ts";
-import { startProgram } from "../start-program.ts";
+import { MAX_STDERR_LINE_UNITS, startProgram } from "../run-program.ts";
 import { PrintedInstructions } from "./printed-instructions.ts";
 
 /** Maximum length of a line, in UTF-16 units. The rest is dropped. */

@@ -2,7 +2,10 @@ import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { removeProjectFiles } from "./project-folders.ts";
+import { NoSandbox } from "../process/no-sandbox.ts";
+import { removeProjectFiles, runDeleteCommand } from "./session-deletion.ts";
+
+const SCRIPT = 'case "$*" in "delete known") ;; "delete gone") echo "No such session" >&2; exit 1 ;; *) exit 3 ;; esac';
 
 const FOLDERS = { homeVariable: "AGENT_HOME", parents: ["missing", "projects"], marker: "root", idLength: 3 };
 const FILES = {
@@ -16,6 +19,20 @@ const FILES = {
 };
 const OTHERS = ["other/root", "other/chat-old.jsonl", "unmarked/chat-old.jsonl"];
 const WITHOUT_COPIES = ["own/root", "own/chats/chat-new.jsonl", ...OTHERS];
+
+test("the command replaces the entry's subcommand, and fails unless the session is gone", async () => {
+  const context = { sandbox: new NoSandbox(), workspace: await temporaryFolder(), signal: new AbortController().signal, environment: {} };
+  const remove = (id: string) =>
+    runDeleteCommand(
+      { runtime: "acp", command: "/bin/sh", args: ["-c", SCRIPT, "agent", "acp", "--port=0"] },
+      { replaces: "acp", args: ["delete"], notFoundMessage: "No such session" },
+      id,
+      context,
+    );
+  await remove("known");
+  await remove("gone");
+  await expect(remove("locked")).rejects.toThrow("exited with code 3");
+});
 
 test.each([
   ["a deletion removes the folder of the workspace", { id: "one", isDeleted: true }, OTHERS],
