@@ -5,7 +5,7 @@ import { dirname } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import type { DurableEventBody } from "../../generated/gateway/serializers.ts";
 import type { DurableEvent, Fork, Session, SessionRepository, SessionSource, SourceReference } from "../../generated/gateway/types.ts";
-import { isForkable, parseStoredSession } from "../agents/acp/agent-memory.ts";
+import { isForkable, parseStoredSession } from "../agents/acp/session/agent-memory.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
 import { GatewayError, invalidField } from "../core/request/gateway-error.ts";
 import { checkSettingFields } from "../core/request/known-fields.ts";

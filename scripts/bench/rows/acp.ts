@@ -1,8 +1,8 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { LineSplitter } from "../../../packages/text-files/line-splitter.ts";
-import { EventMapper } from "../../../server/agents/acp/event-mapper.ts";
-import { classifyLine } from "../../../server/agents/acp/rpc-message.ts";
-import { UsageMeter } from "../../../server/agents/acp/usage-meter.ts";
+import { classifyLine } from "../../../server/agents/acp/program/rpc-message.ts";
+import { EventMapper } from "../../../server/agents/acp/updates/event-mapper.ts";
+import { UsageMeter } from "../../../server/agents/acp/updates/usage-meter.ts";
 import type { AgentEvent } from "../../../server/agents/runtime/agent-runtime.ts";
 import { isRecord } from "../../../server/core/util/is-record.ts";
 import { TurnWriter } from "../../../server/sessions/agent/turn-writer.ts";

@@ -23,9 +23,9 @@ import { createSandbox } from "../sandbox/create-sandbox.ts";
 import { serverFetch } from "../sandbox/network/server-fetch.ts";
 import { checkHooks } from "../user-setup/check-hooks.ts";
 import { AcpInstance } from "./acp-instance.ts";
-import { copiesOf, readStoredSession } from "./agent-memory.ts";
-import { startProgram } from "./run-program.ts";
-import { removeProjectFiles, runDeleteCommand } from "./session-deletion.ts";
+import { startProgram } from "./program/run-program.ts";
+import { copiesOf, readStoredSession } from "./session/agent-memory.ts";
+import { removeProjectFiles, runDeleteCommand } from "./session/session-deletion.ts";
 import { signIn } from "./sign-in/sign-in.ts";
 
 /** Maximum time for which a test waits until the agent's session is deleted, in ms. */

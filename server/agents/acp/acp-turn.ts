@@ -3,10 +3,10 @@ import type { ContentBlock } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { TurnOutput } from "../runtime/agent-runtime.ts";
 import type { RequestAnswer } from "../runtime/turn-outcome.ts";
-import type { EventMapper } from "./event-mapper.ts";
-import type { HostedTerminals } from "./hosted-terminals.ts";
-import type { TerminalOwners } from "./terminal-owners.ts";
+import type { HostedTerminals } from "./requests/hosted-terminals.ts";
 import { endOfSilentTurn, type SilentTurn } from "./turn-deadline.ts";
+import type { EventMapper } from "./updates/event-mapper.ts";
+import type { TerminalOwners } from "./updates/terminal-owners.ts";
 
 /** Maximum interval between checks whether the turn has ended, in ms. */
 const CHECK_MS = 250;

@@ -9,7 +9,7 @@ import { missingProgramAdvice } from "../process/missing-program.ts";
 import type { ExitStatus } from "../process/process-group.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { textField } from "./json-fields.ts";
-import type { LastOutput } from "./last-output.ts";
+import type { LastOutput } from "./program/last-output.ts";
 
 /** Maximum length of a program's name in an error message, in UTF-16 units. */
 const NAME_UNITS = 120;

@@ -7,7 +7,7 @@ import { blamesKey } from "../runtime/blames-key.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
 import type { AcpTurn } from "./acp-turn.ts";
 import { agentErrorOf, isSessionNotFound } from "./agent-failure.ts";
-import { type Authentication, KeyError } from "./authentication.ts";
+import { type Authentication, KeyError } from "./session/authentication.ts";
 
 /** Response to a cancelled prompt. */
 export const CANCELLED_RESPONSE: PromptResponse = { stopReason: "cancelled" };

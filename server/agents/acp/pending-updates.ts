@@ -1,7 +1,7 @@
 import { type AnyMessage, methods } from "@agentclientprotocol/sdk";
 import { isRecord } from "../../core/util/is-record.ts";
 import type { AcpTurn } from "./acp-turn.ts";
-import { SUBAGENT_REQUEST } from "./usage-meter.ts";
+import { SUBAGENT_REQUEST } from "./updates/usage-meter.ts";
 
 /** Updates that show activity of the agent. Others concern its settings or usage. */
 const ACTIVITY: ReadonlySet<unknown> = new Set([

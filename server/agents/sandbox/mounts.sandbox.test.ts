@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { replaceFile } from "../../core/util/replace-file.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { explainExit } from "../acp/agent-failure.ts";
-import { startProgram } from "../acp/run-program.ts";
+import { startProgram } from "../acp/program/run-program.ts";
 import { mcpFailureOf } from "../mcp/mcp-failure.ts";
 import { testIsolation, testSandbox } from "./testing/test-sandbox.ts";
 

@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { copiesOf, readStoredSession } from "../../agents/acp/agent-memory.ts";
+import { copiesOf, readStoredSession } from "../../agents/acp/session/agent-memory.ts";
 import { knownAgentNamed } from "../../agents/known-agents.ts";
 import type { AgentCopies } from "../../agents/runtime/agent-runtime.ts";
 import { addJob } from "../../core/jobs/add-job.ts";

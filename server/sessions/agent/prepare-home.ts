@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { readStoredSession } from "../../agents/acp/agent-memory.ts";
+import { readStoredSession } from "../../agents/acp/session/agent-memory.ts";
 import { copyConversations } from "../../agents/home/conversation-files.ts";
 import { removeFromHome } from "../../agents/home/home-files.ts";
 import type { HomePlan } from "../../agents/home/home-plan.ts";

@@ -8,10 +8,10 @@ import type { ExitStatus, RunningProcess } from "../../process/process-group.ts"
 import { AgentError } from "../../runtime/agent-runtime.ts";
 import type { SignInContext } from "../../runtime/sign-in-context.ts";
 import { describeExit, programFailureMessage } from "../agent-failure.ts";
-import { ConfiguredSecrets } from "../configured-secrets.ts";
-import { LastOutput } from "../last-output.ts";
-import { classifyLine } from "../rpc-message.ts";
-import { MAX_STDERR_LINE_UNITS, startProgram } from "../run-program.ts";
+import { ConfiguredSecrets } from "../program/configured-secrets.ts";
+import { LastOutput } from "../program/last-output.ts";
+import { classifyLine } from "../program/rpc-message.ts";
+import { MAX_STDERR_LINE_UNITS, startProgram } from "../program/run-program.ts";
 import { PrintedInstructions } from "./printed-instructions.ts";
 
 /** Maximum length of a line, in UTF-16 units. The rest is dropped. */

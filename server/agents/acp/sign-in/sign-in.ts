@@ -9,8 +9,8 @@ import { type KnownAgent, knownAgentNamed, knownAgentOf } from "../../known-agen
 import { AgentError } from "../../runtime/agent-runtime.ts";
 import type { SignInContext } from "../../runtime/sign-in-context.ts";
 import { agentErrorOf } from "../agent-failure.ts";
-import { initialize } from "../handshake.ts";
 import { objectsIn, textField } from "../json-fields.ts";
+import { initialize } from "../session/handshake.ts";
 import { SignInProgram } from "./sign-in-program.ts";
 
 const CAPABILITIES: ClientCapabilities = { auth: { terminal: true }, elicitation: { url: {} } };

@@ -1,7 +1,7 @@
 import type { McpServer } from "@agentclientprotocol/sdk";
 import type { CallToolResult, Tool as McpTool } from "@modelcontextprotocol/client";
 import { isRecord } from "../../../core/util/is-record.ts";
-import { keepLargeMedia, toolContent, toolContentText } from "../../acp/content-blocks.ts";
+import { keepLargeMedia, toolContent, toolContentText } from "../../acp/updates/content-blocks.ts";
 import { McpConnection, type McpServerPlace } from "../../mcp/mcp-connection.ts";
 import { type McpFailure, mcpFailureOf } from "../../mcp/mcp-failure.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";

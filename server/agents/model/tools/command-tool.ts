@@ -1,9 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { z } from "zod";
 import { relativeToWorkspace } from "../../../files/workspace/workspace-path.ts";
-import { HostedTerminals } from "../../acp/hosted-terminals.ts";
-import type { TerminalHandler } from "../../acp/terminal-requests.ts";
-import { TerminalRequests } from "../../acp/terminal-requests.ts";
+import { HostedTerminals } from "../../acp/requests/hosted-terminals.ts";
+import type { TerminalHandler } from "../../acp/requests/terminal-requests.ts";
+import { TerminalRequests } from "../../acp/requests/terminal-requests.ts";
 import type { Environment } from "../../process/process-environment.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
 import { Terminals } from "../../terminals/terminals.ts";

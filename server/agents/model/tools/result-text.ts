@@ -1,5 +1,5 @@
 import type { ExtractedText } from "../../../files/documents/extracted-text.ts";
-import { lineRange } from "../../acp/file-requests.ts";
+import { lineRange } from "../../acp/requests/file-requests.ts";
 
 /** Lines of a file, as shown to a model. */
 export interface Excerpt {

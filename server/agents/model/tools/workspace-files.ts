@@ -6,7 +6,7 @@ import type { ExtractedText } from "../../../files/documents/extracted-text.ts";
 import { PLAIN_FORMAT, type TextDocument } from "../../../files/documents/text-document.ts";
 import { readWorkspaceBytes } from "../../../files/workspace/workspace.ts";
 import { openInside, relativeToWorkspace } from "../../../files/workspace/workspace-path.ts";
-import { readHostedFile, writeHostedFile } from "../../acp/file-requests.ts";
+import { readHostedFile, writeHostedFile } from "../../acp/requests/file-requests.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
 import { ToolFailure, type ToolRun } from "./tool.ts";
 

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { DurableEvent, ToolContent } from "../../../../generated/gateway/types.ts";
-import { EventMapper } from "../../../agents/acp/event-mapper.ts";
-import { UsageMeter } from "../../../agents/acp/usage-meter.ts";
+import { EventMapper } from "../../../agents/acp/updates/event-mapper.ts";
+import { UsageMeter } from "../../../agents/acp/updates/usage-meter.ts";
 import { type Recorded, RecordingOutput } from "../../../agents/testing/recording-output.ts";
 import { permissionRequest } from "./requests.ts";
 import { SessionUpdates } from "./session-updates.ts";

@@ -1,0 +1,106 @@
+import {
+  type CreateElicitationRequest,
+  type CreateElicitationResponse,
+  RequestError,
+  type RequestPermissionRequest,
+  type RequestPermissionResponse,
+} from "@agentclientprotocol/sdk";
+import { SCALARS } from "../../../../generated/gateway/scalars.ts";
+import type { PermissionOption } from "../../../../generated/gateway/types.ts";
+import { jsonBytes } from "../../../../generated/runtime/validation.ts";
+import { truncate } from "../../../core/security/error-message.ts";
+import { isRecord } from "../../../core/util/is-record.ts";
+import type { AgentContext } from "../../runtime/agent-runtime.ts";
+import type { RequestAnswer } from "../../runtime/turn-outcome.ts";
+import type { AcpTurn } from "../acp-turn.ts";
+import { keepLargeMedia } from "../updates/content-blocks.ts";
+
+/** Maximum length of a question, in code points. */
+const QUESTION_LENGTH = 10_000;
+const NAME_LENGTH = 200;
+/** Maximum length of an `optionId`. */
+const OPTION_ID_LENGTH = SCALARS.OptionId.maxLength;
+const MAX_OPTIONS = 50;
+/** Maximum size of a form as JSON, in bytes. */
+const FORM_BYTES = 64 * 1024;
+
+const CANCELLED: RequestPermissionResponse = { outcome: { outcome: "cancelled" } };
+
+/** State of an agent that is needed to answer its requests for permission. */
+export interface PermissionContext {
+  /** The running turn. */
+  readonly turn: AcpTurn | null;
+  readonly keepFile: AgentContext["keepFile"];
+}
+
+/**
+ * Answers `session/request_permission`. If the user dismisses the request, it is rejected once.
+ *
+ * @param withdrawn aborted when the agent cancels its request
+ */
+export async function requestPermission(
+  { turn, keepFile }: PermissionContext,
+  { toolCall, options }: RequestPermissionRequest,
+  withdrawn: AbortSignal,
+): Promise<RequestPermissionResponse> {
+  if (turn === null) return CANCELLED;
+  await keepLargeMedia(toolCall, keepFile);
+  const asked = turn.mapper.toolCall({ ...toolCall });
+  const offered = options.slice(0, MAX_OPTIONS).map(offer);
+  if (offered.length === 0) return CANCELLED;
+  const answer = await turn.askUser(withdrawn, (signal) =>
+    turn.output.requestPermission({ title: "The agent asks for permission.", ...asked, options: offered }, signal),
+  );
+  const chosen = answer === null ? -1 : selectedIndex(offered, answer);
+  const option = options[chosen];
+  return option === undefined ? CANCELLED : { outcome: { outcome: "selected", optionId: option.optionId } };
+}
+
+/**
+ * Answers `elicitation/create`. Supports only forms.
+ *
+ * @param withdrawn aborted when the agent cancels its request
+ */
+export async function elicit(
+  turn: AcpTurn | null,
+  request: CreateElicitationRequest,
+  withdrawn: AbortSignal,
+): Promise<CreateElicitationResponse> {
+  if (!("requestedSchema" in request) || !isRecord(request.requestedSchema)) {
+    throw RequestError.invalidParams(undefined, "only forms are supported");
+  }
+  if (turn === null) return { action: "cancel" };
+  const fields: Record<string, unknown> = { ...request.requestedSchema };
+  if (jsonBytes(fields) > FORM_BYTES)
+    throw RequestError.invalidParams(undefined, `the form exceeds the maximum size of ${FORM_BYTES} bytes`);
+  const question = truncate(request.message, QUESTION_LENGTH);
+  const answer = await turn.askUser(withdrawn, (signal) => turn.output.ask({ question, fields }, signal));
+  if (answer === null) return { action: "cancel" };
+  return answer.dismissed ? { action: "decline" } : { action: "accept", content: elicitationContent(answer.answers ?? {}) };
+}
+
+/**
+ * Converts an option for the user. Replaces an ID that the gateway's protocol does not allow; the option is then found by
+ * its index.
+ */
+function offer({ optionId, name, kind }: PermissionOption, index: number): PermissionOption {
+  const fits = optionId !== "" && optionId.length <= OPTION_ID_LENGTH;
+  return { optionId: fits ? optionId : `option-${index + 1}`, name: truncate(name, NAME_LENGTH), kind };
+}
+
+/** Returns the index of the selected option, or -1. Dismissing the request rejects it once, not always. */
+function selectedIndex(offered: readonly PermissionOption[], { dismissed, optionId }: RequestAnswer): number {
+  return offered.findIndex((option) => (dismissed ? option.kind === "reject_once" : option.optionId === optionId));
+}
+
+type ElicitationValue = string | number | boolean | string[];
+
+/** Returns the answers whose types the protocol supports. */
+function elicitationContent(answers: Readonly<Record<string, unknown>>): Record<string, ElicitationValue> {
+  return Object.fromEntries(Object.entries(answers).filter((entry): entry is [string, ElicitationValue] => isElicitationValue(entry[1])));
+}
+
+function isElicitationValue(value: unknown): value is ElicitationValue {
+  if (Array.isArray(value)) return value.every((item) => typeof item === "string");
+  return typeof value === "string" || typeof value === "number" || typeof value === "boolean";
+}

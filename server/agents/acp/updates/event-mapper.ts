@@ -1,0 +1,144 @@
+import type { PlanEntry } from "../../../../generated/gateway/types.ts";
+import { truncate } from "../../../core/security/error-message.ts";
+import { isRecord } from "../../../core/util/is-record.ts";
+import type { AgentPermission, TextDetail, TurnOutput } from "../../runtime/agent-runtime.ts";
+import { type Fields, objectsIn, textField } from "../json-fields.ts";
+import { blockMedia, blockText } from "./content-blocks.ts";
+import type { PossibleOwner, TerminalOwners } from "./terminal-owners.ts";
+import { parentCallId, ToolCalls, type UnfinishedCalls } from "./tool-calls.ts";
+import { SUBAGENT_REQUEST, type UsageMeter } from "./usage-meter.ts";
+
+/** Maximum length of a message ID, in code points. */
+const ID_LENGTH = 256;
+const PRIORITIES: Readonly<Record<PlanEntry["priority"], true>> = { high: true, medium: true, low: true };
+const STATUSES: Readonly<Record<PlanEntry["status"], true>> = { pending: true, in_progress: true, completed: true };
+
+export interface EventMapperOptions {
+  /** Absolute path of the workspace. */
+  readonly root: string;
+  readonly output: Pick<TurnOutput, "text" | "thought" | "emit">;
+  readonly usage: UsageMeter;
+  /** Returns a monotonic time in ms. */
+  readonly now: () => number;
+  /** Shared by all turns of an agent. */
+  readonly unfinished?: UnfinishedCalls;
+  /** Receives the terminals that tool calls show. */
+  readonly terminals?: Pick<TerminalOwners, "assign" | "settle">;
+}
+
+/**
+ * Converts the `session/update`s of a turn to events of the gateway. The events are valid, whatever the agent sends.
+ *
+ * Ignored updates: `user_message_chunk`, because the gateway has the prompt; titles and notices, which `SessionReports` handles;
+ * updates of settings and commands, which `AgentSetup` handles; unknown ones.
+ */
+export class EventMapper {
+  readonly #options: EventMapperOptions;
+  readonly #toolCalls: ToolCalls;
+
+  constructor(options: EventMapperOptions) {
+    const { root, output, now, unfinished = new Map(), terminals } = options;
+    this.#options = options;
+    this.#toolCalls = new ToolCalls(root, (event) => output.emit(event), now, unfinished, terminals);
+  }
+
+  /** Handles the `update` of a `session/update`. */
+  update(update: unknown): void {
+    if (!isRecord(update)) return;
+    const { output, usage } = this.#options;
+    const parent = parentCallId(update);
+    switch (update["sessionUpdate"]) {
+      case "agent_message_chunk":
+        if (parent === undefined) output.text(blockText(update["content"]), this.#detailOf(update));
+        else this.#subagentText(parent, "message", update);
+        break;
+      case "agent_thought_chunk":
+        if (parent === undefined) output.thought(blockText(update["content"]), textField(update, "messageId"));
+        else this.#subagentText(parent, "thought", update);
+        break;
+      case "tool_call":
+      case "tool_call_update":
+        this.#toolCalls.update(update);
+        if (parent === undefined && (update["status"] === "completed" || update["status"] === "failed")) usage.toolEnded();
+        break;
+      case "plan":
+        if (Array.isArray(update["entries"])) output.emit({ type: "plan.updated", entries: planEntries(update["entries"]) });
+        break;
+      case "usage_update":
+      case SUBAGENT_REQUEST: {
+        const event = update["sessionUpdate"] === SUBAGENT_REQUEST ? usage.subagentRequest(update) : usage.context(update);
+        if (event !== undefined) output.emit(event);
+        break;
+      }
+    }
+  }
+
+  /** Handles the tool call of a permission request. Returns the details to show to the user. */
+  toolCall(fields: Fields): Omit<AgentPermission, "options"> | undefined {
+    this.#toolCalls.update(fields, true);
+    return this.#toolCalls.describe(fields);
+  }
+
+  #subagentText(parentToolCallId: string, kind: "message" | "thought", { content }: Fields): void {
+    const text = blockText(content);
+    if (text !== "") this.#options.output.emit({ type: "subagent.text", parentToolCallId, kind, text });
+  }
+
+  #detailOf(update: Fields): TextDetail {
+    const { content } = update;
+    const messageId = textField(update, "messageId");
+    const media = isRecord(content) ? blockMedia(this.#options.root, content) : undefined;
+    return { ...(messageId === undefined ? {} : { messageId: truncate(messageId, ID_LENGTH) }), ...(media === undefined ? {} : { media }) };
+  }
+
+  /** Handles the usage in the response to a prompt. */
+  promptUsage(response: Fields): void {
+    const event = this.#options.usage.prompt(response);
+    if (event !== undefined) this.#options.output.emit(event);
+  }
+
+  /** Whether an update only repeats the result of a tool call that has ended. */
+  isRepeated(update: unknown): boolean {
+    return isRecord(update) && update["sessionUpdate"] === "tool_call_update" && this.#toolCalls.hasEnded(update);
+  }
+
+  /** Whether a tool call is open that the agent has reported in an update. */
+  get hasOpenToolCalls(): boolean {
+    return this.#toolCalls.hasOpen;
+  }
+
+  /** Open tool calls that show no terminal. */
+  get toolCallsWithoutTerminal(): PossibleOwner[] {
+    return this.#toolCalls.withoutTerminal;
+  }
+
+  /** The tool calls that have ended. */
+  get work(): ToolCalls["work"] {
+    return this.#toolCalls.work;
+  }
+
+  /** See `ToolCalls.leaveCommandsRunning`. */
+  leaveCommandsRunning(): void {
+    this.#toolCalls.leaveCommandsRunning();
+  }
+
+  /** Ends the open tool calls with an error. */
+  endToolCalls(message: string): void {
+    this.#toolCalls.endAll(message);
+  }
+}
+
+function planEntries(entries: unknown): PlanEntry[] {
+  return objectsIn(entries).flatMap(({ content, priority, status }) => {
+    if (typeof content !== "string") return [];
+    return [{ content, priority: isPriority(priority) ? priority : "medium", status: isStatus(status) ? status : "pending" }];
+  });
+}
+
+function isPriority(value: unknown): value is PlanEntry["priority"] {
+  return typeof value === "string" && Object.hasOwn(PRIORITIES, value);
+}
+
+function isStatus(value: unknown): value is PlanEntry["status"] {
+  return typeof value === "string" && Object.hasOwn(STATUSES, value);
+}
