@@ -16,7 +16,11 @@ export interface AgentEnvironment {
  *
  * @param isOfTenant whether a tenant has added the agent, which then has no variables of the gateway
  */
-export async function problemOf(entry: AgentConfig, { env, hasCredential }: AgentEnvironment, isOfTenant = false): Promise<string | null> {
+export async function agentProblem(
+  entry: AgentConfig,
+  { env, hasCredential }: AgentEnvironment,
+  isOfTenant = false,
+): Promise<string | null> {
   for (const name of entry.credentials ?? []) {
     if (!(await hasCredential(name))) return `The credential ${name} is missing. Store it.`;
   }

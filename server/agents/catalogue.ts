@@ -1,10 +1,10 @@
 import type { Agent, AgentConfig, AgentPricing, McpServerConfig, McpTransport, SettingValues } from "../../generated/gateway/types.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
-import { type AgentEnvironment, problemOf } from "./agent-problems.ts";
+import { type AgentEnvironment, agentProblem } from "./agent-problems.ts";
 import { type DrivenAgent, drivenAgent } from "./driven-agent.ts";
-import { mcpRejectionOf, mcpServersOf } from "./mcp/mcp-support.ts";
-import { endpointOf, offeredModels } from "./model/providers/model-entry.ts";
-import { addressOf } from "./model/providers/providers.ts";
+import { entryMcpServers, mcpRejectionOf } from "./mcp/mcp-support.ts";
+import { modelEndpoint, offeredModels } from "./model/providers/model-entry.ts";
+import { providerAddress } from "./model/providers/providers.ts";
 import { ModelClient } from "./model/requests/model-client.ts";
 import type { FirstTurn } from "./model/session-title.ts";
 import { personalCredentialNames } from "./personal-credential-names.ts";
@@ -114,18 +114,18 @@ export class AgentCatalogue {
     };
   }
 
-  /** Returns what an agent lacks. See `problemOf`. */
+  /** Returns what an agent lacks. See `agentProblem`. */
   async problem(agentType: string, environment: AgentEnvironment): Promise<string | null> {
     const entry = this.#entries.get(agentType);
     const own = this.#tenantAgents.get(agentType);
-    return entry === undefined ? null : (own?.problem ?? problemOf(entry, environment, own !== undefined));
+    return entry === undefined ? null : (own?.problem ?? agentProblem(entry, environment, own !== undefined));
   }
 
   /** Returns the endpoints of the models that agents use, by agent type. */
   modelEndpoints(): ModelEndpointState[] {
     return [...this.#entries].flatMap(([agentType, entry]) => {
       if (entry.runtime !== "ensemble") return [];
-      const { url } = addressOf(entry);
+      const { url } = providerAddress(entry);
       return [{ agentType, url, isAvailable: () => !this.#models.unavailable.has(url) }];
     });
   }
@@ -154,7 +154,7 @@ export class AgentCatalogue {
     if ([...credentials].some(([name, value]) => !(value ?? variables[name]))) return null;
     // Loaded on demand, because it needs the library of the Agent Client Protocol.
     const { requestTitle } = await import("./model/session-title.ts");
-    const endpoint = endpointOf(entry, (name) => credentials.get(name), limits);
+    const endpoint = modelEndpoint(entry, (name) => credentials.get(name), limits);
     return requestTitle(this.#models, endpoint, turn, signal);
   }
 
@@ -216,7 +216,7 @@ export class AgentCatalogue {
 
   /** Returns the MCP servers that an agent type has from its entry. */
   mcpServers(agentType: string): Record<string, McpServerConfig> {
-    return mcpServersOf(this.#entries.get(agentType) ?? BUILT_IN.echo);
+    return entryMcpServers(this.#entries.get(agentType) ?? BUILT_IN.echo);
   }
 
   /** See `mcpRejectionOf`. @throws GatewayError AGENT_NOT_FOUND */

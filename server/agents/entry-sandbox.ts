@@ -7,7 +7,7 @@ export function startsPrograms(entry: AgentConfig): boolean {
 }
 
 /** Returns the settings with which an entry asks for a sandbox; false if it asks for none, and undefined if it leaves that open. */
-export function sandboxOf(entry: AgentConfig | undefined): AgentSandboxSettings | false | undefined {
+export function sandboxSettings(entry: AgentConfig | undefined): AgentSandboxSettings | false | undefined {
   const sandbox = entry?.runtime === "podium" ? undefined : entry?.sandbox;
   return sandbox === true ? {} : sandbox;
 }
@@ -16,5 +16,5 @@ export function sandboxOf(entry: AgentConfig | undefined): AgentSandboxSettings 
 export function sandboxProblemsOf(entry: AgentConfig): string[] {
   if ("sandbox" in entry && !startsPrograms(entry))
     return ["sandbox must not be set, because the agent starts no program on this machine."];
-  return settingProblems(sandboxOf(entry) || {}).map(([setting, problem]) => `sandbox/${setting} ${problem}.`);
+  return settingProblems(sandboxSettings(entry) || {}).map(([setting, problem]) => `sandbox/${setting} ${problem}.`);
 }

@@ -3,7 +3,7 @@ import { KNOWN_HOMES } from "./known-agents.ts";
 import { secretNames } from "./secret-variables.ts";
 
 /** Variables that say where requests go. With a value of their own, members would receive the keys of the tenant or the operator. */
-const ADDRESS_NAME = /(?:BASE_URL|API_BASE|ENDPOINT|PROXY)$/i;
+const ADDRESS_VARIABLE_NAME = /(?:BASE_URL|API_BASE|ENDPOINT|PROXY)$/i;
 
 /** Returns the variables of an agent program's entry that hold the key of a known provider. Pure. */
 export function modelKeyNames(entry: AgentConfig | undefined): string[] {
@@ -15,6 +15,6 @@ export function modelKeyNames(entry: AgentConfig | undefined): string[] {
 
 /** Returns the names of the personal credentials that an agent uses. Pure. */
 export function personalCredentialNames(entry: AgentConfig | undefined): string[] {
-  const named = (entry?.credentials ?? []).filter((name) => !ADDRESS_NAME.test(name));
+  const named = (entry?.credentials ?? []).filter((name) => !ADDRESS_VARIABLE_NAME.test(name));
   return [...new Set([...named, ...(entry?.runtime === "ensemble" ? secretNames(entry) : modelKeyNames(entry))])];
 }

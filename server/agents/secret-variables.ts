@@ -12,11 +12,11 @@ const SECRET_HEADER = /(?:authorization|cookie)$/i;
  * @param gateway environment of the gateway
  */
 export function secretVariables(entry: AgentConfig, gateway: Variables): string[] {
-  if (entry.runtime === "ensemble") return headerSecrets(entry, valuesOf(gateway, secretNames(entry)));
+  if (entry.runtime === "ensemble") return headerSecrets(entry, variableValues(gateway, secretNames(entry)));
   if (entry.runtime !== "acp") return [];
   const { env = {}, passEnv = [] } = entry;
   const secret = (names: readonly string[]) => names.filter((name) => SECRET_NAME.test(name));
-  return [...valuesOf(env, secret(Object.keys(env))), ...valuesOf(gateway, secret(passEnv))];
+  return [...variableValues(env, secret(Object.keys(env))), ...variableValues(gateway, secret(passEnv))];
 }
 
 /** Returns the names of the credentials or variables that the requests of a model agent need. */
@@ -31,9 +31,11 @@ export function secretNames({ apiKey, secretHeaders = {} }: EnsembleAgent): stri
  */
 export function headerSecrets({ headers = {} }: Pick<EnsembleAgent, "headers">, resolved: readonly string[]): string[] {
   const names = Object.keys(headers).filter((name) => SECRET_NAME.test(name) || SECRET_HEADER.test(name));
-  return [...new Set([...resolved, ...valuesOf(headers, names)].flatMap((value) => [value, value.replace(/^(?:Bearer|Basic) +/i, "")]))];
+  return [
+    ...new Set([...resolved, ...variableValues(headers, names)].flatMap((value) => [value, value.replace(/^(?:Bearer|Basic) +/i, "")])),
+  ];
 }
 
-function valuesOf(variables: Variables, names: readonly string[]): string[] {
+function variableValues(variables: Variables, names: readonly string[]): string[] {
   return names.flatMap((name) => variables[name] ?? []);
 }

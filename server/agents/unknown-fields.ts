@@ -31,7 +31,7 @@ const documents = new Map<string, Schema>();
 /** Returns the unknown fields of a catalogue entry, at any depth. Empty if its runtime is unknown. */
 export function unknownFieldsOf(entry: unknown): UnknownField[] {
   if (!isRecord(entry)) return [];
-  const runtimes = (documentOf("AgentConfig.json").anyOf ?? []).map(({ $ref = "" }) => documentOf($ref));
+  const runtimes = (schemaDocument("AgentConfig.json").anyOf ?? []).map(({ $ref = "" }) => schemaDocument($ref));
   const schema = runtimes.find(({ properties }) => properties?.["runtime"]?.const === entry["runtime"]);
   return schema === undefined ? [] : unknownIn(entry, schema, schema, "");
 }
@@ -40,14 +40,14 @@ export function unknownFieldsOf(entry: unknown): UnknownField[] {
 function unknownIn(value: unknown, schema: Schema, document: Schema, path: string): UnknownField[] {
   const { $ref, anyOf, items = {}, properties, unevaluatedProperties } = schema;
   if ($ref?.startsWith("#")) return unknownIn(value, document.$defs?.[$ref.slice("#/$defs/".length)] ?? {}, document, path);
-  if ($ref !== undefined) return unknownIn(value, documentOf($ref), documentOf($ref), path);
+  if ($ref !== undefined) return unknownIn(value, schemaDocument($ref), schemaDocument($ref), path);
   if (anyOf?.filter(isReference).length === 1) return anyOf.flatMap((variant) => unknownIn(value, variant, document, path));
   if (Array.isArray(value)) return value.flatMap((item, index) => unknownIn(item, items, document, `${path}${index}/`));
   if (!isRecord(value) || properties === undefined) return [];
   return Object.entries(value).flatMap(([name, inner]) => {
     const known = Object.hasOwn(properties, name) ? properties[name] : unevaluatedProperties;
     if (known !== undefined) return unknownIn(inner, known, document, `${path}${name}/`);
-    return [{ field: path + name, nearest: nearestOf(name, Object.keys(properties)) }];
+    return [{ field: path + name, nearest: nearestName(name, Object.keys(properties)) }];
   });
 }
 
@@ -55,13 +55,13 @@ function isReference({ $ref }: Schema): boolean {
   return $ref !== undefined;
 }
 
-function documentOf(file: string): Schema {
+function schemaDocument(file: string): Schema {
   const document = documents.get(file) ?? (JSON.parse(readFileSync(new URL(file, SCHEMAS), "utf8")) as Schema);
   documents.set(file, document);
   return document;
 }
 
-function nearestOf(name: string, known: readonly string[]): string {
+function nearestName(name: string, known: readonly string[]): string {
   const given = name.slice(0, MAX_COMPARED_LENGTH);
   return known.toSorted((left, right) => similarity(given, right) - similarity(given, left))[0] ?? "";
 }

@@ -5,7 +5,7 @@ import { isMachineRoot, ROOT_RISK } from "../agents/sandbox/launchers/root-gatew
 import { sandboxConfigProblems } from "../agents/sandbox/policy/config-problems.ts";
 import { startsContainers } from "../agents/sandbox/policy/container-entries.ts";
 import { isEarlierInstallation, recordInstallation } from "../agents/sandbox/policy/earlier-installation.ts";
-import { exceptionsOf } from "../agents/sandbox/policy/group-exceptions.ts";
+import { groupExceptions } from "../agents/sandbox/policy/group-exceptions.ts";
 import { hasHiddenProgram } from "../agents/sandbox/policy/hidden-programs.ts";
 import { SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
 import { type SandboxSupport, testSandboxSupport } from "../agents/sandbox/policy/sandbox-support.ts";
@@ -83,9 +83,9 @@ function report(policy: SandboxPolicy, { config, catalogue, log, metrics }: Core
   if (launcher === null && !config.devMode && catalogue.hasProcesses) {
     log.warn("agents run as the gateway's system user, and can read its environment and data");
   }
-  for (const { isExempt, ...exception } of exceptionsOf(policy)) {
+  for (const { isExempt, ...exception } of groupExceptions(policy)) {
     log.warn(exception, isExempt ? "agents run without a sandbox" : "sandboxes have an exception");
   }
   metrics.addGauge("diminuendo_sandbox_active", "1 if this gateway starts sandboxes.", () => (launcher === null ? 0 : 1));
-  metrics.addGauge("diminuendo_sandbox_exceptions", "Exceptions from sandboxes that the log names.", () => exceptionsOf(policy).length);
+  metrics.addGauge("diminuendo_sandbox_exceptions", "Exceptions from sandboxes that the log names.", () => groupExceptions(policy).length);
 }

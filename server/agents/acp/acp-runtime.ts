@@ -7,7 +7,7 @@ import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import { knownAgentNamed, knownAgentOf } from "../known-agents.ts";
 import type { McpFailure } from "../mcp/mcp-failure.ts";
 import { probeServers } from "../mcp/probe-servers.ts";
-import { serversOf } from "../mcp/session-servers.ts";
+import { sessionMcpServers } from "../mcp/session-servers.ts";
 import { modelKeyNames } from "../personal-credential-names.ts";
 import { type Environment, minimalEnvironment } from "../process/process-environment.ts";
 import {
@@ -119,7 +119,7 @@ export class AcpRuntime implements AgentRuntime {
   /** Returns the environment of the agent's program. */
   #environment(context: AgentContext): Environment {
     const { env, passEnv } = this.#entry;
-    const forServers = serversOf(context).length === 0 ? {} : knownAgentOf(this.#entry)?.mcpEnvironment;
+    const forServers = sessionMcpServers(context).length === 0 ? {} : knownAgentOf(this.#entry)?.mcpEnvironment;
     return { ...forServers, ...minimalEnvironment(process.env, passEnv), ...env, ...context.provisions.environment };
   }
 

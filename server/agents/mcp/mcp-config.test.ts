@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { parseAgentsFile } from "../agents-file.ts";
 import { toAcpServer } from "./mcp-config.ts";
-import { secretsOf } from "./mcp-secrets.ts";
+import { mcpServerSecrets } from "./mcp-secrets.ts";
 
 test("secrets are removed from an agent's output, ordinary values are not", () => {
   const ordinary = { NODE_ENV: "production", ROOT: "/srv/data", REGION: "eu-central-1", API: "https://api.example.com" };
   const secret = { PASSWORD: "correcthorse", DATABASE: "postgres://app:pw@db/app", PAT: "ghp_a1B2c3D4e5" };
-  expect(secretsOf(toAcpServer("a", { command: "x", env: { ...ordinary, ...secret } }))).toEqual(Object.values(secret));
+  expect(mcpServerSecrets(toAcpServer("a", { command: "x", env: { ...ordinary, ...secret } }))).toEqual(Object.values(secret));
   const headers = { Accept: "application/json", Authorization: "Bearer abcdefgh" };
-  expect(secretsOf(toAcpServer("a", { url: "https://mcp.example.com", headers }))).toEqual(["abcdefgh"]);
+  expect(mcpServerSecrets(toAcpServer("a", { url: "https://mcp.example.com", headers }))).toEqual(["abcdefgh"]);
 });
 
 test.each([

@@ -20,7 +20,7 @@ export interface McpProblem {
 export type McpSummary = Omit<McpServerView, "name" | "source">;
 
 /** Returns the transport of a server, which its fields imply unless it is set. */
-export function transportOf({ type, url }: McpServerConfig): McpTransport {
+export function mcpTransport({ type, url }: McpServerConfig): McpTransport {
   return type ?? (url === undefined ? "stdio" : "http");
 }
 
@@ -37,7 +37,7 @@ export function problemsOfServers(servers: Readonly<Record<string, McpServerConf
 /** Returns the mistakes in a server that its schema allows. */
 export function problemsOfServer(config: McpServerConfig): McpProblem[] {
   const { command, args = [], env = {}, url, headers = {} } = config;
-  const transport = transportOf(config);
+  const transport = mcpTransport(config);
   const foreign = transport === "stdio" ? (["url", "headers"] as const) : (["command", "args", "env"] as const);
   const problems = foreign.flatMap((field) =>
     problemIf(config[field] !== undefined, field, `is not allowed with the transport ${transport}`),
@@ -72,9 +72,9 @@ function isHttpUrl(text: string): boolean {
 }
 
 /** Returns what clients may see of a valid configuration. Arguments and the path of a URL often contain tokens. */
-export function summaryOf(config: McpServerConfig): McpSummary {
+export function mcpSummary(config: McpServerConfig): McpSummary {
   const { command = "", env = {}, url, headers = {} } = config;
-  const type = transportOf(config);
+  const type = mcpTransport(config);
   return url === undefined
     ? { type, command, secretNames: Object.keys(env) }
     : { type, origin: new URL(url).origin, secretNames: Object.keys(headers) };
@@ -84,6 +84,6 @@ export function summaryOf(config: McpServerConfig): McpSummary {
 export function toAcpServer(name: string, config: McpServerConfig): McpServer {
   const { command = "", args = [], env = {}, url = "", headers = {} } = config;
   const listOf = (values: Readonly<Record<string, string>>) => Object.entries(values).map(([key, value]) => ({ name: key, value }));
-  const type = transportOf(config);
+  const type = mcpTransport(config);
   return type === "stdio" ? { name, command, args, env: listOf(env) } : { type, name, url, headers: listOf(headers) };
 }

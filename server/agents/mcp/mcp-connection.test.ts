@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { McpConnection, type McpServerPlace } from "./mcp-connection.ts";
+import { McpConnection, type McpServerContext } from "./mcp-connection.ts";
 
 const outputSchema = { type: "object", properties: { word: { type: "string", pattern: "^(a+)+$" } } };
 const RESULTS: Readonly<Record<string, object>> = {
@@ -16,7 +16,7 @@ async function answer(_url: unknown, init?: RequestInit): Promise<Response> {
 }
 
 test("the patterns in the output schema of a tool are not run", async ({ signal }) => {
-  const place = { fetch: answer } as McpServerPlace;
+  const place = { fetch: answer } as McpServerContext;
   const connection = await McpConnection.open({ type: "http", name: "words", url: "http://mcp.test/", headers: [] }, place, signal);
   onTestFinished(() => connection.close());
   expect(await connection.call("word", {}, signal)).toMatchObject({ structuredContent: { word: "aaa!" } });
@@ -26,7 +26,7 @@ test.for(["application/json", "text/event-stream"])("a result with too many valu
   const json = JSON.stringify({ result: Array(LIMITS.jsonValues).fill({}) });
   const large = new Response(type === "application/json" ? json : `data: ${json}\n\n`, { headers: { "content-type": type } });
   const fetch: typeof answer = async (url, init) => (String(init?.body).includes("tools/call") ? large : answer(url, init));
-  const place = { fetch } as McpServerPlace;
+  const place = { fetch } as McpServerContext;
   const connection = await McpConnection.open({ type: "http", name: "words", url: "http://mcp.test/", headers: [] }, place, signal);
   await expect(connection.call("word", {}, signal)).rejects.toThrow(`maximum of ${LIMITS.jsonValues} values`);
   expect(connection.isOpen).toBe(false);

@@ -30,7 +30,7 @@ const UNCHECKED: jsonSchemaValidator = {
   getValidator: () => (data) => ({ valid: true, data: data as never, errorMessage: undefined }),
 };
 
-export interface McpServerPlace {
+export interface McpServerContext {
   readonly sandbox: Sandbox;
   /** Absolute path of the workspace, in which servers run. */
   readonly root: string;
@@ -66,7 +66,7 @@ export class McpConnection {
    * @param timeoutMs lowers the time limit `START_MS`
    * @throws Error if the server is not usable
    */
-  static async open(server: McpServer, place: McpServerPlace, signal: AbortSignal, timeoutMs = START_MS): Promise<McpConnection> {
+  static async open(server: McpServer, place: McpServerContext, signal: AbortSignal, timeoutMs = START_MS): Promise<McpConnection> {
     const client = new Client({ name: "diminuendo", version: "1" }, { capabilities: {}, logger: {}, jsonSchemaValidator: UNCHECKED });
     const unreadable = new AbortController();
     unreadable.signal.addEventListener("abort", () => void client.close().catch(() => undefined));
@@ -112,23 +112,23 @@ export class McpConnection {
 
 function transportTo(
   server: McpServer,
-  { sandbox, root, environment, fetch }: McpServerPlace,
+  { sandbox, root, environment, fetch }: McpServerContext,
   onUnreadable: (error: unknown) => void,
 ): Transport {
   if (!("type" in server)) {
     const { command, args, env } = server;
     return new ProcessTransport(
       sandbox,
-      { command, args, cwd: root, env: { ...environment, ...valuesOf(env) }, shell: false },
+      { command, args, cwd: root, env: { ...environment, ...valuesByName(env) }, shell: false },
       onUnreadable,
     );
   }
   // The transports follow redirects within the origin only, each by another call of `fetch`.
-  const options = { requestInit: { headers: valuesOf(server.headers) }, fetch: withMessageLimit(fetch, onUnreadable) };
+  const options = { requestInit: { headers: valuesByName(server.headers) }, fetch: withMessageLimit(fetch, onUnreadable) };
   const url = new URL(server.url);
   return server.type === "sse" ? new SSEClientTransport(url, options) : new StreamableHTTPClientTransport(url, options);
 }
 
-function valuesOf(list: readonly { readonly name: string; readonly value: string }[]): Record<string, string> {
+function valuesByName(list: readonly { readonly name: string; readonly value: string }[]): Record<string, string> {
   return Object.fromEntries(list.map(({ name, value }) => [name, value]));
 }

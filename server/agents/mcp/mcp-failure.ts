@@ -21,11 +21,11 @@ const REASONS: Readonly<Record<string, string>> = {
 
 /** Describes why a server is not usable, without its secrets. Pure. */
 export function mcpFailureOf(server: McpServer, error: unknown): McpFailure {
-  const reason = safeMessage(new SecretValues(privatePartsOf(server)).remove(reasonOf(error)));
+  const reason = safeMessage(new SecretValues(privatePartsOf(server)).remove(failureReason(error)));
   return { type: "mcp_server.failed", name: server.name, reason };
 }
 
-function reasonOf(error: unknown): string {
+function failureReason(error: unknown): string {
   if (error instanceof HostNotPermittedError) return `${error.message} The operator can permit a private network by WEBHOOK_ALLOW.`;
   if (error instanceof MissingProgramError) return `${REASONS[error.code]} ${error.message}`;
   if (!(error instanceof Error)) return String(error);

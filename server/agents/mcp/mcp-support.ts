@@ -14,7 +14,7 @@ export function mcpRejectionOf(entry: AgentConfig, transport: McpTransport): str
 }
 
 /** Returns the servers of a catalogue entry. Resolves relative programs, because they would otherwise be files of the workspace. */
-export function mcpServersOf(entry: AgentConfig): Record<string, McpServerConfig> {
+export function entryMcpServers(entry: AgentConfig): Record<string, McpServerConfig> {
   const servers = entry.runtime === "acp" || entry.runtime === "ensemble" ? Object.entries(entry.mcpServers ?? {}) : [];
   return Object.fromEntries(
     servers.map(([name, config]) => [name, config.command?.includes("/") ? { ...config, command: resolve(config.command) } : config]),
@@ -23,7 +23,7 @@ export function mcpServersOf(entry: AgentConfig): Record<string, McpServerConfig
 
 /** Describes the mistakes in the servers of a catalogue entry that its schema allows. */
 export function mcpProblemsOf(entry: AgentConfig): string[] {
-  const servers = mcpServersOf(entry);
+  const servers = entryMcpServers(entry);
   const isUnused = entry.runtime === "ensemble" && entry.tools?.includes("mcp") === false && Object.keys(servers).length > 0;
   return [
     ...problemsOfServers(servers).map(({ path, message }) => `mcpServers${path} ${message}.`),

@@ -5,7 +5,7 @@ import type { Sandbox } from "../process/sandbox.ts";
 import { MessageLimit } from "./message-limit.ts";
 
 /** Time in ms in which a server has to exit after its input was closed. */
-const EXIT_MS = 2_000;
+const PROGRAM_EXIT_MS = 2_000;
 /** Number of bytes that are kept of a server's standard error. */
 const STDERR_BYTES = 16_384;
 
@@ -62,7 +62,7 @@ export class ProcessTransport implements Transport {
   async close(): Promise<void> {
     this.#isClosing = true;
     this.#group?.stdin.end();
-    await this.#group?.end(EXIT_MS);
+    await this.#group?.end(PROGRAM_EXIT_MS);
   }
 
   #receive(chunk: Buffer): void {

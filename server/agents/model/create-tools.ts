@@ -1,6 +1,6 @@
 import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
 import type { McpFailure } from "../mcp/mcp-failure.ts";
-import { serversOf } from "../mcp/session-servers.ts";
+import { sessionMcpServers } from "../mcp/session-servers.ts";
 import { minimalEnvironment } from "../process/process-environment.ts";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
 import { serverFetch } from "../sandbox/network/server-fetch.ts";
@@ -39,7 +39,7 @@ export interface CreatedTools {
 export function createTools({ context, root, groups, contextTokens, state }: CreateToolsOptions): CreatedTools {
   const modes = new AgentModes();
   const { host, sandbox, warn, provisions, keepFile, startInBackground } = context;
-  const servers = serversOf(context);
+  const servers = sessionMcpServers(context);
   const mcpFailures: McpFailure[] = [];
   const sources: ToolSource[] = [];
   if (groups.includes("files")) sources.push(fixed(fileTools(new WorkspaceFiles(root, host, context.tenantId))));

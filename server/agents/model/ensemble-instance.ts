@@ -14,7 +14,7 @@ import { promptMessage, storeAttachments } from "./history/session-messages.ts";
 import { TurnRecorder } from "./history/turn-recorder.ts";
 import { recordFields } from "./history/turn-records.ts";
 import { folderInstructions } from "./instructions/folder-instructions.ts";
-import { instructionsFor } from "./instructions/instructions.ts";
+import { gatewayInstructions } from "./instructions/instructions.ts";
 import { repositoryInstructions } from "./instructions/repository-instructions.ts";
 import type { ModelSelection, SelectedModel } from "./providers/model-selection.ts";
 import { PROVIDERS } from "./providers/providers.ts";
@@ -178,7 +178,7 @@ export class EnsembleInstance implements AgentInstance {
   #instructions(): string {
     const { entry, context } = this.#options;
     const { tools = TOOL_GROUPS, instructions = "" } = entry;
-    const parts = [instructionsFor(tools), instructions, context.provisions.instructions, this.#repositoryInstructions];
+    const parts = [gatewayInstructions(tools), instructions, context.provisions.instructions, this.#repositoryInstructions];
     return parts.filter((part) => part !== "").join("\n\n");
   }
 

@@ -5,7 +5,7 @@ import { AgentState } from "./agent-state.ts";
 import { EnsembleInstance } from "./ensemble-instance.ts";
 import { userMessage } from "./model-messages.ts";
 import type { ModelRequest } from "./model-request.ts";
-import { endpointOf, modelsOf } from "./providers/model-entry.ts";
+import { entryModels, modelEndpoint } from "./providers/model-entry.ts";
 import { ModelSelection } from "./providers/model-selection.ts";
 import { type ModelClient, ModelError, NO_READER } from "./requests/model-client.ts";
 
@@ -54,7 +54,11 @@ export class EnsembleRuntime implements AgentRuntime {
   #select({ provisions: { apiKey, headerCredentials = {}, tenantLimits } }: AgentContext): Promise<ModelSelection> {
     const entry = this.#entry;
     const credentials = new Map(Object.entries(headerCredentials));
-    const endpoint = endpointOf(entry, (name) => (name === entry.apiKey ? apiKey : credentials.get(name)), tenantLimits);
-    return ModelSelection.create({ choices: modelsOf(entry), endpoint, traitsOf: (model, mayLoad) => this.#models.traits(model, mayLoad) });
+    const endpoint = modelEndpoint(entry, (name) => (name === entry.apiKey ? apiKey : credentials.get(name)), tenantLimits);
+    return ModelSelection.create({
+      choices: entryModels(entry),
+      endpoint,
+      traitsOf: (model, mayLoad) => this.#models.traits(model, mayLoad),
+    });
   }
 }

@@ -59,7 +59,7 @@ export function portableCallId(letter: string, number: number): string {
 }
 
 /** Returns the text of a message. */
-export function textOf({ content }: ModelMessage): string {
+export function modelMessageText({ content }: ModelMessage): string {
   if (typeof content === "string") return content;
   return content.map((part) => (part.type === "text" ? part.text : "")).join("");
 }

@@ -1,7 +1,7 @@
-import { textOf, userMessage } from "./model-messages.ts";
+import { modelMessageText, userMessage } from "./model-messages.ts";
 import type { ModelEndpoint } from "./model-request.ts";
 import { type ModelClient, NO_READER } from "./requests/model-client.ts";
-import { startOf } from "./tools/result-text.ts";
+import { textPrefix } from "./tools/result-text.ts";
 
 /** Maximum length of the prompt and of the answer that a model reads to name a session, in UTF-16 units. */
 const READ_UNITS = 2_000;
@@ -32,10 +32,10 @@ export async function requestTitle(models: ModelClient, endpoint: ModelEndpoint,
     outputTokens: TITLE_TOKENS + (reasoningEffort === undefined || reasoningEffort === "none" ? 0 : REASONING_TOKENS),
   };
   const { messages } = await models.request(request, NO_READER, signal);
-  return messages.map(textOf).join("");
+  return messages.map(modelMessageText).join("");
 }
 
 function titleQuestion({ prompt, answer }: FirstTurn): string {
-  const turn = `<prompt>\n${startOf(prompt, READ_UNITS)}\n</prompt>\n<answer>\n${startOf(answer, READ_UNITS)}\n</answer>`;
+  const turn = `<prompt>\n${textPrefix(prompt, READ_UNITS)}\n</prompt>\n<answer>\n${textPrefix(answer, READ_UNITS)}\n</answer>`;
   return `Name the conversation below in its own language, in 2 to 6 words. Write the name only.\n\n${turn}`;
 }

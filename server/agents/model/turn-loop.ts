@@ -6,7 +6,7 @@ import type { TurnOutcome } from "../runtime/turn-outcome.ts";
 import { hasPdfs } from "./attachments/pdf-part.ts";
 import type { ContextWindow } from "./history/context-window.ts";
 import type { TurnRecord } from "./history/turn-records.ts";
-import { resultMessages, textOf, userMessage } from "./model-messages.ts";
+import { modelMessageText, resultMessages, userMessage } from "./model-messages.ts";
 import type { ModelAnswer, ModelCall, ModelPart, ModelRequest } from "./model-request.ts";
 import { LimitWaits } from "./recovery/limit-waits.ts";
 import { NO_OMISSION, type Omission, omissionNotice, omissionsFor } from "./recovery/omissions.ts";
@@ -119,7 +119,7 @@ export class TurnLoop {
     const reader: PartReader = { read: () => output.text(""), ready: () => output.ready() };
     const waits = new LimitWaits(output, this.#cancelled.signal);
     const { messages } = await waits.run(() => this.#send({ messages: [userMessage(prompt)], tools: [] }, reader));
-    return messages.map(textOf).join("");
+    return messages.map(modelMessageText).join("");
   }
 
   /** Sends the messages, shortened if necessary. If the endpoint rejects them as too long, shortens them further and tries once more. */

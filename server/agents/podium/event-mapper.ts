@@ -5,7 +5,7 @@ import { isRecord } from "../../core/util/is-record.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import type { AgentEvent, AgentPermission, AgentQuestion } from "../runtime/agent-runtime.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
-import { countOf, type Fields, type PodiumMessage, recordsIn, textOf } from "./message-fields.ts";
+import { type Fields, firstCount, firstText, type PodiumMessage, recordsIn } from "./message-fields.ts";
 
 /** Effect of a message on the running turn. */
 export type MappedMessage =
@@ -44,7 +44,7 @@ const MAPPINGS: Readonly<Record<string, Mapping>> = {
   stream_end: completed,
   stream_complete: completed,
   error: (content) => {
-    const message = safeMessage(textOf(content, "message", "error", "text") ?? "The agent has failed.");
+    const message = safeMessage(firstText(content, "message", "error", "text") ?? "The agent has failed.");
     return [{ kind: "end", outcome: { kind: "failed", code: "AGENT_FAILED", message }, text: "" }];
   },
   thinking_start: nothing,
@@ -53,24 +53,24 @@ const MAPPINGS: Readonly<Record<string, Mapping>> = {
   // Repeats the text of `thinking.progress`.
   thinking_complete: nothing,
   tool_call_start: (content) => {
-    const toolName = textOf(content, "tool_name", "name") ?? "";
+    const toolName = firstText(content, "tool_name", "name") ?? "";
     return event({ type: "tool_call_start", toolCallId: toolCallIdOf(content), toolName });
   },
   tool_call_delta: (content) => {
-    const delta = textOf(content, "delta", "arguments", "text");
+    const delta = firstText(content, "delta", "arguments", "text");
     return delta === undefined ? [] : event({ type: "tool_call_delta", toolCallId: toolCallIdOf(content), delta });
   },
   tool_call: (content) => {
     const input = content["input"] ?? content["arguments"] ?? content["args"] ?? {};
-    return event({ type: "tool_call", toolCallId: toolCallIdOf(content), toolName: textOf(content, "tool_name", "name") ?? "", input });
+    return event({ type: "tool_call", toolCallId: toolCallIdOf(content), toolName: firstText(content, "tool_name", "name") ?? "", input });
   },
   tool_result: (content) => {
     const output = content["result"] ?? content["output"] ?? null;
-    const durationMs = countOf(content, "duration_ms");
+    const durationMs = firstCount(content, "duration_ms");
     return event({ type: "tool_result", toolCallId: toolCallIdOf(content), output, ...omitUndefined({ durationMs }) });
   },
   tool_error: (content) => {
-    const message = safeMessage(textOf(content, "error", "message") ?? "The tool has failed.");
+    const message = safeMessage(firstText(content, "error", "message") ?? "The tool has failed.");
     return event({ type: "tool_error", toolCallId: toolCallIdOf(content), message });
   },
   tool_question_requested: asked,
@@ -80,16 +80,16 @@ const MAPPINGS: Readonly<Record<string, Mapping>> = {
   tool_approval_resolved: resolved,
   approval_resolved: resolved,
   terminal_stream: (content) => {
-    const data = textOf(content, "data", "output", "text");
+    const data = firstText(content, "data", "output", "text");
     const stream = content["stream"] === "stderr" ? "stderr" : "stdout";
     return data === undefined ? [] : event({ type: "terminal.stream", terminalId: terminalIdOf(content), stream, data });
   },
   terminal_complete: (content) => {
     return event({ type: "terminal.complete", terminalId: terminalIdOf(content), ...omitUndefined({ exitCode: exitCodeOf(content) }) });
   },
-  sandbox_provisioning: (content) => event({ type: "sandbox.provisioning", ...sandboxOf(content) }),
-  sandbox_init: (content) => event({ type: "sandbox.init", ...sandboxOf(content) }),
-  sandbox_removed: (content) => event({ type: "sandbox.removed", ...sandboxOf(content) }),
+  sandbox_provisioning: (content) => event({ type: "sandbox.provisioning", ...sandboxFields(content) }),
+  sandbox_init: (content) => event({ type: "sandbox.init", ...sandboxFields(content) }),
+  sandbox_removed: (content) => event({ type: "sandbox.removed", ...sandboxFields(content) }),
   plan_created: planned,
   plan_revised: planned,
   plan_step_started: (content, plan) => stepped(content, plan, "in_progress"),
@@ -106,37 +106,40 @@ function event(mapped: AgentEvent): MappedMessage[] {
 }
 
 function saidText(content: Fields): MappedMessage[] {
-  const text = textOf(content, "text", "delta", "token");
+  const text = firstText(content, "text", "delta", "token");
   return text === undefined ? [] : [{ kind: "text", text }];
 }
 
 function thought(content: Fields): MappedMessage[] {
-  const text = textOf(content, "text", "thinking", "delta");
+  const text = firstText(content, "text", "thinking", "delta");
   return text === undefined ? [] : [{ kind: "thought", text }];
 }
 
 function completed(content: Fields): MappedMessage[] {
   const usage = isRecord(content["usage"]) ? content["usage"] : content;
-  const [inputTokens, outputTokens] = [countOf(usage, "input_tokens"), countOf(usage, "output_tokens")];
+  const [inputTokens, outputTokens] = [firstCount(usage, "input_tokens"), firstCount(usage, "output_tokens")];
   const isReported = inputTokens !== undefined || outputTokens !== undefined;
   return [
     ...(isReported ? event({ type: "usage.updated", inputTokens: inputTokens ?? 0, outputTokens: outputTokens ?? 0 }) : []),
-    { kind: "end", outcome: { kind: "complete", stopReason: "end_turn" }, text: textOf(content, "final_text", "text") ?? "" },
+    { kind: "end", outcome: { kind: "complete", stopReason: "end_turn" }, text: firstText(content, "final_text", "text") ?? "" },
   ];
 }
 
 function asked(content: Fields): MappedMessage[] {
-  const question = truncate(textOf(content, "question", "text", "message") ?? "The agent has a question.", QUESTION_LENGTH);
+  const question = truncate(firstText(content, "question", "text", "message") ?? "The agent has a question.", QUESTION_LENGTH);
   const options: QuestionOption[] = offersIn(content).map(({ optionId, name }) => ({ optionId, name }));
   const fields = isRecord(content["fields"]) ? { fields: content["fields"] } : {};
   return [{ kind: "question", requestId: requestIdOf(content), question: { question, ...fields, ...(options.length > 0 && { options }) } }];
 }
 
 function permissionAsked(content: Fields): MappedMessage[] {
-  const toolName = textOf(content, "tool_name");
-  const title = truncate(textOf(content, "title", "question", "message") ?? `The agent asks to use ${toolName ?? "a tool"}.`, NAME_LENGTH);
+  const toolName = firstText(content, "tool_name");
+  const title = truncate(
+    firstText(content, "title", "question", "message") ?? `The agent asks to use ${toolName ?? "a tool"}.`,
+    NAME_LENGTH,
+  );
   const offered = offersIn(content).map(({ optionId, name, kind }): PermissionOption => ({ optionId, name, kind: permissionKind(kind) }));
-  const toolCallId = textOf(content, "tool_call_id") === undefined ? undefined : toolCallIdOf(content);
+  const toolCallId = firstText(content, "tool_call_id") === undefined ? undefined : toolCallIdOf(content);
   const permission = { title, options: offered.length > 0 ? offered : [...YES_OR_NO] };
   const input = content["input"];
   return [
@@ -156,7 +159,7 @@ function planned(content: Fields): MappedMessage[] {
   const entries = recordsIn(content, "steps").map((step): PlanEntry => {
     const status = step["status"];
     return {
-      content: textOf(step, "content", "title", "description") ?? "",
+      content: firstText(step, "content", "title", "description") ?? "",
       priority: "medium",
       status: status === "completed" || status === "in_progress" ? status : "pending",
     };
@@ -165,7 +168,7 @@ function planned(content: Fields): MappedMessage[] {
 }
 
 function stepped(content: Fields, plan: readonly PlanEntry[], status: PlanEntry["status"]): MappedMessage[] {
-  const index = countOf(content, "step_index", "index", "step");
+  const index = firstCount(content, "step_index", "index", "step");
   if (index === undefined || index >= plan.length) return [];
   return event({ type: "plan.updated", entries: plan.map((entry, at) => (at === index ? { ...entry, status } : entry)) });
 }
@@ -176,9 +179,9 @@ function offersIn(content: Fields): { optionId: string; name: string; kind: unkn
   if (!Array.isArray(options)) return [];
   return options.slice(0, MAX_OPTIONS).flatMap((option: unknown) => {
     const fields = isRecord(option) ? option : { id: option };
-    const optionId = textOf(fields, "id", "option_id", "value", "label");
+    const optionId = firstText(fields, "id", "option_id", "value", "label");
     if (optionId === undefined || optionId.length > SCALARS.OptionId.maxLength) return [];
-    return [{ optionId, name: truncate(textOf(fields, "label", "name") ?? optionId, NAME_LENGTH), kind: fields["kind"] }];
+    return [{ optionId, name: truncate(firstText(fields, "label", "name") ?? optionId, NAME_LENGTH), kind: fields["kind"] }];
   });
 }
 
@@ -188,9 +191,9 @@ function permissionKind(kind: unknown): PermissionOption["kind"] {
   return known.includes(kind) ? (kind as PermissionOption["kind"]) : "reject_once";
 }
 
-function sandboxOf(content: Fields): { sandboxId: string; message?: string } {
-  const message = textOf(content, "message", "status");
-  return { sandboxId: textOf(content, "sandbox_id", "id") ?? "sandbox", ...omitUndefined({ message }) };
+function sandboxFields(content: Fields): { sandboxId: string; message?: string } {
+  const message = firstText(content, "message", "status");
+  return { sandboxId: firstText(content, "sandbox_id", "id") ?? "sandbox", ...omitUndefined({ message }) };
 }
 
 function exitCodeOf(content: Fields): number | undefined {
@@ -199,14 +202,14 @@ function exitCodeOf(content: Fields): number | undefined {
 }
 
 function toolCallIdOf(content: Fields): string {
-  return (textOf(content, "tool_call_id", "id") ?? "tool").slice(0, SCALARS.ToolCallId.maxLength);
+  return (firstText(content, "tool_call_id", "id") ?? "tool").slice(0, SCALARS.ToolCallId.maxLength);
 }
 
 function terminalIdOf(content: Fields): string {
-  return textOf(content, "terminal_id", "id") ?? "terminal";
+  return firstText(content, "terminal_id", "id") ?? "terminal";
 }
 
 /** The ID that an answer refers to. */
 function requestIdOf(content: Fields): string {
-  return textOf(content, "request_id", "question_id", "id", "tool_call_id") ?? "";
+  return firstText(content, "request_id", "question_id", "id", "tool_call_id") ?? "";
 }

@@ -10,7 +10,7 @@ interface ToolCall {
 }
 
 /** Maximum length of an ID that a number is added to. */
-const ID_UNITS = 200;
+const MAX_TOOL_CALL_ID_UNITS = 200;
 
 /** Completes and filters the events of a turn, so that each tool call starts first, and it and each terminal end once. */
 export class EventOrder {
@@ -53,7 +53,7 @@ export class EventOrder {
   #open(event: ToolEvent): { call: ToolCall; events: AgentEvent[] } {
     const known = this.#toolCalls.get(event.toolCallId);
     if (known !== undefined && !known.isEnded) return { call: known, events: [] };
-    const id = known === undefined ? event.toolCallId : `${event.toolCallId.slice(0, ID_UNITS)} (${++this.#reused})`;
+    const id = known === undefined ? event.toolCallId : `${event.toolCallId.slice(0, MAX_TOOL_CALL_ID_UNITS)} (${++this.#reused})`;
     const call = { id, isCalled: false, isEnded: false };
     this.#toolCalls.set(event.toolCallId, call);
     const toolName = "toolName" in event ? event.toolName : "";

@@ -25,13 +25,13 @@ export function readMessage(text: string): PodiumMessage | null {
 }
 
 /** Returns the first of the fields that is a text that is not empty; undefined if there is none. */
-export function textOf(content: Fields, ...names: readonly string[]): string | undefined {
+export function firstText(content: Fields, ...names: readonly string[]): string | undefined {
   const found = names.map((name) => content[name]).find((value) => typeof value === "string" && value !== "");
   return found as string | undefined;
 }
 
 /** Returns the first of the fields that is a whole number that is not negative; undefined if there is none. */
-export function countOf(content: Fields, ...names: readonly string[]): number | undefined {
+export function firstCount(content: Fields, ...names: readonly string[]): number | undefined {
   const found = names.map((name) => content[name]).find((value) => Number.isSafeInteger(value) && (value as number) >= 0);
   return found as number | undefined;
 }

@@ -13,20 +13,20 @@ export function processMessage(text: string, messages: readonly EarlierMessage[]
   return { type: "process_message", content: { text, messages } };
 }
 
-export function steer(text: string): object {
+export function steerMessage(text: string): object {
   return { type: "steer", content: { text } };
 }
 
-export function cancel(): object {
+export function cancelMessage(): object {
   return { type: "cancel", content: {} };
 }
 
-export function answerQuestion(requestId: string, { answers, optionId, dismissed }: RequestAnswer): object {
+export function answerMessage(requestId: string, { answers, optionId, dismissed }: RequestAnswer): object {
   const given = optionId === undefined ? (answers ?? {}) : { ...answers, option_id: optionId };
   return { type: "answer_question", content: { request_id: requestId, answers: given, dismissed } };
 }
 
-export function resolveApproval(requestId: string, approved: boolean, optionId: string | undefined): object {
+export function approvalMessage(requestId: string, approved: boolean, optionId: string | undefined): object {
   const option = optionId === undefined ? {} : { option_id: optionId };
   return { type: "resolve_approval", content: { request_id: requestId, approved, ...option } };
 }

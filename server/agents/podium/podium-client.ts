@@ -7,7 +7,7 @@ import { isRecord } from "../../core/util/is-record.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
 import { EndpointFetch, RedirectError } from "../model/requests/endpoint-fetch.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
-import { countOf, type Fields, recordsIn, textOf } from "./message-fields.ts";
+import { type Fields, firstCount, firstText, recordsIn } from "./message-fields.ts";
 
 /** A file in the workspace of an instance. */
 export interface RemoteFile {
@@ -87,7 +87,7 @@ export class PodiumClient {
     const response = await this.#request("POST", "api/v1/instances", { body, type: "application/json", signal, isCreation: true });
     if (response.status === NOT_FOUND) throw failure("AGENT_NOT_FOUND", `Podium has no agent "${deploymentId}".`);
     const answer = await read(response);
-    const instanceId = textOf(answer, "instance_id", "instanceId", "id");
+    const instanceId = firstText(answer, "instance_id", "instanceId", "id");
     if (instanceId === undefined) throw failure("AGENT_FAILED", "Podium has started an instance without an ID.");
     return instanceId;
   }
@@ -95,7 +95,7 @@ export class PodiumClient {
   async isAlive(instanceId: string, signal: AbortSignal): Promise<boolean> {
     const response = await this.#request("GET", `api/v1/instances/${encodeURIComponent(instanceId)}`, { signal });
     if (response.status === NOT_FOUND) return false;
-    return !DEAD.has((textOf(await read(response), "status", "state") ?? "").toLowerCase());
+    return !DEAD.has((firstText(await read(response), "status", "state") ?? "").toLowerCase());
   }
 
   /** Deletes an instance. No-op if there is none. */
@@ -107,19 +107,19 @@ export class PodiumClient {
 
   /** Lists the files of an instance. */
   async listFiles(instanceId: string, signal: AbortSignal): Promise<RemoteFile[]> {
-    const response = await this.#request("GET", `${filesOf(instanceId)}?depth=${FILE_DEPTH}`, { signal });
+    const response = await this.#request("GET", `${filesPath(instanceId)}?depth=${FILE_DEPTH}`, { signal });
     const answer = await read(response);
     return [...recordsIn(answer, "files"), ...recordsIn(answer, "entries")].flatMap((entry) => {
-      const path = textOf(entry, "path");
-      const kind = textOf(entry, "type", "kind") ?? "file";
+      const path = firstText(entry, "path");
+      const kind = firstText(entry, "type", "kind") ?? "file";
       if (path === undefined || kind !== "file" || entry["is_directory"] === true) return [];
-      return [{ path, size: countOf(entry, "size"), hash: textOf(entry, "hash") }];
+      return [{ path, size: firstCount(entry, "size"), hash: firstText(entry, "hash") }];
     });
   }
 
   /** Reads a file. Returns null if it was deleted, or exceeds `iterationBytes`. */
   async readFile(instanceId: string, path: string, signal: AbortSignal): Promise<Buffer | null> {
-    const response = await this.#request("GET", fileOf(instanceId, path), { signal });
+    const response = await this.#request("GET", filePath(instanceId, path), { signal });
     if (response.status === NOT_FOUND) return null;
     accept(response);
     const chunks: Uint8Array[] = [];
@@ -134,7 +134,7 @@ export class PodiumClient {
   }
 
   async writeFile(instanceId: string, path: string, content: Buffer, signal: AbortSignal): Promise<void> {
-    const response = await this.#request("POST", fileOf(instanceId, path), {
+    const response = await this.#request("POST", filePath(instanceId, path), {
       body: new Uint8Array(content),
       type: "application/octet-stream",
       signal,
@@ -145,7 +145,7 @@ export class PodiumClient {
 
   /** Deletes a file. No-op if there is none. */
   async deleteFile(instanceId: string, path: string, signal: AbortSignal): Promise<void> {
-    const response = await this.#request("DELETE", fileOf(instanceId, path), { signal });
+    const response = await this.#request("DELETE", filePath(instanceId, path), { signal });
     if (response.status !== NOT_FOUND) accept(response);
     await response.body?.cancel();
   }
@@ -191,12 +191,12 @@ export class PodiumClient {
   }
 }
 
-function filesOf(instanceId: string): string {
+function filesPath(instanceId: string): string {
   return `agent/${encodeURIComponent(instanceId)}/files`;
 }
 
-function fileOf(instanceId: string, path: string): string {
-  return `${filesOf(instanceId)}/${path.split("/").map(encodeURIComponent).join("/")}`;
+function filePath(instanceId: string, path: string): string {
+  return `${filesPath(instanceId)}/${path.split("/").map(encodeURIComponent).join("/")}`;
 }
 
 /** Checks the status of a response. */

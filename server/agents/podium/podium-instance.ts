@@ -8,7 +8,7 @@ import { AgentConnection } from "./agent-connection.ts";
 import type { StoredInstance } from "./agent-memory.ts";
 import { FileMirror } from "./file-mirror.ts";
 import type { OpenedInstance } from "./open-instance.ts";
-import { cancel, earlierMessages, processMessage, steer } from "./outgoing.ts";
+import { cancelMessage, earlierMessages, processMessage, steerMessage } from "./outgoing.ts";
 import type { PodiumAccess } from "./podium.ts";
 import { failure } from "./podium-client.ts";
 import { PodiumTurn } from "./podium-turn.ts";
@@ -100,7 +100,7 @@ export class PodiumInstance implements AgentInstance {
       this.#isStale = true;
       this.#isWorking = true;
       this.#connection?.send(message);
-      for (const content of this.#earlyGuidance) this.#connection?.send(steer(content));
+      for (const content of this.#earlyGuidance) this.#connection?.send(steerMessage(content));
     } catch (error) {
       this.#turn = null;
       if (signal.aborted) return { kind: "cancelled" };
@@ -122,12 +122,12 @@ export class PodiumInstance implements AgentInstance {
 
   cancel(): void {
     this.#turn?.cancel();
-    this.#connection?.send(cancel());
+    this.#connection?.send(cancelMessage());
   }
 
   steer(content: string): boolean {
     if (this.#turn?.endedBy !== "") return false;
-    if (this.#earlyGuidance === null) this.#connection?.send(steer(content));
+    if (this.#earlyGuidance === null) this.#connection?.send(steerMessage(content));
     else this.#earlyGuidance.push(content);
     return true;
   }

@@ -6,7 +6,7 @@ import type { RequestAnswer, TurnOutcome } from "../runtime/turn-outcome.ts";
 import { type MappedMessage, mapMessage } from "./event-mapper.ts";
 import { EventOrder } from "./event-order.ts";
 import { readMessage } from "./message-fields.ts";
-import { answerQuestion, resolveApproval } from "./outgoing.ts";
+import { answerMessage, approvalMessage } from "./outgoing.ts";
 
 const TOO_MANY_VALUES = `The agent wrote a message that exceeds the maximum of ${LIMITS.bulkJsonValues} values.`;
 
@@ -93,7 +93,7 @@ export class PodiumTurn {
       case "question": {
         const { requestId, question } = mapped;
         const ask = (withdrawn: AbortSignal) => this.output.ask(question, withdrawn);
-        void this.#request(requestId, ask, (answer) => answerQuestion(requestId, answer));
+        void this.#request(requestId, ask, (answer) => answerMessage(requestId, answer));
         break;
       }
       case "permission": {
@@ -101,7 +101,7 @@ export class PodiumTurn {
         const ask = (withdrawn: AbortSignal) => this.output.requestPermission(permission, withdrawn);
         void this.#request(requestId, ask, ({ optionId }) => {
           const chosen = permission.options.find((option) => option.optionId === optionId);
-          return resolveApproval(requestId, chosen?.kind.startsWith("allow") === true, optionId);
+          return approvalMessage(requestId, chosen?.kind.startsWith("allow") === true, optionId);
         });
         break;
       }

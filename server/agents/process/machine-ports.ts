@@ -22,11 +22,11 @@ export function machinePorts(hasProcesses: () => boolean, processes: () => Promi
       const open = new Set((await Promise.all((await processes()).map(openFiles))).flat());
       return inodes.filter((inode) => open.has(`socket:[${inode}]`));
     },
-    connect: (port) => connectTo("127.0.0.1", port).catch(() => connectTo("::1", port)),
+    connect: (port) => connectToPort("127.0.0.1", port).catch(() => connectToPort("::1", port)),
   };
 }
 
-async function connectTo(host: string, port: number): Promise<Socket> {
+async function connectToPort(host: string, port: number): Promise<Socket> {
   const socket = connect({ host, port, allowHalfOpen: true, noDelay: true });
   await once(socket, "connect");
   return socket.on("error", () => undefined);

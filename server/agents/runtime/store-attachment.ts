@@ -22,7 +22,7 @@ export async function storeAttachment(
   root: string,
   output: Pick<TurnOutput, "wroteFile"> | null,
 ): Promise<{ path: string; size: number }> {
-  const path = await freePath(root, fileName(attachment.name));
+  const path = await freePath(root, safeFileName(attachment.name));
   // The agent may have made the list unwritable.
   await excludeFiles(root, [path]).catch(() => undefined);
   let size: number;
@@ -39,7 +39,7 @@ export async function storeAttachment(
 }
 
 /** Converts an attachment's name to a safe file name, without folders, leading dots and control characters. Keeps the extension. */
-export function fileName(name: string): string {
+export function safeFileName(name: string): string {
   const base = name.slice(name.lastIndexOf("/") + 1).replace(/[^\p{L}\p{M}\p{N}._ -]/gu, "_");
   const visible = base.replace(/^[. ]+/, "").trimEnd();
   if (visible === "") return "file";

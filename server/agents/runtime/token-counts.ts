@@ -35,21 +35,21 @@ export function addReported(left: ReportedUsage | null, right: ReportedUsage): R
 
 function addCounts(left: TokenCounts, right: TokenCounts): TokenCounts {
   const isCachedKnown = left.cachedInputTokens !== undefined || right.cachedInputTokens !== undefined;
-  const cacheWriteTokens = sum(left.cacheWriteTokens ?? 0, right.cacheWriteTokens ?? 0);
+  const cacheWriteTokens = sumTokens(left.cacheWriteTokens ?? 0, right.cacheWriteTokens ?? 0);
   return {
-    inputTokens: sum(left.inputTokens, right.inputTokens),
-    outputTokens: sum(left.outputTokens, right.outputTokens),
-    ...(isCachedKnown ? { cachedInputTokens: sum(left.cachedInputTokens ?? 0, right.cachedInputTokens ?? 0) } : {}),
+    inputTokens: sumTokens(left.inputTokens, right.inputTokens),
+    outputTokens: sumTokens(left.outputTokens, right.outputTokens),
+    ...(isCachedKnown ? { cachedInputTokens: sumTokens(left.cachedInputTokens ?? 0, right.cachedInputTokens ?? 0) } : {}),
     ...(cacheWriteTokens === 0 ? {} : { cacheWriteTokens }),
   };
 }
 
 /** Returns a value if it is a valid number of tokens. */
-export function count(value: unknown): number | undefined {
+export function validTokenCount(value: unknown): number | undefined {
   return typeof value === "number" && Number.isSafeInteger(value) && value >= 0 ? value : undefined;
 }
 
 /** Adds numbers of tokens, up to the largest exact number. */
-export function sum(left: number, right: number): number {
+export function sumTokens(left: number, right: number): number {
   return Math.min(left + right, Number.MAX_SAFE_INTEGER);
 }

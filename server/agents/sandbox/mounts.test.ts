@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from "vitest";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { mountsOf } from "./mounts.ts";
+import { bubblewrapMounts } from "./mounts.ts";
 
 interface Setup {
   readonly entry?: Partial<AcpAgent>;
@@ -26,7 +26,7 @@ async function visible(files: Record<string, string>, setup: Setup): Promise<str
       : writeFile(path, content, { mode: content === "" ? 0o644 : 0o755 }));
   }
   const { entry, path = [], read = [], hidden = [] } = at(setup);
-  const steps = await mountsOf({
+  const steps = await bubblewrapMounts({
     isolation: { read, hidden: [join(root, "data"), ...hidden], sharesNetwork: false },
     entry: { runtime: "acp", command: "agent", ...entry },
     workspace: join(root, "data/workspace"),
@@ -118,6 +118,6 @@ test("a socket that a variable names stays outside", async () => {
   onTestFinished(() => void server.close());
   const entry: AcpAgent = { runtime: "acp", command: "agent", args: [socket], env: { SSH_AUTH_SOCK: socket } };
   const isolation = { read: [], hidden: [], sharesNetwork: false };
-  const steps = await mountsOf({ isolation, entry, workspace, home: undefined, env: {}, programs: [] });
+  const steps = await bubblewrapMounts({ isolation, entry, workspace, home: undefined, env: {}, programs: [] });
   expect(steps.filter(({ target }) => isWithin(target, socket))).toEqual([]);
 });

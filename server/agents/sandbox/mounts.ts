@@ -31,7 +31,7 @@ export interface MountOptions {
 }
 
 /** Returns the steps that build the file system of a sandbox on an empty root with `/proc`, `/dev` and `/tmp`. */
-export async function mountsOf({ isolation, entry, workspace, home, env, programs }: MountOptions): Promise<MountStep[]> {
+export async function bubblewrapMounts({ isolation, entry, workspace, home, env, programs }: MountOptions): Promise<MountStep[]> {
   const state = resolveAll(STATE_FOLDERS.map((folder) => join(env["HOME"] ?? "/", folder)));
   const withSecrets = [...gatewayFolders(env), ...state].map(({ real }) => real);
   const wide = [...withSecrets, ...resolveAll([tmpdir()]).map(({ real }) => real)];

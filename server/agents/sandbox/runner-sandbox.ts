@@ -13,7 +13,7 @@ import { type RunnerSandboxOptions, SandboxRun } from "./sandbox-run.ts";
 import { type SandboxShare, TERMINAL_MARKER } from "./sandbox-sharing.ts";
 
 /** The use of a run by one `RunnerSandbox`. */
-interface Stay {
+interface RunUse {
   readonly run: SandboxRun;
   /** Resolves when the run and the parts of this user are open. */
   readonly opened: SandboxRun["opened"];
@@ -31,7 +31,7 @@ export class RunnerSandbox implements Sandbox {
   };
   readonly #options: RunnerSandboxOptions;
   readonly #share: SandboxShare | undefined;
-  #stay: Stay | undefined;
+  #stay: RunUse | undefined;
 
   constructor(options: RunnerSandboxOptions, share?: SandboxShare) {
     this.#options = options;
@@ -76,7 +76,7 @@ export class RunnerSandbox implements Sandbox {
     await stay.left;
   }
 
-  get #activeStay(): Stay | undefined {
+  get #activeStay(): RunUse | undefined {
     const stay = this.#stay;
     return stay === undefined || stay.left !== undefined || stay.run.isEnding ? undefined : stay;
   }
@@ -88,7 +88,7 @@ export class RunnerSandbox implements Sandbox {
   }
 
   /** Joins the run of the partner, else opens one. */
-  #enter(): Stay {
+  #enter(): RunUse {
     const previous = this.close();
     const partner = this.#share?.sharing.partnerOf(this);
     const shared =
@@ -106,7 +106,7 @@ export class RunnerSandbox implements Sandbox {
     return stay;
   }
 
-  async #leave({ run, opened }: Stay): Promise<void> {
+  async #leave({ run, opened }: RunUse): Promise<void> {
     const users = RunnerSandbox.#users.get(run) ?? new Set();
     const isUsing = (user: RunnerSandbox) => user.#activeStay?.run === run;
     if ([...users].some((user) => user !== this && isUsing(user))) {

@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 
 /** Number of bytes a process may write at once before it is throttled. */
-const BURST_BYTES = 4 * 1024 * 1024;
+const THROTTLE_BURST_BYTES = 4 * 1024 * 1024;
 
 /** Limits the rate at which the output of a process is read to `agentOutputRate`. A faster process blocks on its full pipe. */
 export class OutputThrottle {
@@ -16,7 +16,7 @@ export class OutputThrottle {
     const refilled = ((now - this.#at) / 1000) * LIMITS.agentOutputRate;
     this.#ahead = Math.max(0, this.#ahead - refilled) + bytes;
     this.#at = now;
-    const excess = this.#ahead - BURST_BYTES;
+    const excess = this.#ahead - THROTTLE_BURST_BYTES;
     return excess > 0 ? delay((excess / LIMITS.agentOutputRate) * 1000) : undefined;
   }
 }

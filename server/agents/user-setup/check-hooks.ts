@@ -41,11 +41,11 @@ export async function checkHooks(
   const message =
     need === undefined
       ? "The agent's hooks could not be checked, because /bin/sh has failed in the sandbox."
-      : `The hook ${need.hook} cannot run in the sandbox, so the agent was not started. ${causeOf(need, isolation, workspace)}`;
+      : `The hook ${need.hook} cannot run in the sandbox, so the agent was not started. ${unmetNeedText(need, isolation, workspace)}`;
   throw new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
 }
 
-function causeOf({ name, test, value }: HookNeed, isolation: Isolation, workspace: string): string {
+function unmetNeedText({ name, test, value }: HookNeed, isolation: Isolation, workspace: string): string {
   if (test === "host") return `It connects to ${name}, which the sandbox rejects. ${value}`;
   if (test === "event") return `The agent skips ${name} hooks over ACP. Remove the hook, or give the agent's entry other settings.`;
   if (test === "output") return `It writes to ${name}, which is not writable there. Let it write to a path that starts with ~/.`;

@@ -56,7 +56,7 @@ interface SettingsFile extends Pick<Hook, "isTrusted"> {
   readonly fields: Fields;
 }
 
-type Origin = Pick<Hook, "name" | "isTrusted" | "variables">;
+type HookSource = Pick<Hook, "name" | "isTrusted" | "variables">;
 
 /** Reads the hooks of an agent from its settings, its plugins and the workspace. */
 export class HookFinder {
@@ -96,14 +96,14 @@ export class HookFinder {
   }
 
   /** Returns whether a file of settings has hooks. */
-  #addSettings(fields: Fields, path: string, origin: Origin): boolean {
+  #addSettings(fields: Fields, path: string, origin: HookSource): boolean {
     const before = this.hooks.length;
     this.#addEvents(fields["hooks"], origin);
-    const [command, ...args] = listOf(fields["notify"]);
+    const [command, ...args] = asList(fields["notify"]);
     this.#addHandler("notify", { command, args }, origin);
-    const modules = this.#places.facts.plugins === "modules" ? [...listOf(fields["plugin"]), ...listOf(fields["plugins"])] : [];
+    const modules = this.#places.facts.plugins === "modules" ? [...asList(fields["plugin"]), ...asList(fields["plugins"])] : [];
     for (const module of modules.slice(0, MAX_HOOKS)) {
-      const word = String(fieldsOf(module)["package"] ?? listOf(module)[0]).replace(/^file:\/\//, "");
+      const word = String(fieldsOf(module)["package"] ?? asList(module)[0]).replace(/^file:\/\//, "");
       const folder = isAbsolute(path) ? dirname(path) : OPENCODE_FOLDER;
       if (/^[./~]/.test(word))
         this.#addModule(
@@ -114,16 +114,16 @@ export class HookFinder {
     return this.hooks.length > before;
   }
 
-  #addEvents(events: unknown, origin: Origin): void {
+  #addEvents(events: unknown, origin: HookSource): void {
     const handlers = Object.entries(fieldsOf(events)).flatMap(([event, groups]) =>
-      listOf(groups).flatMap((group) => listOf(fieldsOf(group)["hooks"]).map((handler) => ({ event, handler }))),
+      asList(groups).flatMap((group) => asList(fieldsOf(group)["hooks"]).map((handler) => ({ event, handler }))),
     );
     for (const { event, handler } of handlers.slice(0, origin.isTrusted ? undefined : MAX_HOOKS)) {
       this.#addHandler(event.slice(0, 40), fieldsOf(handler), origin);
     }
   }
 
-  #addHandler(event: string, { command, args, url, async: isAsync }: Fields, origin: Origin): void {
+  #addHandler(event: string, { command, args, url, async: isAsync }: Fields, origin: HookSource): void {
     const hook = { ...origin, name: `${event} ${origin.name}`, isGuard: GUARD_EVENT.test(event), guardsTools: TOOL_EVENT.test(event) };
     if (typeof url === "string") this.hooks.push({ ...hook, isConditional: false, references: [{ role: "url", word: url }] });
     if (typeof command !== "string") return;
@@ -134,14 +134,14 @@ export class HookFinder {
       .filter(({ role, isBackground }) => role !== "url" || (hook.isGuard && !isBackground));
     this.hooks.push({
       ...hook,
-      name: hook.name + labelOf(references),
+      name: hook.name + hookLabel(references),
       isConditional: isConditional(text),
       references: origin.isTrusted ? references : references.slice(0, MAX_REFERENCES),
     });
   }
 
   /** Adds a file or a folder that the agent has to load. Any plugin may be a guard. */
-  #addModule(word: string, origin: Origin): void {
+  #addModule(word: string, origin: HookSource): void {
     this.hooks.push({ ...origin, isGuard: true, isConditional: false, references: [{ role: "module", word }] });
   }
 
@@ -171,14 +171,14 @@ export class HookFinder {
     for (const [id, installations] of Object.entries(fieldsOf(fields["plugins"])).filter(([one]) => isEnabled(one))) {
       const [name, marketplace = ""] = id.split("@");
       const origin = { name: `of the plugin ${name}`, isTrusted, variables };
-      const folders = listOf(installations).map((one) => String(fieldsOf(one)["installPath"]));
+      const folders = asList(installations).map((one) => String(fieldsOf(one)["installPath"]));
       if (!isTrusted) {
         for (const folder of folders) this.#addModule(folder, origin);
         continue;
       }
       const location = String(valueAt(marketplaces, [marketplace, "installLocation"]));
       const index = join(location, ".claude-plugin/marketplace.json");
-      const listed = listOf((await this.#read(index))["plugins"]).map(fieldsOf);
+      const listed = asList((await this.#read(index))["plugins"]).map(fieldsOf);
       const entry = listed.find((one) => one["name"] === name) ?? {};
       const isLocal = valueAt(marketplaces, [marketplace, "source", "source"]) === "directory";
       this.sources.push(index);
@@ -188,12 +188,12 @@ export class HookFinder {
   }
 
   /** @param entry its entry in a marketplace, which may replace its manifest */
-  async #addPlugin(folder: string, entry: Fields, given: Origin): Promise<void> {
+  async #addPlugin(folder: string, entry: Fields, given: HookSource): Promise<void> {
     if (!this.#places.trusted(folder)?.stats.isDirectory()) return;
     const origin = { ...given, variables: { ...given.variables, ...Object.fromEntries(PLUGIN_VARIABLES.map((name) => [name, folder])) } };
     const manifests = [entry, ...(await Promise.all(PLUGIN_MANIFESTS.map((path) => this.#read(join(folder, path)))))];
     const before = this.hooks.length;
-    for (const declared of ["hooks/hooks.json", ...manifests.flatMap(({ hooks }) => listOf(hooks))]) {
+    for (const declared of ["hooks/hooks.json", ...manifests.flatMap(({ hooks }) => asList(hooks))]) {
       const fields = isRecord(declared) ? declared : await this.#read(resolve(folder, String(declared)));
       this.#addEvents(fields["hooks"] ?? fields, origin);
     }
@@ -224,12 +224,12 @@ export class HookFinder {
   /** Reads a file that no session can change. One that the gateway may not read counts as empty, as it does for the agent. */
   async #read(path: string): Promise<Fields> {
     const real = this.#places.trusted(path)?.real;
-    return real === undefined ? {} : parsed(await readHomeFile(dirname(real), basename(real)).catch(() => null), path);
+    return real === undefined ? {} : parseHookFile(await readHomeFile(dirname(real), basename(real)).catch(() => null), path);
   }
 }
 
 /** Names the script of a command, or else its first program. Folders and arguments may be secret. */
-function labelOf(references: readonly Reference[]): string {
+function hookLabel(references: readonly Reference[]): string {
   const programs = references.filter(({ role }) => role === "program");
   const main = references.find(({ role }) => role === "script") ?? programs.find(({ word }) => word.includes("/")) ?? programs[0];
   const name = basename(main?.word ?? "");
@@ -248,12 +248,12 @@ export function namesIn(folder: string): string[] {
 /** Reads settings that sessions can write. Whatever they contain must not keep a terminal from opening. */
 function readUntrusted({ folder, path }: HomeFile["source"]): Promise<Fields> {
   return readHomeFile(folder, path)
-    .then((text) => parsed(text, path))
+    .then((text) => parseHookFile(text, path))
     .catch(() => ({}));
 }
 
 /** Parses settings, or the hooks in the front matter of a skill or a sub-agent. Invalid text has no fields. */
-async function parsed(text: string | null, path: string): Promise<Fields> {
+async function parseHookFile(text: string | null, path: string): Promise<Fields> {
   if (!path.endsWith(".md")) return (text === null ? null : await parseConfig(text, path)) ?? {};
   const [, frontMatter = ""] = /^---\r?\n(.*?\n)---/s.exec(text ?? "") ?? [];
   const [hooks] = /^hooks:.*(?:\r?\n(?:[ \t].*)?)*/m.exec(frontMatter) ?? [];
@@ -262,6 +262,6 @@ async function parsed(text: string | null, path: string): Promise<Fields> {
   return fieldsOf((await import("yaml")).parseDocument(hooks.replace(/(?<=[:,[-] ?)\*/g, "all")).toJS());
 }
 
-function listOf(value: unknown): unknown[] {
+function asList(value: unknown): unknown[] {
   return value === undefined || value === null ? [] : [value].flat();
 }

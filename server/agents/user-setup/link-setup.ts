@@ -5,7 +5,7 @@ import { namesIn } from "./find-hooks.ts";
 import type { UserSetup } from "./user-setup.ts";
 
 /** Entries that hooks write beside their scripts. A link would make them read-only. */
-const LOG = /\.(log|jsonl)$|\/hooks\/logs?$/;
+const HOOK_LOG_PATH = /\.(log|jsonl)$|\/hooks\/logs?$/;
 
 /**
  * Creates the folders and links of a set-up in a home, and returns the paths of the links. What the session has created stays, except for
@@ -30,7 +30,7 @@ export async function linkSetup(
       return false;
     }).catch(warn);
   const linkEntries = async (folder: string, original: string): Promise<void> => {
-    for (const name of namesIn(original).filter((one) => !LOG.test(join(folder, one)))) {
+    for (const name of namesIn(original).filter((one) => !HOOK_LOG_PATH.test(join(folder, one)))) {
       const [path, target] = [join(folder, name), join(original, name)];
       if (await link(path, target, true)) await linkEntries(path, target);
     }

@@ -37,7 +37,7 @@ export interface SetupSurroundings {
 }
 
 /** A path on the machine, and the path by which a program of the session looks for it. */
-interface Place {
+interface MappedPath {
   readonly original: string;
   readonly seen: string;
 }
@@ -129,7 +129,7 @@ export class SetupBuilder {
   }
 
   /** Returns null if the word depends on what happens while the hook runs. */
-  #placeOf({ variables, isTrusted }: Hook, word: string): Place | null {
+  #placeOf({ variables, isTrusted }: Hook, word: string): MappedPath | null {
     const { machine, session, folders, workspace } = this.#around;
     const project = Object.fromEntries(PROJECT_VARIABLES.map((name) => [name, workspace]));
     // A session must not learn other variables, such as a key, from a path that it has made up.
@@ -163,7 +163,7 @@ export class SetupBuilder {
     }
   }
 
-  async #addSoftware(hook: Hook, place: Place, found: ResolvedPath, role: Reference["role"]): Promise<void> {
+  async #addSoftware(hook: Hook, place: MappedPath, found: ResolvedPath, role: Reference["role"]): Promise<void> {
     const [{ original, seen }, { real }] = [place, found];
     const installation = [...installationOf(dirname(original)), ...installationOf(dirname(real))];
     const packages = /\.[cm]?[jt]s$/.test(real) ? ancestry(dirname(real)).map((folder) => join(folder, "node_modules")) : [];
@@ -206,7 +206,7 @@ export class SetupBuilder {
   }
 
   /** Adds the entries beside a script that it imports, or names in quotes or after a slash. */
-  async #addNeighbours(hook: Hook, { original, seen }: Place, text: string): Promise<void> {
+  async #addNeighbours(hook: Hook, { original, seen }: MappedPath, text: string): Promise<void> {
     const own = text.replace(/(?<![\w})])\/(usr|bin|dev|etc|tmp)\b[\w./-]*/g, "");
     const named = new Set(own.match(/(?<=[/"']|import |from \.?)\w[\w.-]*/g)?.flatMap((name) => [name, name.split(".")[0]]));
     const folder = dirname(original);
@@ -231,13 +231,13 @@ export class SetupBuilder {
     return text.includes("\0") ? "" : text;
   }
 
-  #link({ original, seen }: Place): void {
+  #link({ original, seen }: MappedPath): void {
     const { home } = this.#around;
     if (seen !== home && seen !== original && isWithin(home, seen) && isAbsolute(original)) this.links.set(relative(home, seen), original);
   }
 
   /** Conversations are not shared, so their folders get no link. */
-  #linkIfReadable(place: Place, { real, stats }: ResolvedPath): void {
+  #linkIfReadable(place: MappedPath, { real, stats }: ResolvedPath): void {
     const isState = stats.isDirectory() && this.#around.data.some((folder) => isWithin(folder, place.seen));
     if (!isState && (this.#around.isReadable(place.original) || this.#isInWhole(real))) this.#link(place);
   }

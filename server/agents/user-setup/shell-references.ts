@@ -40,14 +40,14 @@ const MAX_VALUE_LENGTH = 256;
 export function shellReferences(given: string, outer: ReadonlyMap<string, string> = new Map()): Reference[] {
   const text = given.replace(/\$\(git rev-parse --show-toplevel[^()]*\)/g, "$PWD").replace(/^[ \t]*#.*|\\\n/gm, "");
   const assigned = new Set(text.match(/(?<=^|[\s;&(])\w+(?==)/g));
-  const commands = commandsOf(text);
+  const commands = parseCommands(text);
   const waits = commands.some(({ words }) => words[0] === "wait");
   const values = new Map(outer);
   const withValues = (word: string) => word.replace(/\$\{(\w+)\}|\$(\w+)/g, (all, braced, plain) => values.get(braced ?? plain) ?? all);
   const references: Reference[] = [];
   let folder = "";
   for (const { words, isBackground } of commands) {
-    for (const reference of ofCommand(words)) {
+    for (const reference of commandReferences(words)) {
       references.push({
         ...inFolder(folder, { ...reference, word: withValues(reference.word) }),
         ...(isBackground && !waits && { isBackground }),
@@ -86,7 +86,7 @@ export function expandWord(word: string, variables: Readonly<NodeJS.ProcessEnv>)
   });
 }
 
-function commandsOf(text: string): Command[] {
+function parseCommands(text: string): Command[] {
   const commands: Command[] = [{ words: [] }];
   // Indexes of the first command that `&` would send to the background, here and around each open group.
   let start = 0;
@@ -102,7 +102,7 @@ function commandsOf(text: string): Command[] {
   return commands;
 }
 
-function ofCommand(all: readonly string[]): Reference[] {
+function commandReferences(all: readonly string[]): Reference[] {
   const isRedirection = (word = "") => /^(>[>&]?|<+&?)$/.test(word);
   const targets = all.flatMap((word, index): Reference[] => {
     const operator = all[index - 1] ?? "";
@@ -111,12 +111,12 @@ function ofCommand(all: readonly string[]): Reference[] {
   const words = all.filter((word, index) => !isRedirection(word) && !isRedirection(all[index - 1]));
   const start = words.findIndex((word) => !PREFIX.test(word.replace(/^\/usr\/bin\/env$/, "env")));
   const [program = "", ...args] = start < 0 ? [] : words.slice(start);
-  const values = words.slice(0, start < 0 ? undefined : start).flatMap((word) => ofArgument("", "", word));
+  const values = words.slice(0, start < 0 ? undefined : start).flatMap((word) => argumentReferences("", "", word));
   const own: Reference[] = BUILTIN.test(program) ? [] : [{ role: "program", word: program }];
   const named = args.flatMap((word, index): Reference[] =>
     isRead(program.replace(/.*\//, ""), args, index)
       ? [{ role: "data", word: word.replace(/^--file=/, "") }]
-      : ofArgument(program, args[index - 1] ?? "", word),
+      : argumentReferences(program, args[index - 1] ?? "", word),
   );
   return [...own, ...named, ...values, ...targets];
 }
@@ -131,7 +131,7 @@ function isRead(program: string, args: readonly string[], index: number): boolea
   );
 }
 
-function ofArgument(program: string, previous: string, given: string): Reference[] {
+function argumentReferences(program: string, previous: string, given: string): Reference[] {
   if (/(^|\/)(ba|da|z)?sh$/.test(program) && /^-\w*c$/.test(previous)) return shellReferences(given);
   if (WITH_TEXTS.test(program) && !/^-\w*f$/.test(previous)) return [];
   const word = given.replace(/^[\w-]+=/, "").replace(/^~(?=\/)/, "$HOME");

@@ -78,7 +78,7 @@ export async function findUserSetup(situation: SetupSituation): Promise<UserSetu
     if (facts.settings.every((path) => sourceOf(path) === undefined)) continue;
     const originalOf = (path: string) => sourceOf(path) ?? { folder: home, path };
     for (const path of setup.folders) {
-      const original = pathOf(originalOf(path));
+      const original = sourcePath(originalOf(path));
       if (original !== pathInSession(situation, facts, path)) builder.addFolder(path, original);
     }
     const { hooks, sources } = await HookFinder.find({
@@ -92,7 +92,10 @@ export async function findUserSetup(situation: SetupSituation): Promise<UserSetu
     for (const hook of hooks) await builder.addHook(hook);
     if (setup.trustFile !== undefined) {
       const folder = dirname(setup.trustFile);
-      replacements.set(setup.trustFile, movedPaths(situation, facts, pathOf(originalOf(folder)), pathInSession(situation, facts, folder)));
+      replacements.set(
+        setup.trustFile,
+        movedPaths(situation, facts, sourcePath(originalOf(folder)), pathInSession(situation, facts, folder)),
+      );
     }
     if (isolation === undefined) continue;
     builder.needs.push(...skippedGuards(hooks, entry), ...(await unreachableHosts(hooks, isolation, situation)));
@@ -127,12 +130,12 @@ function builderFor({ entry, workspace, home, environment, named, gatewayHome, s
   });
 }
 
-function pathOf({ folder, path }: HomeFile["source"]): string {
+function sourcePath({ folder, path }: HomeFile["source"]): string {
   return join(folder, path);
 }
 
 function pathInSession({ environment, home }: SetupSituation, facts: HomeFacts, path: string): string {
-  return pathOf(operatorFile(facts, path, environment, home) ?? { folder: home, path });
+  return sourcePath(operatorFile(facts, path, environment, home) ?? { folder: home, path });
 }
 
 /** Returns the replacements for the keys of trusted hooks, which start with the path of their file. A named folder is there without links. */

@@ -1,6 +1,6 @@
 import type { AgentDefinition, NewAgent } from "../../../generated/gateway/types.ts";
 import { unsupportedSettings } from "../../agents/model/providers/model-entry.ts";
-import { addressOf } from "../../agents/model/providers/providers.ts";
+import { providerAddress } from "../../agents/model/providers/providers.ts";
 import { configOfProgram } from "../../agents/programs/agent-programs.ts";
 import type { TenantAgent } from "../../agents/tenant-agent.ts";
 import { checkPrice } from "../../billing/check-budget.ts";
@@ -110,7 +110,7 @@ function checkModel(definition: AgentDefinition, isPermitted: (url: URL) => bool
   const entry = { ...definition, runtime: "ensemble", api, model } as const;
   const [problem] = unsupportedSettings(entry);
   if (problem !== undefined) throw invalidField(`/${problem.split(" ")[0]}`, "is not supported", problem);
-  const url = URL.parse(addressOf(entry).url);
+  const url = URL.parse(providerAddress(entry).url);
   if (url === null) throw invalidField("/url", "must be a URL");
   if (!isPermitted(url)) {
     throw invalidField("/url", "must not be in a private network, unless the operator permits it by INTEGRATION_NETWORKS");

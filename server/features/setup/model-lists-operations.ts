@@ -1,6 +1,6 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { ModelListRequest } from "../../../generated/gateway/types.ts";
-import { addressOf } from "../../agents/model/providers/providers.ts";
+import { providerAddress } from "../../agents/model/providers/providers.ts";
 import type { Call } from "../../core/request/call.ts";
 import { type GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { HostNotPermittedError, restrictedFetch } from "../../core/security/restricted-fetch.ts";
@@ -29,7 +29,7 @@ export class ModelListsOperations implements rest.ModelListsOperations<Call> {
   }
 
   async create({ body }: rest.ModelListsCreateInput, { membership }: Call) {
-    if (!URL.canParse(addressOf(body).url)) throw rejection("/url", `The provider ${body.api} requires a valid URL.`);
+    if (!URL.canParse(providerAddress(body).url)) throw rejection("/url", `The provider ${body.api} requires a valid URL.`);
     const keyField = body.credential === undefined ? "/apiKey" : "/credential";
     const key = await this.#keyOf(membership.tenantId, body);
     if (key !== null && !isHeader("key", key)) throw rejection(keyField, "The key has a character that HTTP does not allow.");

@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { McpServerConfig } from "../../../generated/gateway/types.ts";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
-import { type McpSummary, summaryOf } from "../../agents/mcp/mcp-config.ts";
+import { type McpSummary, mcpSummary } from "../../agents/mcp/mcp-config.ts";
 import type { EncryptedColumn } from "../../core/modules/module.ts";
 import type { SealedSecrets } from "../../core/security/sealed-secrets.ts";
 import { type Columns, fromRows, json, type Row } from "../../core/storage/columns.ts";
@@ -55,7 +55,7 @@ export class McpServerStore {
     const id = randomUUID();
     const text = JSON.stringify({ type, command, args, env, url, headers });
     const config = await this.#secrets.seal({ tenantId, name: `${MCP_SECRETS.path}/${id}` }, text);
-    return { id, name, summary: summaryOf(JSON.parse(text) as McpServerConfig), config };
+    return { id, name, summary: mcpSummary(JSON.parse(text) as McpServerConfig), config };
   }
 
   /** Returns the row by which a session refers to a server of the tenant, for `putServer`. */

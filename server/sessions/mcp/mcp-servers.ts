@@ -5,8 +5,15 @@ import type { McpServer, McpServerConfig, NewSession } from "../../../generated/
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
 import type { Catalogues } from "../../agents/catalogues.ts";
 import { checkMcpUrls } from "../../agents/mcp/mcp-addresses.ts";
-import { type McpProblem, problemsOfServer, problemsOfServers, summaryOf, toAcpServer, transportOf } from "../../agents/mcp/mcp-config.ts";
-import { secretsOf } from "../../agents/mcp/mcp-secrets.ts";
+import {
+  type McpProblem,
+  mcpSummary,
+  mcpTransport,
+  problemsOfServer,
+  problemsOfServers,
+  toAcpServer,
+} from "../../agents/mcp/mcp-config.ts";
+import { mcpServerSecrets } from "../../agents/mcp/mcp-secrets.ts";
 import { AgentError } from "../../agents/runtime/agent-runtime.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import type { Call } from "../../core/request/call.ts";
@@ -57,7 +64,7 @@ export class McpServers {
     const found = await this.#find(tenantId, { agentType, sessionId });
     const opened = await Promise.all(found.map(async ({ view, open }) => ({ name: view.name, ...(await open()) })));
     const mcpServers = opened.map(({ name, config }) => toAcpServer(name, config));
-    return { mcpServers, secrets: [...mcpServers.flatMap(secretsOf), ...opened.flatMap(({ secrets = [] }) => secrets)] };
+    return { mcpServers, secrets: [...mcpServers.flatMap(mcpServerSecrets), ...opened.flatMap(({ secrets = [] }) => secrets)] };
   };
 
   /** Lists the servers that an agent receives. */
@@ -163,7 +170,7 @@ export class McpServers {
     if (jsonBytes(servers) > LIMITS.mcpServersBytes) throw invalidField(at, `must not exceed ${LIMITS.mcpServersBytes} bytes as JSON`);
     for (const [path, config] of servers) {
       checkServerFields(config, at + path);
-      const rejection = (await catalogues.of(membership.tenantId, agentType)).mcpRejection(agentType, transportOf(config));
+      const rejection = (await catalogues.of(membership.tenantId, agentType)).mcpRejection(agentType, mcpTransport(config));
       if (rejection === null) continue;
       const field = config.url === undefined ? "command" : "url";
       throw invalidField(`${at}${path}/${field}`, `cannot be used: ${rejection}`, `The MCP server cannot be used: ${rejection}.`);
@@ -216,7 +223,7 @@ export class McpServers {
     };
     const configured = Object.entries(catalogues.operator.mcpServers(agentType)).map(
       ([name, config]): FoundServer => ({
-        view: { name, source: "catalogue", ...summaryOf(withoutFolder(config)) },
+        view: { name, source: "catalogue", ...mcpSummary(withoutFolder(config)) },
         open: async () => ({ config }),
       }),
     );

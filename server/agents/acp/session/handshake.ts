@@ -14,7 +14,7 @@ import { isRecord } from "../../../core/util/is-record.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import { ownVersion } from "../../../core/util/own-version.ts";
 import type { ForkFacts, KnownAgent } from "../../known-agents.ts";
-import { serversOf } from "../../mcp/session-servers.ts";
+import { sessionMcpServers } from "../../mcp/session-servers.ts";
 import { type AgentContext, AgentError } from "../../runtime/agent-runtime.ts";
 import { agentErrorOf } from "../agent-failure.ts";
 import { objectsIn, textField } from "../json-fields.ts";
@@ -194,7 +194,7 @@ function usableServers(
   { agentCapabilities }: InitializeResponse,
 ): McpServer[] {
   const capabilities: unknown = isRecord(agentCapabilities) ? agentCapabilities["mcpCapabilities"] : undefined;
-  return serversOf(context).filter((server) => {
+  return sessionMcpServers(context).filter((server) => {
     if (!("type" in server) || (isRecord(capabilities) && capabilities[server.type] === true)) return true;
     if (!context.mcpServers.includes(server)) {
       const message = `The agent does not support the transport ${server.type} of the MCP server ${server.name}. Change or remove the server.`;

@@ -1,7 +1,14 @@
 import type { ModelUsage } from "../../../../generated/gateway/types.ts";
 import { truncate } from "../../../core/security/error-message.ts";
 import { isRecord } from "../../../core/util/is-record.ts";
-import { count, MAX_MODEL_LENGTH, MAX_MODELS, type ReportedUsage, sum, type TokenCounts } from "../../runtime/token-counts.ts";
+import {
+  MAX_MODEL_LENGTH,
+  MAX_MODELS,
+  type ReportedUsage,
+  sumTokens,
+  type TokenCounts,
+  validTokenCount,
+} from "../../runtime/token-counts.ts";
 import { type Fields, objectsIn, textField } from "../json-fields.ts";
 
 /**
@@ -22,20 +29,21 @@ export function reportedUsage(response: Fields): ReportedUsage | undefined {
 /** @param isReasoningApart whether the agent is known to leave the tokens of reasoning out of `outputTokens` and `totalTokens` */
 function tokenCounts(reported: unknown, isReasoningApart = false): TokenCounts | undefined {
   if (!isRecord(reported)) return undefined;
-  const input = count(reported["inputTokens"] ?? reported["input_tokens"]);
-  const output = count(reported["outputTokens"] ?? reported["output_tokens"]);
+  const input = validTokenCount(reported["inputTokens"] ?? reported["input_tokens"]);
+  const output = validTokenCount(reported["outputTokens"] ?? reported["output_tokens"]);
   if (input === undefined || output === undefined) return undefined;
-  const read = count(reported["cachedReadTokens"] ?? reported["cachedInputTokens"]);
-  const written = count(reported["cachedWriteTokens"] ?? reported["cacheWriteInputTokens"]) ?? 0;
-  const reasoning = count(reported["thoughtTokens"]) ?? 0;
-  const total = count(reported["totalTokens"]) ?? Number.MAX_SAFE_INTEGER;
-  const cached = sum(read ?? 0, written);
-  const isCachedApart = total >= sum(sum(input, output), cached);
-  const isCountedApart = total !== Number.MAX_SAFE_INTEGER && total === sum(sum(sum(input, output), isCachedApart ? cached : 0), reasoning);
-  const inputTokens = isCachedApart ? sum(input, cached) : input;
+  const read = validTokenCount(reported["cachedReadTokens"] ?? reported["cachedInputTokens"]);
+  const written = validTokenCount(reported["cachedWriteTokens"] ?? reported["cacheWriteInputTokens"]) ?? 0;
+  const reasoning = validTokenCount(reported["thoughtTokens"]) ?? 0;
+  const total = validTokenCount(reported["totalTokens"]) ?? Number.MAX_SAFE_INTEGER;
+  const cached = sumTokens(read ?? 0, written);
+  const isCachedApart = total >= sumTokens(sumTokens(input, output), cached);
+  const isCountedApart =
+    total !== Number.MAX_SAFE_INTEGER && total === sumTokens(sumTokens(sumTokens(input, output), isCachedApart ? cached : 0), reasoning);
+  const inputTokens = isCachedApart ? sumTokens(input, cached) : input;
   return {
     inputTokens,
-    outputTokens: isReasoningApart || isCountedApart ? sum(output, reasoning) : output,
+    outputTokens: isReasoningApart || isCountedApart ? sumTokens(output, reasoning) : output,
     ...(read === undefined ? {} : { cachedInputTokens: Math.min(read, inputTokens) }),
     ...(written === 0 ? {} : { cacheWriteTokens: Math.min(written, inputTokens) }),
   };
@@ -52,7 +60,7 @@ function usageByModel(reported: unknown, total: TokenCounts): ModelUsage[] {
       ? []
       : [{ model: truncate(model, MAX_MODEL_LENGTH), isPartial: isSnakeCase(row["token_count"]), counts }];
   });
-  const outputOfAll = rows.reduce((output, { counts }) => sum(output, counts.outputTokens), 0);
+  const outputOfAll = rows.reduce((output, { counts }) => sumTokens(output, counts.outputTokens), 0);
   return rows.slice(0, MAX_MODELS).map(({ model, isPartial, counts }) => {
     if (!isPartial) return { model, ...counts };
     const cached =

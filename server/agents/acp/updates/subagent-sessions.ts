@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { isRecord } from "../../../core/util/is-record.ts";
-import { count } from "../../runtime/token-counts.ts";
+import { validTokenCount } from "../../runtime/token-counts.ts";
 import { type Fields, fieldsAt, textField } from "../json-fields.ts";
 import { withParent } from "./tool-calls.ts";
 import { SUBAGENT_REQUEST } from "./usage-meter.ts";
@@ -75,7 +75,7 @@ export class SubagentSessions {
 
 /** Converts a new size of a sub-agent's context to a request, which reads the previous context from the cache. */
 function requestUpdates(subagent: Subagent, { used }: Fields): Fields[] {
-  const [before, tokens] = [subagent.tokens, count(used)];
+  const [before, tokens] = [subagent.tokens, validTokenCount(used)];
   if (tokens === undefined || tokens === before) return [];
   subagent.tokens = tokens;
   return [{ sessionUpdate: SUBAGENT_REQUEST, tokens, cachedTokens: tokens > before ? before : 0 }];

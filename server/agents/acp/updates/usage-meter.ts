@@ -2,7 +2,7 @@ import type { ContextSize, Cost } from "../../../../generated/gateway/types.ts";
 import { fromScaled, toScaled } from "../../../core/util/decimal.ts";
 import { isRecord } from "../../../core/util/is-record.ts";
 import type { AgentEvent } from "../../runtime/agent-runtime.ts";
-import { addReported, count, type ReportedUsage, sum } from "../../runtime/token-counts.ts";
+import { addReported, type ReportedUsage, sumTokens, validTokenCount } from "../../runtime/token-counts.ts";
 import type { Fields } from "../json-fields.ts";
 import { COST_PLACES, CostCounter } from "./cost-counter.ts";
 import { reportedUsage } from "./reported-usage.ts";
@@ -61,11 +61,11 @@ export class UsageMeter {
 
   /** Handles a `usage_update`. Returns undefined if nothing has changed. */
   context({ used, size, cost }: Fields): UsageEvent | undefined {
-    const context = count(used);
-    const capacity = count(size) ?? 0;
+    const context = validTokenCount(used);
+    const capacity = validTokenCount(size) ?? 0;
     if (context !== undefined && capacity > 0) this.#context = { used: context, size: capacity };
     if (context !== undefined && context !== this.#contextTokens) {
-      if (this.#isNextRequest) this.#earlierTokens = sum(this.#earlierTokens, this.#contextTokens);
+      if (this.#isNextRequest) this.#earlierTokens = sumTokens(this.#earlierTokens, this.#contextTokens);
       this.#isNextRequest = false;
       this.#contextTokens = context;
     }
@@ -76,8 +76,8 @@ export class UsageMeter {
 
   /** Handles a `SUBAGENT_REQUEST`. Its output is not known apart, and counts as input. Returns undefined if nothing has changed. */
   subagentRequest({ tokens, cachedTokens }: Fields): UsageEvent | undefined {
-    const inputTokens = count(tokens) ?? 0;
-    const cachedInputTokens = Math.min(count(cachedTokens) ?? 0, inputTokens);
+    const inputTokens = validTokenCount(tokens) ?? 0;
+    const cachedInputTokens = Math.min(validTokenCount(cachedTokens) ?? 0, inputTokens);
     this.#subagents = addReported(this.#subagents, { inputTokens, outputTokens: 0, cachedInputTokens });
     return this.#event();
   }
@@ -109,7 +109,7 @@ export class UsageMeter {
   }
 
   #estimate(): ReportedUsage {
-    const inputTokens = sum(this.#earlierTokens, this.#contextTokens);
+    const inputTokens = sumTokens(this.#earlierTokens, this.#contextTokens);
     const cachedInputTokens = this.#earlierTokens;
     return { inputTokens, outputTokens: 0, ...(cachedInputTokens === 0 ? {} : { cachedInputTokens }) };
   }

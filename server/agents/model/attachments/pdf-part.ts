@@ -1,7 +1,7 @@
 import type { FilePart, ModelMessage, TextPart } from "ai";
 
 /** Key of the provider options in which a PDF carries its text. Providers never receive it. */
-const FALLBACK = "diminuendo";
+const PDF_FALLBACK_KEY = "diminuendo";
 
 /**
  * Creates the part of a message with a PDF.
@@ -16,23 +16,23 @@ export function pdfPart(name: string, bytes: Buffer, pages: number, text: string
     mediaType: "application/pdf",
     filename,
     data: bytes.toString("base64"),
-    providerOptions: { [FALLBACK]: { text, pages } },
+    providerOptions: { [PDF_FALLBACK_KEY]: { text, pages } },
   };
 }
 
 /** Returns the text and the number of pages of a PDF; null for another part. Providers give a model the text and an image of each page. */
-export function pdfOf(part: object): { text: string; pages: number } | null {
-  const { text, pages } = (part as Partial<FilePart>).providerOptions?.[FALLBACK] ?? {};
+export function pdfContent(part: object): { text: string; pages: number } | null {
+  const { text, pages } = (part as Partial<FilePart>).providerOptions?.[PDF_FALLBACK_KEY] ?? {};
   return typeof text === "string" && typeof pages === "number" ? { text, pages } : null;
 }
 
 export function hasPdfs({ content }: ModelMessage): boolean {
-  return typeof content !== "string" && content.some((part) => pdfOf(part) !== null);
+  return typeof content !== "string" && content.some((part) => pdfContent(part) !== null);
 }
 
 /** Returns the part that replaces a PDF; null for another part. */
 export function pdfAsText(part: object): TextPart | null {
-  const pdf = pdfOf(part);
+  const pdf = pdfContent(part);
   return pdf && { type: "text", text: pdf.text };
 }
 

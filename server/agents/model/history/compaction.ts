@@ -1,5 +1,5 @@
 import type { ModelMessage, ToolModelMessage } from "ai";
-import { pdfOf } from "../attachments/pdf-part.ts";
+import { pdfContent } from "../attachments/pdf-part.ts";
 
 /** Length to which old results of tools are shortened, in UTF-16 units. */
 const SHORTENED_UNITS = 200;
@@ -10,7 +10,7 @@ const RECENT_ANSWERS = 3;
 const IMAGE_UNITS = 5_000;
 
 /** Returns the length of messages as a model reads them, in UTF-16 units. */
-export function unitsOf(messages: readonly ModelMessage[]): number {
+export function conversationUnits(messages: readonly ModelMessage[]): number {
   return messages.reduce((units, { content }) => units + contentUnits(content), 0);
 }
 
@@ -20,7 +20,7 @@ function contentUnits(content: ModelMessage["content"]): number {
     if (part.type === "text") return units + part.text.length;
     // A signature holds the reasoning in encrypted form, about twice as long. The text may be only a summary.
     if (part.type === "reasoning") return units + Math.max(part.text.length, JSON.stringify(part.providerOptions ?? {}).length / 2);
-    const pdf = pdfOf(part);
+    const pdf = pdfContent(part);
     if (pdf !== null) return units + pdf.text.length + pdf.pages * IMAGE_UNITS;
     return units + (part.type === "file" ? IMAGE_UNITS : JSON.stringify({ ...part, providerOptions: undefined }).length);
   }, 0);
@@ -34,11 +34,11 @@ function contentUnits(content: ModelMessage["content"]): number {
 export function shortenResults(messages: readonly ModelMessage[], units: number): ModelMessage[] {
   const answers = messages.flatMap(({ role }, index) => (role === "assistant" ? [index] : []));
   const end = answers.at(-RECENT_ANSWERS) ?? 0;
-  let excess = unitsOf(messages) - units;
+  let excess = conversationUnits(messages) - units;
   return messages.map((message, index) => {
     if (excess <= 0 || index >= end || message.role !== "tool") return message;
     const shortened = shorten(message);
-    excess -= unitsOf([message]) - unitsOf([shortened]);
+    excess -= conversationUnits([message]) - conversationUnits([shortened]);
     return shortened;
   });
 }
@@ -65,7 +65,7 @@ export function splitConversation(messages: readonly ModelMessage[], units: numb
   for (let index = messages.length - 1; index >= 0; index--) {
     const message = messages[index];
     if (message === undefined) break;
-    length += unitsOf([message]);
+    length += conversationUnits([message]);
     if (length > units) break;
     if (message.role !== "tool") start = index;
   }
@@ -93,7 +93,7 @@ function messageText({ content }: ModelMessage): string {
         case "tool-result":
           return "value" in part.output ? String(part.output.value) : "";
         default:
-          return pdfOf(part)?.text ?? "(a file)";
+          return pdfContent(part)?.text ?? "(a file)";
       }
     })
     .join("\n");

@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { testContext } from "../../acp/testing/start-test-agent.ts";
 import { AgentState } from "../agent-state.ts";
-import { conversationText, splitConversation, unitsOf } from "./compaction.ts";
+import { conversationText, conversationUnits, splitConversation } from "./compaction.ts";
 import { ContextWindow } from "./context-window.ts";
 
 const CONTEXT = 4_000;
@@ -76,14 +76,14 @@ test("the task of a long turn stays word for word", async () => {
   ]);
   const compacted = await compact();
   expect(compacted.slice(0, 2)).toEqual([{ role: "user", content: "Summary of the conversation so far:\nS" }, prompt]);
-  expect(unitsOf(compacted)).toBeLessThan(FULL * 0.4);
+  expect(conversationUnits(compacted)).toBeLessThan(FULL * 0.4);
 });
 
 test("a context that is smaller than configured is compacted when the endpoint says so", async () => {
   const messages = [user("a".repeat(2_000)), said("b".repeat(2_000)), user("c")];
   const { compact } = await windowOf(messages);
   expect(await compact()).toBe(messages);
-  expect(unitsOf(await compact(true))).toBeLessThan(1_000);
+  expect(conversationUnits(await compact(true))).toBeLessThan(1_000);
 });
 
 test("without a summary, the start of the conversation is left out", async () => {
@@ -106,7 +106,7 @@ test("any split leaves each result with its call", () => {
       const messages = parts.flat();
       const { older, latest } = splitConversation(messages, units);
       expect([...older, ...latest]).toEqual(messages);
-      expect(unitsOf(latest)).toBeLessThanOrEqual(units);
+      expect(conversationUnits(latest)).toBeLessThanOrEqual(units);
       expect(latest[0]?.role).not.toBe("tool");
       expect(conversationText(messages, units).length).toBeLessThanOrEqual(units + 10);
     }),

@@ -2,29 +2,33 @@ import type { ModelMessage } from "ai";
 import { type AgentContext, AgentError } from "../../runtime/agent-runtime.ts";
 import type { AgentState } from "../agent-state.ts";
 import { ModelError } from "../requests/model-client.ts";
-import { conversationText, shortenResults, splitConversation, unitsOf } from "./compaction.ts";
+import { conversationText, conversationUnits, shortenResults, splitConversation } from "./compaction.ts";
 import type { Transcript } from "./transcript.ts";
 
 /** Share of the context at which a conversation is compacted. */
-const FULL = 0.7;
-/** Share of the context that a compacted conversation takes at most. Much less than `FULL`, so that it rarely happens. */
-const COMPACTED = 0.4;
+const FULL_SHARE = 0.7;
+/** Share of the context that a compacted conversation takes at most. Much less than `FULL_SHARE`, so that it rarely happens. */
+const COMPACTED_SHARE = 0.4;
 /** Share of the context for the latest messages, which a summary leaves as they are. */
-const LATEST = 0.2;
+const LATEST_SHARE = 0.2;
 /** Tokens for each UTF-16 unit, until the endpoint has reported its own figure. */
 const TOKENS_PER_UNIT = 0.3;
 
-const REQUEST = `Summarize the conversation below for the assistant that continues it and no longer sees it. Keep what users want and have decided,
+const SUMMARY_REQUEST = `Summarize the conversation below for the assistant that continues it and no longer sees it. Keep what users want and have decided,
 what was done and found out, names of files and commands that matter, and what is left to do. Write the summary only.`;
-const SUMMARY = "Summary of the conversation so far:";
+const SUMMARY_HEADING = "Summary of the conversation so far:";
 const NO_SUMMARY = "The start of the conversation was left out, because it was too long.";
 
-const REASON = "The model's context was nearly full. The session's log keeps everything.";
+const COMPACTION_REASON = "The model's context was nearly full. The session's log keeps everything.";
 /** Notices for users, by the way in which a conversation was compacted. */
 const NOTICES = {
-  shortened: { severity: "info", title: "Old results of tools were shortened.", description: REASON },
-  summarized: { severity: "info", title: "Older messages were replaced by a summary.", description: REASON },
-  omitted: { severity: "warning", title: "Older messages were omitted, because the model wrote no summary.", description: REASON },
+  shortened: { severity: "info", title: "Old results of tools were shortened.", description: COMPACTION_REASON },
+  summarized: { severity: "info", title: "Older messages were replaced by a summary.", description: COMPACTION_REASON },
+  omitted: {
+    severity: "warning",
+    title: "Older messages were omitted, because the model wrote no summary.",
+    description: COMPACTION_REASON,
+  },
 } as const;
 
 export interface ContextWindowOptions {
@@ -61,7 +65,7 @@ export class ContextWindow {
 
   /** Records the tokens that the endpoint has counted for a request. Endpoints that count none report 0. */
   sent(messages: readonly ModelMessage[], tokens: number): void {
-    if (tokens > 0) this.#last = { units: unitsOf(messages), tokens };
+    if (tokens > 0) this.#last = { units: conversationUnits(messages), tokens };
   }
 
   /**
@@ -72,15 +76,15 @@ export class ContextWindow {
    * @throws AgentError if they still do not fit, and the endpoint would cut them
    */
   async fit(messages: readonly ModelMessage[], signal: AbortSignal, isTooLong = false): Promise<readonly ModelMessage[]> {
-    const units = unitsOf(messages);
+    const units = conversationUnits(messages);
     const tokens = this.#tokensOf(units);
     const { contextTokens } = this.#options;
-    if (tokens <= contextTokens * FULL && !isTooLong) return messages;
+    if (tokens <= contextTokens * FULL_SHARE && !isTooLong) return messages;
     // An endpoint that rejects messages has a smaller context than the catalogue says.
     const actual = isTooLong ? Math.min(contextTokens, tokens) : contextTokens;
-    const goal = Math.max(0, units - (tokens - actual * COMPACTED) / TOKENS_PER_UNIT);
+    const goal = Math.max(0, units - (tokens - actual * COMPACTED_SHARE) / TOKENS_PER_UNIT);
     const shortened = shortenResults(messages, goal);
-    const fitting = unitsOf(shortened) <= goal ? shortened : await this.#summarize(shortened, actual, signal);
+    const fitting = conversationUnits(shortened) <= goal ? shortened : await this.#summarize(shortened, actual, signal);
     this.#rejectIfCut(fitting);
     if (fitting.every((message, index) => message === messages[index])) return messages;
     const summaryNotice = this.#summary?.content === NO_SUMMARY ? NOTICES.omitted : NOTICES.summarized;
@@ -90,7 +94,7 @@ export class ContextWindow {
 
   #rejectIfCut(messages: readonly ModelMessage[]): void {
     const { contextTokens, cutsRequests } = this.#options;
-    const tokens = Math.round(this.#tokensOf(unitsOf(messages)));
+    const tokens = Math.round(this.#tokensOf(conversationUnits(messages)));
     if (!cutsRequests || tokens <= contextTokens) return;
     const message =
       `The request has about ${tokens} tokens, but the model's context has ${contextTokens}. ` +
@@ -100,12 +104,12 @@ export class ContextWindow {
 
   async #summarize(messages: readonly ModelMessage[], contextTokens: number, signal: AbortSignal): Promise<readonly ModelMessage[]> {
     const unitsFor = (share: number) => Math.floor((contextTokens * share) / TOKENS_PER_UNIT);
-    const { older, latest } = splitConversation(messages, unitsFor(LATEST));
+    const { older, latest } = splitConversation(messages, unitsFor(LATEST_SHARE));
     // The task of the running turn stays word for word.
     const task = older.filter((message) => message === this.#prompt);
     const replaced = older.filter((message) => message !== this.#prompt && message !== this.#summary);
     if (replaced.length === 0) return messages;
-    const summary = await this.#summaryOf(conversationText(older, unitsFor(COMPACTED)), signal);
+    const summary = await this.#summaryOf(conversationText(older, unitsFor(COMPACTED_SHARE)), signal);
     const turn = messages.slice(0, older.length + 1).findLast((message) => this.#turns.has(message));
     // If transcripts are missing, later turns read the log from the first turn that was kept, at least in part.
     const seq = turn === undefined ? undefined : this.#turns.get(turn);
@@ -117,8 +121,8 @@ export class ContextWindow {
   async #summaryOf(text: string, signal: AbortSignal): Promise<string> {
     const { ask, warn } = this.#options;
     try {
-      const summary = await ask(`${REQUEST}\n\n<conversation>\n${text}\n</conversation>`, signal);
-      return summary.trim() === "" ? NO_SUMMARY : `${SUMMARY}\n${summary.trim()}`;
+      const summary = await ask(`${SUMMARY_REQUEST}\n\n<conversation>\n${text}\n</conversation>`, signal);
+      return summary.trim() === "" ? NO_SUMMARY : `${SUMMARY_HEADING}\n${summary.trim()}`;
     } catch (error) {
       // A later turn can still summarize the conversation once the endpoint accepts requests again.
       if (signal.aborted || (error instanceof ModelError && error.limit !== undefined)) throw error;

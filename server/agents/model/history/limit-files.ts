@@ -2,7 +2,7 @@ import type { ModelMessage } from "ai";
 import { pdfAsText, withPdfsAsText } from "../attachments/pdf-part.ts";
 import type { Transcript } from "./transcript.ts";
 
-const NO_IMAGE = { type: "text", text: "(An earlier image was omitted.)" } as const;
+const OMITTED_IMAGE = { type: "text", text: "(An earlier image was omitted.)" } as const;
 
 /**
  * Replaces the oldest images by notes, and PDFs by their text, until the others fit into a number of bytes. Pure.
@@ -18,7 +18,7 @@ export function limitFiles({ messages, turns }: Transcript, maxBytes: number, ke
     const content = message.content.map((part) => {
       if (part.type !== "file" || typeof part.data !== "string") return part;
       room -= Buffer.byteLength(part.data, "base64");
-      return room < 0 ? (pdfAsText(part) ?? NO_IMAGE) : part;
+      return room < 0 ? (pdfAsText(part) ?? OMITTED_IMAGE) : part;
     });
     limited.set(original, room < 0 ? { ...message, content } : message);
   }

@@ -5,7 +5,7 @@ import { type FileReader, loggedResult } from "./transcript.ts";
 import type { TurnRecord } from "./turn-records.ts";
 
 /** Length of the prefix by which errors are compared, because the log shortens long ones. */
-const COMPARED_UNITS = 100;
+const COMPARED_ERROR_UNITS = 100;
 
 /** The parts of a turn, in their order in the conversation. */
 export interface ReconciledTurn {
@@ -65,7 +65,7 @@ function resultTexts(record: TurnRecord | undefined): string[] {
 /** A fork ends the calls that are open at its last event with errors, while the transcript has their later results. */
 function isSameOutcome(event: ConversationEvent | undefined, stored: string | undefined): boolean {
   if (event === undefined || stored === undefined) return false;
-  return event.type !== "tool_error" || stored.startsWith(event.message.slice(0, COMPARED_UNITS));
+  return event.type !== "tool_error" || stored.startsWith(event.message.slice(0, COMPARED_ERROR_UNITS));
 }
 
 function guidanceIn(records: readonly TurnRecord[]): number {

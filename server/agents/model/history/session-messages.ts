@@ -34,8 +34,8 @@ export async function fileReader(
 ): Promise<FileReader> {
   const files: (AttachedFile & { media: Media })[] = [];
   let room = FILE_BYTES;
-  for (const media of events.flatMap(mediaOf).reverse()) {
-    const bytes = room < (media.size ?? 0) ? null : await contentOf(media, conversation);
+  for (const media of events.flatMap(eventMedia).reverse()) {
+    const bytes = room < (media.size ?? 0) ? null : await readMedia(media, conversation);
     if (bytes === null) continue;
     room -= bytes.length;
     files.push({ ...media, media, source: sourceOf(bytes) });
@@ -87,7 +87,7 @@ async function localSource({ path }: LocalAttachment): Promise<DocumentSource> {
   return { size, read: (length) => buffer(createReadStream(path, { end: Math.max(0, length - 1) })) };
 }
 
-function mediaOf(event: ConversationEvent): Media[] {
+function eventMedia(event: ConversationEvent): Media[] {
   if (event.type === "turn_started") return event.attachments ?? [];
   if (event.type !== "tool_result") return [];
   return (event.content ?? []).flatMap((item) =>
@@ -95,7 +95,7 @@ function mediaOf(event: ConversationEvent): Media[] {
   );
 }
 
-async function contentOf({ data, url }: Media, conversation: Pick<Conversation, "file">): Promise<Buffer | null> {
+async function readMedia({ data, url }: Media, conversation: Pick<Conversation, "file">): Promise<Buffer | null> {
   if (data !== undefined) return Buffer.from(data, "base64");
   return url === undefined ? null : conversation.file(url);
 }

@@ -4,12 +4,12 @@ import { excerptOf, withNote } from "../tools/result-text.ts";
 import { ToolFailure } from "../tools/tool.ts";
 import type { WorkspaceFiles } from "../tools/workspace-files.ts";
 
-export const FILE = "AGENTS.md";
+export const INSTRUCTIONS_FILE = "AGENTS.md";
 /** Maximum length of the file within the instructions, in UTF-16 units. The model reads the rest with its tools. */
-const MAX_UNITS = 32_000;
+const MAX_FILE_UNITS = 32_000;
 
-const INTRODUCTION = `The workspace has rules for agents in ${FILE}. Follow them, unless people ask for something else. Folders may have
-their own ${FILE}, which you receive with the first result of a tool that works in them: the nearest one takes precedence.`;
+const REPOSITORY_INTRODUCTION = `The workspace has rules for agents in ${INSTRUCTIONS_FILE}. Follow them, unless people ask for something else. Folders may have
+their own ${INSTRUCTIONS_FILE}, which you receive with the first result of a tool that works in them: the nearest one takes precedence.`;
 
 /**
  * Returns the instructions from `AGENTS.md` at the root of a workspace. Empty if it has no such text file.
@@ -17,8 +17,8 @@ their own ${FILE}, which you receive with the first result of a tool that works 
  * @param contextTokens number of tokens that the model can read; the file takes about an eighth of them at most
  */
 export async function repositoryInstructions(files: WorkspaceFiles, contextTokens: number, signal: AbortSignal): Promise<string> {
-  const content = await instructionsIn(FILE, { files, contextTokens, signal });
-  return content === "" ? "" : `${INTRODUCTION}\n\n${content}`;
+  const content = await instructionsIn(INSTRUCTIONS_FILE, { files, contextTokens, signal });
+  return content === "" ? "" : `${REPOSITORY_INTRODUCTION}\n\n${content}`;
 }
 
 export interface InstructionSource {
@@ -41,6 +41,6 @@ export async function instructionsIn(path: string, { files, contextTokens, signa
     throw error;
   }
   if (text.trim() === "") return "";
-  const excerpt = excerptOf(text, 1, Number.POSITIVE_INFINITY, Math.min(MAX_UNITS, Math.floor(contextTokens / 2)));
+  const excerpt = excerptOf(text, 1, Number.POSITIVE_INFINITY, Math.min(MAX_FILE_UNITS, Math.floor(contextTokens / 2)));
   return `<file name=${JSON.stringify(path)}>\n${withNote(excerpt.text, excerpt.note).trimEnd()}\n</file>`;
 }

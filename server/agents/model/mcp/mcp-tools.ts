@@ -2,16 +2,16 @@ import type { McpServer } from "@agentclientprotocol/sdk";
 import type { CallToolResult, Tool as McpTool } from "@modelcontextprotocol/client";
 import { isRecord } from "../../../core/util/is-record.ts";
 import { keepLargeMedia, toolContent, toolContentText } from "../../acp/updates/content-blocks.ts";
-import { McpConnection, type McpServerPlace } from "../../mcp/mcp-connection.ts";
+import { McpConnection, type McpServerContext } from "../../mcp/mcp-connection.ts";
 import { type McpFailure, mcpFailureOf } from "../../mcp/mcp-failure.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
 import type { ToolSource } from "../tools/agent-tools.ts";
-import { startOf, withNote } from "../tools/result-text.ts";
+import { textPrefix, withNote } from "../tools/result-text.ts";
 import { type Tool, type ToolAction, ToolFailure, type ToolOutcome, type ToolRun } from "../tools/tool.ts";
 import type { ToolDescription, ToolImage } from "../tools/tool-set.ts";
 import { toolNames } from "./tool-names.ts";
 
-export interface McpToolsOptions extends McpServerPlace {
+export interface McpToolsOptions extends McpServerContext {
   readonly servers: readonly McpServer[];
   readonly keepFile: AgentContext["keepFile"];
   readonly warn: AgentContext["warn"];
@@ -92,7 +92,7 @@ export class McpTools implements ToolSource {
   async #call(connection: McpConnection, name: string, input: Record<string, unknown>, run: ToolRun): Promise<ToolOutcome> {
     if (!connection.isOpen) throw new ToolFailure(`The MCP server ${connection.name} has ended. Continue without its tools.`);
     const result = await connection.call(name, input, run.signal).catch((error: unknown) => {
-      throw new ToolFailure(`The MCP server ${connection.name} did not run the tool: ${reasonOf(error)}`);
+      throw new ToolFailure(`The MCP server ${connection.name} did not run the tool: ${errorReason(error)}`);
     });
     const { text, content, images } = await this.#outcomeOf(result, run);
     if (result.isError === true) throw new ToolFailure(text === "" ? "The tool failed." : text, content);
@@ -105,7 +105,7 @@ export class McpTools implements ToolSource {
     await keepLargeMedia({ content: items }, keepFile);
     const content = toolContent(root, items);
     const complete = toolContentText(content) || (structuredContent === undefined ? "" : JSON.stringify(structuredContent));
-    const text = startOf(complete, resultUnits);
+    const text = textPrefix(complete, resultUnits);
     const images = blocks.flatMap((block): ToolImage[] => (block.type === "image" ? [{ mimeType: block.mimeType, data: block.data }] : []));
     return {
       text: withNote(text, text.length < complete.length ? "The result was too long. Only its start is shown." : ""),
@@ -115,6 +115,6 @@ export class McpTools implements ToolSource {
   }
 }
 
-function reasonOf(error: unknown): string {
+function errorReason(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

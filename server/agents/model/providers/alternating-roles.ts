@@ -5,11 +5,11 @@ import type { ModelEndpoint } from "../model-request.ts";
 type Prompt = Parameters<NonNullable<LanguageModelMiddleware["wrapStream"]>>[0]["params"]["prompt"];
 
 /** Wordings of chat templates, and of Mistral's API. */
-const WRONG_ORDER = /roles must alternate|Unexpected role \W*user\W* after role/i;
+const WRONG_ROLE_ORDER = /roles must alternate|Unexpected role \W*user\W* after role/i;
 const NO_ANSWER: Prompt[number] = { role: "assistant", content: [{ type: "text", text: NO_ANSWER_TEXT }] };
 
 /** URLs and names of the models that were found to require alternating roles. */
-const strictModels = new Set<string>();
+const alternatingModels = new Set<string>();
 
 /**
  * Adapts requests to a model that accepts a user's message only after an answer, as those of Mistral and Gemma do. Guidance, a summary and
@@ -19,21 +19,21 @@ export function alternatingRoles({ url, model: name }: ModelEndpoint): LanguageM
   const key = JSON.stringify([url, name]);
   return {
     async wrapStream({ doStream, model, params }) {
-      if (!strictModels.has(key)) {
+      if (!alternatingModels.has(key)) {
         try {
           return await doStream();
         } catch (error) {
-          if (!WRONG_ORDER.test(APICallError.isInstance(error) ? (error.responseBody ?? "") : String(error))) throw error;
-          strictModels.add(key);
+          if (!WRONG_ROLE_ORDER.test(APICallError.isInstance(error) ? (error.responseBody ?? "") : String(error))) throw error;
+          alternatingModels.add(key);
         }
       }
-      return model.doStream({ ...params, prompt: alternating(params.prompt) });
+      return model.doStream({ ...params, prompt: withAlternatingRoles(params.prompt) });
     },
   };
 }
 
 /** Inserts an answer between results of tools and a user's message. Joins users' messages instead, because small models imitate it. */
-function alternating(prompt: Prompt): Prompt {
+function withAlternatingRoles(prompt: Prompt): Prompt {
   const messages: Prompt = [];
   for (const message of prompt) {
     const previous = messages.at(-1);

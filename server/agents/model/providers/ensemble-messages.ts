@@ -24,7 +24,7 @@ function toMessages(message: Message): EnsembleMessage[] {
     case "system":
       return [{ role: "system", content: message.content }];
     case "user":
-      return [{ role: "user", content: message.content.flatMap(contentOf) }];
+      return [{ role: "user", content: message.content.flatMap(userContent) }];
     case "assistant": {
       const calls = message.content.flatMap((part) =>
         part.type === "tool-call" ? [{ id: part.toolCallId, name: part.toolName, input: part.input }] : [],
@@ -34,26 +34,26 @@ function toMessages(message: Message): EnsembleMessage[] {
     }
     case "tool":
       return message.content.flatMap((part) =>
-        part.type === "tool-result" ? [{ role: "tool", tool_call_id: part.toolCallId, content: resultOf(part.output) }] : [],
+        part.type === "tool-result" ? [{ role: "tool", tool_call_id: part.toolCallId, content: toolResultContent(part.output) }] : [],
       );
   }
 }
 
-function contentOf(part: Content<"user">): object[] {
+function userContent(part: Content<"user">): object[] {
   if (part.type === "text") return [{ type: "text", text: part.text }];
-  return part.data.type === "data" ? [fileOf(part.mediaType, part.data.data)] : [];
+  return part.data.type === "data" ? [fileContent(part.mediaType, part.data.data)] : [];
 }
 
-function resultOf(output: Extract<Content<"tool">, { type: "tool-result" }>["output"]): string | object[] {
+function toolResultContent(output: Extract<Content<"tool">, { type: "tool-result" }>["output"]): string | object[] {
   if (output.type === "text" || output.type === "error-text") return output.value;
   if (output.type !== "content") return JSON.stringify("value" in output ? output.value : null);
   return output.value.flatMap((part): object[] => {
     if (part.type === "text") return [{ type: "text", text: part.text }];
-    return part.type === "file" && part.data.type === "data" ? [fileOf(part.mediaType, part.data.data)] : [];
+    return part.type === "file" && part.data.type === "data" ? [fileContent(part.mediaType, part.data.data)] : [];
   });
 }
 
-function fileOf(mediaType: string, data: string | Uint8Array): object {
+function fileContent(mediaType: string, data: string | Uint8Array): object {
   const base64 = typeof data === "string" ? data : Buffer.from(data).toString("base64");
   return { type: mediaType.startsWith("image/") ? "image" : "file", media_type: mediaType, data: base64 };
 }

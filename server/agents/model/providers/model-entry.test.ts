@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import type { EnsembleAgent } from "../../../../generated/gateway/types.ts";
-import { endpointOf, modelsOf, unsupportedSettings } from "./model-entry.ts";
+import { entryModels, modelEndpoint, unsupportedSettings } from "./model-entry.ts";
 import { ModelSelection } from "./model-selection.ts";
-import { addressOf } from "./providers.ts";
+import { providerAddress } from "./providers.ts";
 
 const entry = (fields: Partial<EnsembleAgent>): EnsembleAgent => ({ runtime: "ensemble", api: "openai", model: "m", ...fields });
 
@@ -14,7 +14,7 @@ test.each<[Pick<EnsembleAgent, "api" | "url">, string, string]>([
   [{ api: "llama.cpp", url: "http://a.example/v1/" }, "llama.cpp", "http://a.example/v1"],
   [{ api: "gemini", url: "http://a.example/v1" }, "gemini", "http://a.example/v1"],
 ])("%j uses %s at %s", (given, api, url) => {
-  expect(addressOf(given)).toEqual({ api, url });
+  expect(providerAddress(given)).toEqual({ api, url });
 });
 
 test.each<[Partial<EnsembleAgent>, string]>([
@@ -36,15 +36,15 @@ test.each<[Partial<EnsembleAgent>, string]>([
 
 test("headers are secret by their field or their name, also without their scheme", () => {
   const headers = entry({ headers: { Authorization: "Bearer a", "X-Team": "b" }, secretHeaders: { "X-Proxy": "NO_SUCH_VARIABLE" } });
-  expect(endpointOf(headers, () => "c").secrets).toEqual(["c", "Bearer a", "a"]);
-  expect(() => endpointOf(headers, () => null)).toThrow("Store the credential NO_SUCH_VARIABLE");
+  expect(modelEndpoint(headers, () => "c").secrets).toEqual(["c", "Bearer a", "a"]);
+  expect(() => modelEndpoint(headers, () => null)).toThrow("Store the credential NO_SUCH_VARIABLE");
 });
 
 test("each model has its own context and efforts, and keeps the chosen effort only if it supports it", async () => {
-  const choices = modelsOf(entry({ models: [{ model: "large", contextTokens: 3000 }, { model: "plain" }] }));
+  const choices = entryModels(entry({ models: [{ model: "large", contextTokens: 3000 }, { model: "plain" }] }));
   const selection = await ModelSelection.create({
     choices,
-    endpoint: endpointOf(entry({}), () => null),
+    endpoint: modelEndpoint(entry({}), () => null),
     traitsOf: async ({ model }) => ({ efforts: model === "plain" ? null : ["low"], contextTokens: 4096 }),
   });
   await selection.set("reasoning_effort", "low");

@@ -7,7 +7,7 @@ import { AgentError } from "../../runtime/agent-runtime.ts";
 import { headerSecrets } from "../../secret-variables.ts";
 import type { TenantLimits } from "../../tenant-agent.ts";
 import type { ModelEndpoint } from "../model-request.ts";
-import { addressOf, PROVIDERS } from "./providers.ts";
+import { PROVIDERS, providerAddress } from "./providers.ts";
 
 /** Headers that belong to the transport. */
 const RESERVED_HEADERS = /^(?:host|connection|keep-alive|upgrade|expect|transfer-encoding|content-(?:length|type|encoding))$/i;
@@ -15,7 +15,7 @@ const RESERVED_HEADERS = /^(?:host|connection|keep-alive|upgrade|expect|transfer
 const OPERATION_PATH = /\/openai\/(?:deployments\/|(?:v1\/)?(?:responses|chat\/completions)\/*$)/;
 
 /** Returns the models of an entry with the settings that they inherit from it. The default one is first. Pure. */
-export function modelsOf(entry: EnsembleAgent): [ModelChoice, ...ModelChoice[]] {
+export function entryModels(entry: EnsembleAgent): [ModelChoice, ...ModelChoice[]] {
   const { model, models = [], deployment, contextTokens, outputTokens, reasoningEffort } = entry;
   const inherited = omitUndefined({ contextTokens, outputTokens, reasoningEffort });
   const first = { ...inherited, ...omitUndefined({ deployment }), model, ...models.find((choice) => choice.model === model) };
@@ -24,7 +24,7 @@ export function modelsOf(entry: EnsembleAgent): [ModelChoice, ...ModelChoice[]] 
 
 /** Returns the public description of an entry's models. Pure. */
 export function offeredModels(entry: EnsembleAgent): AgentModel[] {
-  return modelsOf(entry).map(({ model, title = model }) => {
+  return entryModels(entry).map(({ model, title = model }) => {
     if (entry.pricing === undefined) return { model, title };
     const { inputTokens, cachedInputTokens, cacheWriteTokens, outputTokens } = pricingOf(entry.pricing, model);
     return { model, title, pricing: omitUndefined({ inputTokens, cachedInputTokens, cacheWriteTokens, outputTokens }) };
@@ -38,7 +38,7 @@ export function offeredModels(entry: EnsembleAgent): AgentModel[] {
  * @param limits set for an agent of a tenant, which never uses the gateway's variables
  * @throws AgentError if a secret is missing
  */
-export function endpointOf(
+export function modelEndpoint(
   entry: EnsembleAgent,
   credentialOf: (name: string) => string | null | undefined,
   limits?: TenantLimits,
@@ -54,10 +54,10 @@ export function endpointOf(
   };
   const key = apiKey === undefined ? null : secretOf(apiKey);
   const resolved = Object.fromEntries(Object.entries(secretHeaders).map(([header, name]) => [header, secretOf(name)]));
-  const [{ model, deployment }] = modelsOf(entry);
+  const [{ model, deployment }] = entryModels(entry);
   const secrets = headerSecrets(entry, Object.values(resolved));
   return {
-    ...addressOf(entry),
+    ...providerAddress(entry),
     model,
     deployment,
     key,

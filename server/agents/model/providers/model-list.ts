@@ -2,7 +2,7 @@ import { z } from "zod";
 import type { ListedModel, ModelList, ModelListRequest } from "../../../../generated/gateway/types.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import { parsedLargeJson } from "../../../core/util/parsed-json.ts";
-import { addressOf, PROVIDERS } from "./providers.ts";
+import { PROVIDERS, providerAddress } from "./providers.ts";
 
 const MAX_MODELS = 1000;
 const MAX_PAGES = 10;
@@ -53,7 +53,7 @@ const OPENAI: Format = {
     models: models
       .filter(({ type = "" }) => !OTHER_PURPOSE.test(type))
       .map(({ id, name, display_name, created = 0, context_length }) => ({
-        ...modelOf(id, name ?? display_name, context_length),
+        ...listedModel(id, name ?? display_name, context_length),
         created,
       })),
   })),
@@ -70,7 +70,7 @@ const ANTHROPIC: Format = {
       last_id: Text,
     })
     .transform(({ data, has_more, last_id }) => ({
-      models: data.map(({ id, display_name, max_input_tokens }) => modelOf(id, display_name, max_input_tokens)),
+      models: data.map(({ id, display_name, max_input_tokens }) => listedModel(id, display_name, max_input_tokens)),
       next: has_more ? last_id : null,
     })),
 };
@@ -88,7 +88,7 @@ const GEMINI: Format = {
   page: z.object({ models: z.array(GeminiModel), nextPageToken: Text }).transform(({ models, nextPageToken }) => ({
     models: models
       .filter(({ supportedGenerationMethods: methods }) => methods?.includes("generateContent") ?? true)
-      .map(({ name, displayName, inputTokenLimit }) => modelOf(name.replace(/^models\//, ""), displayName, inputTokenLimit)),
+      .map(({ name, displayName, inputTokenLimit }) => listedModel(name.replace(/^models\//, ""), displayName, inputTokenLimit)),
     next: nextPageToken,
   })),
 };
@@ -104,7 +104,7 @@ export async function listModels(
   key: string | null,
   send: (url: string, init: RequestInit) => Promise<Response>,
 ): Promise<ModelList> {
-  const { api, url } = addressOf(endpoint);
+  const { api, url } = providerAddress(endpoint);
   const { keyHeader } = PROVIDERS[api];
   const format = api === "anthropic" ? ANTHROPIC : api === "gemini" ? GEMINI : OPENAI;
   const headers = { ...format.headers, ...(key === null ? {} : { [keyHeader]: keyHeader === "authorization" ? `Bearer ${key}` : key }) };
@@ -142,6 +142,6 @@ function keyRejection(key: string | null, status: number): ModelListError {
   return new ModelListError(message, true);
 }
 
-function modelOf(model: string, title: string | undefined, contextTokens: number | undefined): ListedModel {
+function listedModel(model: string, title: string | undefined, contextTokens: number | undefined): ListedModel {
   return { model, title: title && title.length <= MAX_NAME_LENGTH ? title : model, ...omitUndefined({ contextTokens }) };
 }

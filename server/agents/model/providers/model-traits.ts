@@ -24,22 +24,22 @@ interface Facts {
 const SOURCES: Readonly<Record<NonNullable<Provider["traits"]>, (endpoint: ModelEndpoint, mayLoad: boolean) => Promise<Facts>>> = {
   async openai({ model }) {
     const { openaiModelCapabilities } = await import("@ai-sdk/openai");
-    return factsOf(openaiModelCapabilities(model)?.endpoints.responses?.capabilities.reasoning);
+    return reasoningFacts(openaiModelCapabilities(model)?.endpoints.responses?.capabilities.reasoning);
   },
   async anthropic({ model }) {
     const { anthropicModelCapabilities } = await import("@ai-sdk/anthropic");
     const reasoning = anthropicModelCapabilities(model)?.endpoints.messages?.capabilities.reasoning;
-    if (reasoning?.support !== true) return factsOf(reasoning);
+    if (reasoning?.support !== true) return reasoningFacts(reasoning);
     // For older models, the client converts an effort to a budget of tokens.
     const efforts = reasoning.adaptive ? (reasoning.efforts ?? []) : ["low", "medium", "high"];
     return { efforts: reasoning.canDisable ? ["none", ...efforts] : efforts };
   },
   async gemini({ model }) {
     const { googleModelCapabilities } = await import("@ai-sdk/google");
-    return factsOf(googleModelCapabilities(model)?.endpoints.generateContent?.capabilities.reasoning);
+    return reasoningFacts(googleModelCapabilities(model)?.endpoints.generateContent?.capabilities.reasoning);
   },
   async "llama.cpp"(endpoint) {
-    const response = await authorizedFetch(endpoint)(`${rootOf(endpoint)}/props?${new URLSearchParams({ model: endpoint.model })}`, {
+    const response = await authorizedFetch(endpoint)(`${serverRootUrl(endpoint)}/props?${new URLSearchParams({ model: endpoint.model })}`, {
       redirect: "error",
       signal: AbortSignal.timeout(TIMEOUT_MS),
     });
@@ -50,12 +50,14 @@ const SOURCES: Readonly<Record<NonNullable<Provider["traits"]>, (endpoint: Model
     return { contextTokens: settings.n_ctx, efforts: template?.supports_reasoning_effort ? PROVIDERS["llama.cpp"].efforts : ["none"] };
   },
   async ollama(endpoint, mayLoad) {
-    return { contextTokens: await new OllamaApi(rootOf(endpoint), authorizedFetch(endpoint)).contextTokens(endpoint.model, mayLoad) };
+    return {
+      contextTokens: await new OllamaApi(serverRootUrl(endpoint), authorizedFetch(endpoint)).contextTokens(endpoint.model, mayLoad),
+    };
   },
 };
 
 /** Returns the address under which a local server has its own API. */
-function rootOf({ url }: ModelEndpoint): string {
+function serverRootUrl({ url }: ModelEndpoint): string {
   return url.replace(/\/v1$/, "");
 }
 
@@ -68,7 +70,7 @@ function authorizedFetch(endpoint: ModelEndpoint): typeof fetch {
   };
 }
 
-function factsOf(reasoning: { readonly support: unknown; readonly efforts?: readonly string[] | undefined } | undefined): Facts {
+function reasoningFacts(reasoning: { readonly support: unknown; readonly efforts?: readonly string[] | undefined } | undefined): Facts {
   return { efforts: reasoning?.support === false ? [] : reasoning?.efforts };
 }
 

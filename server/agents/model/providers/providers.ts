@@ -99,7 +99,7 @@ export const PROVIDERS: Readonly<Record<ProviderName, Provider>> = {
 };
 
 /** Returns the provider of an entry and the base URL of its endpoint, without a slash at the end. */
-export function addressOf({ api, url: given }: Pick<EnsembleAgent, "api" | "url">): { api: ProviderName; url: string } {
+export function providerAddress({ api, url: given }: Pick<EnsembleAgent, "api" | "url">): { api: ProviderName; url: string } {
   const { url: fallback = "", path = "" } = PROVIDERS[api];
   const base = (given ?? fallback).replace(/(?<!\/)\/+$/, "");
   const own = base.replace(/^https?:\/\/[^/]*/, "");

@@ -1,6 +1,6 @@
 import type { ModelMessage } from "ai";
 import type { AgentEvent } from "../../runtime/agent-runtime.ts";
-import { hasPdfs, pdfOf, withPdfsAsText } from "../attachments/pdf-part.ts";
+import { hasPdfs, pdfContent, withPdfsAsText } from "../attachments/pdf-part.ts";
 import { hasImages, NO_ANSWER_TEXT } from "../model-messages.ts";
 import { asForeign } from "../requests/request-messages.ts";
 
@@ -91,7 +91,7 @@ function withoutImages(message: ModelMessage): ModelMessage {
   if (message.role !== "user" || typeof message.content === "string" || !hasImages([message])) return message;
   return {
     ...message,
-    content: message.content.map((part) => (part.type === "file" && pdfOf(part) === null ? { type: "text", text: NO_IMAGE } : part)),
+    content: message.content.map((part) => (part.type === "file" && pdfContent(part) === null ? { type: "text", text: NO_IMAGE } : part)),
   };
 }
 

@@ -1,7 +1,7 @@
 import type { ModelMessage } from "ai";
 
 /** Marks the end of a prefix that models of Anthropic cache. OpenRouter's client reads the same option; other providers need none. */
-export const CACHED = { anthropic: { cacheControl: { type: "ephemeral" } } } as const;
+export const CACHE_BREAKPOINT = { anthropic: { cacheControl: { type: "ephemeral" } } } as const;
 
 /**
  * Marks the end of a conversation, and the end of the request before it, because Anthropic searches its cache only 20 blocks back from a
@@ -16,9 +16,11 @@ export function withCacheBreakpoints(messages: readonly ModelMessage[]): ModelMe
 function withBreakpoint(message: ModelMessage): ModelMessage {
   if (message.role === "tool") return { ...message, content: markLast(message.content) };
   if (message.role !== "user") return message;
-  return typeof message.content === "string" ? { ...message, providerOptions: CACHED } : { ...message, content: markLast(message.content) };
+  return typeof message.content === "string"
+    ? { ...message, providerOptions: CACHE_BREAKPOINT }
+    : { ...message, content: markLast(message.content) };
 }
 
 function markLast<Part>(parts: readonly Part[]): Part[] {
-  return parts.map((part, index) => (index === parts.length - 1 ? { ...part, providerOptions: CACHED } : part));
+  return parts.map((part, index) => (index === parts.length - 1 ? { ...part, providerOptions: CACHE_BREAKPOINT } : part));
 }

@@ -1,6 +1,6 @@
 import type { ModelUsage } from "../../../../generated/gateway/types.ts";
 import { ANSWER_TOKENS, BYTES_PER_TOKEN, IMAGE_TOKENS } from "../../runtime/token-counts.ts";
-import { pdfOf } from "../attachments/pdf-part.ts";
+import { pdfContent } from "../attachments/pdf-part.ts";
 import type { ModelRequest } from "../model-request.ts";
 
 /** Estimates the tokens of a request before it is sent. Pure. */
@@ -8,7 +8,7 @@ export function expectedUsage({ endpoint, instructions, messages, tools, outputT
   let images = 0;
   const text = JSON.stringify([instructions, messages, tools], (_key, value: unknown) => {
     if (typeof value !== "object" || value === null || !("type" in value) || value.type !== "file" || !("data" in value)) return value;
-    const pdf = pdfOf(value);
+    const pdf = pdfContent(value);
     images += pdf?.pages ?? 1;
     return pdf?.text ?? null;
   });

@@ -38,7 +38,7 @@ export function modelFailure(cause: unknown, { endpoint, messages }: Pick<ModelR
   if (cause instanceof BrokenCircuitError) {
     return failure("AGENT_UNAVAILABLE", "The model's endpoint has failed several times in a row. Try again in a few seconds.");
   }
-  const said = [endpoint.key, ...(endpoint.secrets ?? [])].reduce(withoutKey, textOf(cause));
+  const said = [endpoint.key, ...(endpoint.secrets ?? [])].reduce(withoutKey, endpointMessage(cause));
   const rejection = (isRejected: boolean) => quoting("The model's endpoint rejects the request", said, isRejected);
   if (cause instanceof RejectionError) return rejection(true);
   // Other bodies are pages of proxies, which do not help the user.
@@ -81,7 +81,7 @@ function quoting(lead: string, said: string, isRejected: boolean): ModelFailure 
 }
 
 /** Returns the endpoint's own error message. */
-function textOf(error: unknown): string {
+function endpointMessage(error: unknown): string {
   if (APICallError.isInstance(error)) return reasonIn(parsedJson(error.responseBody ?? "")) ?? error.message;
   if (StreamProviderError.isInstance(error)) return relayedReason(error.data) ?? error.message;
   return reasonIn(error) ?? String(error);

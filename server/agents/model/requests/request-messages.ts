@@ -6,7 +6,7 @@ import type { ModelEndpoint, ModelRequest } from "../model-request.ts";
 type AnswerPart = Exclude<AssistantModelMessage["content"], string>[number];
 
 /** Key of the provider options in which an answer carries its `author` and `binding`. Providers never receive it. */
-const ORIGIN = "diminuendo";
+const AUTHORSHIP_KEY = "diminuendo";
 /** Models that reject an answer with tool calls but without `reasoning_content`, by their names at their own APIs. */
 const REQUIRES_REASONING = /^(?:deepseek-(?:v\d|chat|reasoner)|kimi-)/;
 const NO_REASONING = { type: "reasoning", text: " " } as const;
@@ -65,7 +65,7 @@ class RequestWriter implements RequestMessages {
 
   withOrigin(answer: AssistantModelMessage): AssistantModelMessage {
     const origin = { author: this.#author, binding: bindingOf(this.#prefix, answer) };
-    return { ...answer, providerOptions: { ...answer.providerOptions, [ORIGIN]: origin } };
+    return { ...answer, providerOptions: { ...answer.providerOptions, [AUTHORSHIP_KEY]: origin } };
   }
 
   get #needsContinue(): boolean {
@@ -73,7 +73,7 @@ class RequestWriter implements RequestMessages {
   }
 
   #addAnswer(answer: AssistantModelMessage, parts: readonly AnswerPart[]): void {
-    const { [ORIGIN]: { author = this.#author, binding } = {}, ...options } = answer.providerOptions ?? {};
+    const { [AUTHORSHIP_KEY]: { author = this.#author, binding } = {}, ...options } = answer.providerOptions ?? {};
     // The request that this answer responded to ended with the note.
     if (this.#needsContinue && binding === bindingOf(this.#prefix.copy().update(JSON.stringify(CONTINUE)), answer)) this.#write(CONTINUE);
     const isOwn = author === this.#author;
@@ -98,8 +98,8 @@ class RequestWriter implements RequestMessages {
 /** Marks an answer that has reasoning or signatures, so that it is sent without them. Returns other messages as they are. Pure. */
 export function asForeign(message: ModelMessage): ModelMessage {
   if (message.role !== "assistant" || typeof message.content === "string") return message;
-  const hasReasoning = message.content.some((part) => part.type === "reasoning" || optionsOf(part) !== undefined);
-  return hasReasoning ? { ...message, providerOptions: { [ORIGIN]: { author: "" } } } : message;
+  const hasReasoning = message.content.some((part) => part.type === "reasoning" || partOptions(part) !== undefined);
+  return hasReasoning ? { ...message, providerOptions: { [AUTHORSHIP_KEY]: { author: "" } } } : message;
 }
 
 /** The key counts, because encrypted reasoning belongs to an account. */
@@ -115,13 +115,13 @@ function shortDigest(hash: Hash): string {
   return hash.digest("base64url").slice(0, 12);
 }
 
-function optionsOf(part: AnswerPart): ModelMessage["providerOptions"] {
+function partOptions(part: AnswerPart): ModelMessage["providerOptions"] {
   return "providerOptions" in part ? part.providerOptions : undefined;
 }
 
 /** Whether a part has thinking of a model of Anthropic, received directly or through OpenRouter. */
 function isSignedByAnthropic(part: AnswerPart): boolean {
-  const { anthropic, openrouter } = optionsOf(part) ?? {};
+  const { anthropic, openrouter } = partOptions(part) ?? {};
   if (anthropic !== undefined) return part.type === "reasoning";
   return JSON.stringify(openrouter?.["reasoning_details"] ?? null).includes('"format":"anthropic-');
 }

@@ -7,7 +7,7 @@ import { languageModel } from "../providers/language-model.ts";
 import { PROVIDERS } from "../providers/providers.ts";
 import { toolInput } from "../tool-input.ts";
 import type { ToolDescription } from "../tools/tool-set.ts";
-import { CACHED, withCacheBreakpoints } from "./cache-breakpoints.ts";
+import { CACHE_BREAKPOINT, withCacheBreakpoints } from "./cache-breakpoints.ts";
 import { type EndpointFetch, isServerError, RejectionError, SilenceError } from "./endpoint-fetch.ts";
 import { endpointLimit } from "./endpoint-limit.ts";
 import { blamesContent, mayBlameContent, reasonIn } from "./rejection.ts";
@@ -44,7 +44,7 @@ export async function streamRequest(
       endpoint,
       fetches.of(url, silenceMs, (response) => isOutage(response, messages), endpoint.networks),
     ),
-    ...(instructions === "" ? {} : { instructions: { role: "system", content: instructions, providerOptions: CACHED } }),
+    ...(instructions === "" ? {} : { instructions: { role: "system", content: instructions, providerOptions: CACHE_BREAKPOINT } }),
     messages: withCacheBreakpoints(prepared.messages),
     tools: toolSetOf(tools),
     // See `retryTransient` and `LimitWaits`.

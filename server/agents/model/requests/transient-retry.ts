@@ -5,7 +5,7 @@ import { endpointError } from "./endpoint-error.ts";
 import { endpointLimit, requestedDelay } from "./endpoint-limit.ts";
 
 /** Delays before the retries, in ms. More retries would delay the error by half a minute. */
-const DELAYS_MS = [2_000, 4_000];
+const RETRY_DELAYS_MS = [2_000, 4_000];
 
 /**
  * Sends a request again if it fails with a transient error before any of its answer has arrived. Overload and rate limits are left to the
@@ -24,7 +24,7 @@ export async function retryTransient<Answer>(
     },
     ready: () => sink.ready(),
   };
-  for (const delayMs of DELAYS_MS) {
+  for (const delayMs of RETRY_DELAYS_MS) {
     try {
       return await send(watched);
     } catch (error) {

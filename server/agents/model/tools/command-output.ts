@@ -1,5 +1,5 @@
 import { withoutEscapes } from "../../../core/util/without-escapes.ts";
-import { endOf, withNote } from "./result-text.ts";
+import { textSuffix, withNote } from "./result-text.ts";
 
 /** End of a command. */
 export interface CommandEnd {
@@ -16,7 +16,7 @@ export interface CommandEnd {
  */
 export function describeOutput(output: string, isTruncated: boolean, end: CommandEnd, units: number): string {
   const plain = plainText(output);
-  const shown = endOf(plain, units);
+  const shown = textSuffix(plain, units);
   const isCut = isTruncated || shown.length < plain.length;
   return withNote(
     isCut ? `…${shown}` : shown,
@@ -26,7 +26,7 @@ export function describeOutput(output: string, isTruncated: boolean, end: Comman
 
 /** Returns the first output of a command that continues in the background. */
 export function describeRunning(output: string, units: number): string {
-  return withNote(endOf(plainText(output), units), "The command continues in the background. Use kill to stop it.");
+  return withNote(textSuffix(plainText(output), units), "The command continues in the background. Use kill to stop it.");
 }
 
 function plainText(output: string): string {

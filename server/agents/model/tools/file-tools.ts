@@ -5,7 +5,7 @@ import { IgnoredFolders } from "../../../files/workspace/ignored-folders.ts";
 import { listFolder } from "../../../files/workspace/workspace.ts";
 import { lineEndOf, withLineEnds } from "./line-ends.ts";
 import { documentNotes, excerptOf, withNote } from "./result-text.ts";
-import { changeOf } from "./text-change.ts";
+import { textChange } from "./text-change.ts";
 import { type EditResult, replaceOnce } from "./text-edit.ts";
 import { type NeededPermission, type Tool, type ToolAction, ToolFailure, type ToolRun } from "./tool.ts";
 import { describeTool, parseInput } from "./tool-input.ts";
@@ -157,7 +157,7 @@ interface FileChange {
 }
 
 function changing({ files, path, former, text, line, title, done }: FileChange, run: ToolRun): ToolAction {
-  const preview: ToolContent[] = [{ type: "diff", path, ...changeOf(former?.text ?? null, text) }];
+  const preview: ToolContent[] = [{ type: "diff", path, ...textChange(former?.text ?? null, text) }];
   return {
     title,
     locations: [{ path, ...(line === undefined ? {} : { line }) }],

@@ -8,8 +8,8 @@ import { type NeededPermission, ToolFailure, type ToolRun } from "./tool.ts";
 /** Maximum number of permissions that are remembered for a session. The oldest is forgotten first. */
 const MAX_REMEMBERED = 200;
 
-const ONCE = "allow";
-const SESSION = "allow-session";
+const ALLOW_ONCE = "allow";
+const ALLOW_SESSION = "allow-session";
 
 /** Asks users before tools change something, and remembers what they allowed for the session. */
 export class Permissions {
@@ -23,7 +23,7 @@ export class Permissions {
 
   /** Whether a call has to ask first. */
   isNeeded(permission: NeededPermission | null): permission is NeededPermission {
-    return permission !== null && this.#modes.asksFor(permission.group) && !this.#allowed.includes(keyOf(permission));
+    return permission !== null && this.#modes.asksFor(permission.group) && !this.#allowed.includes(permissionKey(permission));
   }
 
   /**
@@ -34,14 +34,14 @@ export class Permissions {
    */
   async ask(needed: NeededPermission, request: Omit<AgentPermission, "options">, { output, signal }: ToolRun): Promise<void> {
     const options: PermissionOption[] = [
-      { optionId: ONCE, name: "Allow once", kind: "allow_once" },
-      { optionId: SESSION, name: needed.sessionLabel, kind: "allow_always" },
+      { optionId: ALLOW_ONCE, name: "Allow once", kind: "allow_once" },
+      { optionId: ALLOW_SESSION, name: needed.sessionLabel, kind: "allow_always" },
       { optionId: "reject", name: "Reject", kind: "reject_once" },
     ];
     const { optionId } = await output.requestPermission({ ...request, options }, signal);
     signal.throwIfAborted();
-    if (optionId === SESSION) await this.#state.change({ allowed: [...this.#allowed, keyOf(needed)].slice(-MAX_REMEMBERED) });
-    else if (optionId !== ONCE) {
+    if (optionId === ALLOW_SESSION) await this.#state.change({ allowed: [...this.#allowed, permissionKey(needed)].slice(-MAX_REMEMBERED) });
+    else if (optionId !== ALLOW_ONCE) {
       throw new ToolFailure("The user rejected this. Do not try the same in another way. Continue without it, or ask what to do.");
     }
   }
@@ -52,6 +52,6 @@ export class Permissions {
 }
 
 /** Returns a hash, because a command may contain secrets. */
-function keyOf({ group, subject }: NeededPermission): string {
+function permissionKey({ group, subject }: NeededPermission): string {
   return createHash("sha256").update(`${group}\0${subject}`).digest("base64url");
 }

@@ -25,7 +25,7 @@ export function excerptOf(text: string, first: number, limit: number, units: num
   const cut = rest.lastIndexOf("\n", units - 1) + 1;
   if (cut === 0) {
     return {
-      text: startOf(rest, units),
+      text: textPrefix(rest, units),
       note: `Line ${first} is too long and was cut after ${units} characters. Use a command to read its rest.`,
     };
   }
@@ -46,12 +46,12 @@ export function withNote(text: string, note: string): string {
 }
 
 /** Returns the start of a text, without splitting a character. */
-export function startOf(text: string, units: number): string {
+export function textPrefix(text: string, units: number): string {
   return text.slice(0, units).replace(/[\ud800-\udbff]$/, "");
 }
 
 /** Returns the end of a text, without splitting a character. */
-export function endOf(text: string, units: number): string {
+export function textSuffix(text: string, units: number): string {
   return text.slice(Math.max(0, text.length - units)).replace(/^[\udc00-\udfff]/, "");
 }
 

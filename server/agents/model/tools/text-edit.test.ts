@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { changeOf } from "./text-change.ts";
+import { textChange } from "./text-change.ts";
 import { replaceOnce } from "./text-edit.ts";
 
 test.each([
@@ -37,15 +37,15 @@ test("an edit changes nothing but the text that it replaces", () => {
 test("the shown change, put into the old text, gives the new text", () => {
   fc.assert(
     fc.property(anyText, anyText, (oldText, newText) => {
-      const change = changeOf(oldText, newText);
+      const change = textChange(oldText, newText);
       expect(oldText.includes(change.oldText ?? "") && newText.includes(change.newText)).toBe(true);
       expect(newText.length - change.newText.length).toBe(oldText.length - (change.oldText ?? "").length);
     }),
   );
   const lines = Array.from({ length: 1000 }, (_, index) => `line ${index}\n`);
-  expect(changeOf(lines.join(""), lines.with(500, "new\n").join(""))).toEqual({
+  expect(textChange(lines.join(""), lines.with(500, "new\n").join(""))).toEqual({
     oldText: lines.slice(497, 504).join(""),
     newText: lines.with(500, "new\n").slice(497, 504).join(""),
   });
-  expect(changeOf(null, "new")).toEqual({ oldText: null, newText: "new" });
+  expect(textChange(null, "new")).toEqual({ oldText: null, newText: "new" });
 });

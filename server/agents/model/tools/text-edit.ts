@@ -10,7 +10,7 @@ export type EditResult =
   | { readonly kind: "repeated" /** Lines where the text begins. */; readonly lines: readonly number[] };
 
 /** Maximum number of places that are counted. */
-const MAX_PLACES = 20;
+const MAX_OCCURRENCES = 20;
 
 /**
  * Replaces a text that occurs exactly once. Line ends don't have to match: unchanged lines keep theirs, new ones get those of the file.
@@ -19,7 +19,7 @@ const MAX_PLACES = 20;
 export function replaceOnce(text: string, oldText: string, newText: string): EditResult {
   const plain = withLineEnds(text, "\n");
   const wanted = withLineEnds(oldText, "\n");
-  const places = placesOf(plain, wanted);
+  const places = occurrenceOffsets(plain, wanted);
   const [start] = places;
   if (start === undefined) return { kind: "missing", similar: similarLine(plain, wanted) };
   if (places.length > 1) return { kind: "repeated", lines: places.map((place) => lineAt(plain, place)) };
@@ -32,9 +32,9 @@ export function replaceOnce(text: string, oldText: string, newText: string): Edi
 }
 
 /** Offsets of all occurrences, overlapping ones too. */
-function placesOf(text: string, wanted: string): number[] {
+function occurrenceOffsets(text: string, wanted: string): number[] {
   const places: number[] = [];
-  for (let at = text.indexOf(wanted); at !== -1 && places.length < MAX_PLACES; at = text.indexOf(wanted, at + 1)) places.push(at);
+  for (let at = text.indexOf(wanted); at !== -1 && places.length < MAX_OCCURRENCES; at = text.indexOf(wanted, at + 1)) places.push(at);
   return places;
 }
 

@@ -9,10 +9,10 @@ import type { HomeFile, PrivateHome } from "../../process/isolation.ts";
 import type { Environment } from "../../process/process-environment.ts";
 import { merge, parseConfig, valueAt } from "./config-fields.ts";
 import { type Fields, fieldsOf } from "./model-apis.ts";
-import { KEY_VARIABLES, PROVIDERS } from "./providers.ts";
+import { KEY_PROVIDERS, KEY_VARIABLES } from "./providers.ts";
 
 const URL_FIELD = /(?:base[-_]?url|api[-_]?base)$/i;
-const URL_VARIABLES = PROVIDERS.flatMap(({ urlVariables }) => urlVariables);
+const URL_VARIABLES = KEY_PROVIDERS.flatMap(({ urlVariables }) => urlVariables);
 
 /** The settings of a known agent that decide where it sends a key. */
 export interface InheritedConfig {
@@ -46,7 +46,7 @@ async function readConfig(agent: KnownAgent, { home, operators, environment }: C
   const { providerConfig: config, variablesFile, preferredSignIn } = agent;
   const settings = (path?: string) => home?.operatorSettings?.find((file) => file.path === path);
   const fieldsIn = async (file?: HomeFile) => {
-    const text = await textOf(file);
+    const text = await readConfigText(file);
     return (text === "" ? null : await parseConfig(text, file?.path)) ?? {};
   };
   const named = operators[config?.fileVariable ?? ""] ?? "";
@@ -63,11 +63,11 @@ async function readConfig(agent: KnownAgent, { home, operators, environment }: C
     given: given && withUrlVariables(given, operators),
     isGivenTrusted: environment[variable] === operators[variable],
     variables: fieldsOf(variables),
-    hasPreferredSignIn: hasTokens(await textOf(home?.signIns?.find(({ path }) => path === preferredSignIn))),
+    hasPreferredSignIn: hasTokens(await readConfigText(home?.signIns?.find(({ path }) => path === preferredSignIn))),
   };
 }
 
-async function textOf(file: HomeFile | undefined): Promise<string> {
+async function readConfigText(file: HomeFile | undefined): Promise<string> {
   return (file && (await readHomeFile(file.source.folder, file.source.path).catch(() => null))) ?? "";
 }
 
@@ -106,7 +106,7 @@ export function baseUrlsOf(inherited: InheritedConfig): Environment {
   const config = merge(files, (isGivenTrusted && given) || {});
   const table = agent.providerConfig === undefined ? {} : selectedTable(agent.providerConfig, config);
   const keys = keysOfTable(table, inherited);
-  const urls = PROVIDERS.flatMap(({ name, keyVariables, urlVariables: [variable = ""], version }) => {
+  const urls = KEY_PROVIDERS.flatMap(({ name, keyVariables, urlVariables: [variable = ""], version }) => {
     const ofTable = keyVariables.some((key) => keys.includes(key)) ? table[Object.keys(table).find(isUrlField) ?? ""] : undefined;
     const urlPath = agent.providerConfig?.providers[name]?.urlPath;
     const url = ofTable ?? (urlPath && valueAt(config, urlPath)) ?? variables[variable];

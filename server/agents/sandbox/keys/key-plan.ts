@@ -1,9 +1,9 @@
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
 import { type KeyProvider, knownAgentOf } from "../../known-agents.ts";
-import { mcpServersOf } from "../../mcp/mcp-support.ts";
+import { entryMcpServers } from "../../mcp/mcp-support.ts";
 import { type Environment, minimalEnvironment } from "../../process/process-environment.ts";
 import type { AgentProvisions } from "../../runtime/agent-runtime.ts";
-import { KEY_VARIABLES, PROVIDERS, type Provider } from "./providers.ts";
+import { KEY_PROVIDERS, KEY_VARIABLES, type KeyProviderSettings } from "./providers.ts";
 
 /** Shorter keys are replaced only in their own variable, because they occur in ordinary text. */
 const MIN_SEARCHED_LENGTH = 8;
@@ -29,7 +29,7 @@ export interface Upstream {
   /** Keys that requests may use. */
   readonly keys: readonly ModelKey[];
   /** Null for a URL in the agent's arguments or configuration. Its name is secret, so that requests need no key. */
-  readonly provider: Provider | null;
+  readonly provider: KeyProviderSettings | null;
   /** See `MeteredRequest.isOfAgent`. */
   readonly isOfAgent: boolean;
 }
@@ -67,7 +67,7 @@ export class KeyPlan {
     this.#secret = secret;
     this.environment = environments[0];
     this.#agentProviders = agentProviders(entry);
-    const ofServers = Object.values(entry === undefined ? {} : mcpServersOf(entry)).map(
+    const ofServers = Object.values(entry === undefined ? {} : entryMcpServers(entry)).map(
       (server): Environment => ("env" in server && server.env) || {},
     );
     this.#operators = [operators, ...ofServers, sources.gateway, inherited];
@@ -81,7 +81,7 @@ export class KeyPlan {
 
   /** Returns the upstreams whose key and base URL a command has in its environment. */
   upstreamsOf(environment: Readonly<Environment>): Upstream[] {
-    return PROVIDERS.flatMap((provider) => {
+    return KEY_PROVIDERS.flatMap((provider) => {
       const url = urlIn(environment, provider);
       const isUsed = ({ variable, value }: ModelKey) => environment[variable] === value;
       const withKey = this.upstreams.filter((upstream) => upstream.provider === provider && upstream.keys.some(isUsed));
@@ -115,7 +115,7 @@ export class KeyPlan {
 
   /** @param inherited null for an MCP server */
   #addProgram(environment: Environment, inherited: Readonly<Environment> | null): void {
-    const upstreams = PROVIDERS.flatMap((provider): Upstream[] => {
+    const upstreams = KEY_PROVIDERS.flatMap((provider): Upstream[] => {
       const keys = provider.keyVariables.flatMap((variable) => this.#keyOf(variable, environment[variable] ?? "") ?? []);
       if (keys.length === 0) return [];
       const givenUrl = urlIn(environment, provider);
@@ -156,9 +156,9 @@ export function proxiedHosts(sources: KeySources): string[] {
   return providersWithKey(sources).map(({ defaultUrl }) => new URL(defaultUrl).hostname);
 }
 
-function providersWithKey(sources: KeySources): Provider[] {
+function providersWithKey(sources: KeySources): KeyProviderSettings[] {
   const [, environment] = environmentsOf(sources);
-  return PROVIDERS.filter(({ keyVariables }) => keyVariables.some((name) => environment[name]?.trim()));
+  return KEY_PROVIDERS.filter(({ keyVariables }) => keyVariables.some((name) => environment[name]?.trim()));
 }
 
 /** Variables that a person's own keys or sign-in replace, and those among them that the agent does not receive. */
@@ -172,7 +172,7 @@ export function hasProxiedKey(entry: AgentConfig, gateway: KeySources["gateway"]
   const operators = operatorEnvironment(entry, gateway);
   const isGiven = (name: string) =>
     Boolean(operators[name]?.trim() || entry.credentials?.includes(name) || personal?.replaced.includes(name));
-  const providers = PROVIDERS.filter(({ name }) => agentProviders(entry).includes(name));
+  const providers = KEY_PROVIDERS.filter(({ name }) => agentProviders(entry).includes(name));
   return providers.some(({ keyVariables }) => keyVariables.some((name) => isGiven(name) && !personal?.withheld.includes(name)));
 }
 
@@ -193,9 +193,9 @@ function environmentsOf({ entry, provisions, gateway }: KeySources): [Environmen
 /** A model agent sends its requests from outside of the sandbox, so it has none. */
 function agentProviders(entry: AgentConfig | undefined): readonly KeyProvider[] {
   if (entry?.runtime !== "acp") return [];
-  return knownAgentOf(entry)?.keyProviders ?? PROVIDERS.map(({ name }) => name);
+  return knownAgentOf(entry)?.keyProviders ?? KEY_PROVIDERS.map(({ name }) => name);
 }
 
-function urlIn(environment: Readonly<Environment>, { urlVariables, defaultUrl }: Provider): string {
+function urlIn(environment: Readonly<Environment>, { urlVariables, defaultUrl }: KeyProviderSettings): string {
   return urlVariables.map((name) => environment[name]).find((value) => value) ?? defaultUrl;
 }

@@ -7,11 +7,11 @@ import { decodeInSlices } from "../../../core/util/sliced-text.ts";
 import {
   ANSWER_TOKENS,
   BYTES_PER_TOKEN,
-  count,
   IMAGE_TOKENS,
   MAX_MODEL_LENGTH,
-  sum,
+  sumTokens,
   type TokenCounts,
+  validTokenCount,
 } from "../../runtime/token-counts.ts";
 import { KeyProxyError } from "./proxy-error.ts";
 
@@ -176,12 +176,15 @@ function inputTokensOf(request: Fields, bytes: number): number {
 function longestAnswer(request: Fields): number {
   const { maxOutputTokens, candidateCount } = fieldsOf(request["generationConfig"]);
   const limit = request["max_completion_tokens"] ?? request["max_tokens"] ?? request["max_output_tokens"] ?? maxOutputTokens;
-  return Math.min((count(limit) || ANSWER_TOKENS) * (count(request["n"] ?? candidateCount) || 1), Number.MAX_SAFE_INTEGER);
+  return Math.min(
+    (validTokenCount(limit) || ANSWER_TOKENS) * (validTokenCount(request["n"] ?? candidateCount) || 1),
+    Number.MAX_SAFE_INTEGER,
+  );
 }
 
 /** Anthropic's totals omit compactions, advisors, and the attempts before a fallback to another model. Only `iterations` has them. */
 function anthropicTokens(usage: Fields, declines: readonly unknown[]): BilledStep[] {
-  const iterations = itemsOf(usage["iterations"]).slice(0, MAX_ITERATIONS).map(fieldsOf);
+  const iterations = asList(usage["iterations"]).slice(0, MAX_ITERATIONS).map(fieldsOf);
   const isAttempt = ({ type }: Fields) => type === "message" || type === "fallback_message";
   const hasFallback = iterations.some(({ type }) => type === "fallback_message");
   // An attempt has several iterations if it calls tools of the server.
@@ -202,7 +205,7 @@ function anthropicStep(step: Fields): BilledStep {
 
 /** A `fallback` block follows each declined attempt but the last, which has the reason for the stop instead. */
 function anthropicDeclines(event: Fields): unknown[] {
-  const blocks = [event["content_block"], ...itemsOf(event["content"])].map(fieldsOf);
+  const blocks = [event["content_block"], ...asList(event["content"])].map(fieldsOf);
   const reasons = blocks.filter(({ type }) => type === "fallback").map(({ trigger }) => trigger);
   const end = fieldsOf(event["delta"] ?? event);
   if (end["stop_reason"] === "refusal") reasons.push(end["stop_details"]);
@@ -230,7 +233,7 @@ function tokenCounts(inputTokens: number, outputTokens: number, read: number, wr
 }
 
 function sumOf(...values: unknown[]): number {
-  return values.reduce<number>((total, value) => sum(total, count(value) ?? 0), 0);
+  return values.reduce<number>((total, value) => sumTokens(total, validTokenCount(value) ?? 0), 0);
 }
 
 /** Returns whether an event or a body reports that the request has failed, although its HTTP status is that of a success. */
@@ -244,7 +247,7 @@ export function modelName(value: unknown): string | undefined {
   return typeof value === "string" && value !== "" ? value.slice(0, MAX_MODEL_LENGTH) : undefined;
 }
 
-function itemsOf(value: unknown): readonly unknown[] {
+function asList(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }
 

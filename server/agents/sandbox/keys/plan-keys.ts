@@ -18,15 +18,15 @@ export async function planKeys(
   const { entry, gateway, provisions } = sources;
   const operators = operatorEnvironment(entry, gateway);
   const configs = await readConfigs({ entry, home, operators, environment: { ...operators, ...provisions.environment } });
-  const urls = urlsOf(configs);
+  const urls = configuredBaseUrls(configs);
   // An unknown program may read none of these settings. If it does, they lead it to the proxy by themselves.
   const isRedirected = ({ agent }: InheritedConfig) => (agent.providerConfig ?? agent.variablesFile?.field) !== undefined;
   const isKnown = entry !== undefined && knownAgentOf(entry) !== undefined;
-  const plan = new KeyPlan(sources, secret, isKnown ? urls : urlsOf(configs.filter((config) => !isRedirected(config))));
+  const plan = new KeyPlan(sources, secret, isKnown ? urls : configuredBaseUrls(configs.filter((config) => !isRedirected(config))));
   const given = { ...urls, ...plan.environment };
   const unset = plan.agentUpstreams.flatMap(({ provider }) => (provider?.urlVariables.some((name) => given[name]) ? [] : (provider ?? [])));
   for (const file of unset.length === 0 ? [] : (home?.otherSettings ?? [])) {
-    const other = urlsOf(await readConfigs({ entry, home: { operatorSettings: [file] }, operators, environment: {} }));
+    const other = configuredBaseUrls(await readConfigs({ entry, home: { operatorSettings: [file] }, operators, environment: {} }));
     const variable = unset.flatMap(({ urlVariables }) => urlVariables).find((name) => name in other);
     if (variable === undefined) continue;
     const message = `The key proxy does not use the base URL in ${file.path}. The operator has to set ${variable} in the env of the agent's entry.`;
@@ -35,6 +35,6 @@ export async function planKeys(
   return { plan, configs };
 }
 
-function urlsOf(configs: readonly InheritedConfig[]): Environment {
+function configuredBaseUrls(configs: readonly InheritedConfig[]): Environment {
   return Object.assign({}, ...configs.map(baseUrlsOf));
 }

@@ -1,7 +1,7 @@
 import type { KeyProvider } from "../../known-agents.ts";
 
 /** A provider of models, and the environment variables by which programs reach it. */
-export interface Provider {
+export interface KeyProviderSettings {
   readonly name: KeyProvider;
   /** Variables with a key, in the order in which agents prefer them. */
   readonly keyVariables: readonly string[];
@@ -12,7 +12,7 @@ export interface Provider {
   readonly version: string;
 }
 
-export const PROVIDERS: readonly Provider[] = [
+export const KEY_PROVIDERS: readonly KeyProviderSettings[] = [
   {
     name: "anthropic",
     keyVariables: ["ANTHROPIC_API_KEY", "ANTHROPIC_AUTH_TOKEN"],
@@ -43,4 +43,4 @@ export const PROVIDERS: readonly Provider[] = [
   },
 ];
 
-export const KEY_VARIABLES: readonly string[] = [...new Set(PROVIDERS.flatMap(({ keyVariables }) => keyVariables))];
+export const KEY_VARIABLES: readonly string[] = [...new Set(KEY_PROVIDERS.flatMap(({ keyVariables }) => keyVariables))];

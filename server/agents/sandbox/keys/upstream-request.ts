@@ -4,7 +4,7 @@ import type { Upstream } from "./key-plan.ts";
 import { KeyProxyError } from "./proxy-error.ts";
 
 /** Headers of the connection and the encoding, and those with which a server could take a request for another one. */
-const DROPPED_HEADERS =
+const DROPPED_REQUEST_HEADERS =
   /^(?:host|connection|keep-alive|te|trailer|transfer-encoding|upgrade|expect|content-(?:length|encoding)|cookie|range|forwarded|proxy-.*|x-(?:forwarded|original|rewrite|envoy)-.*|x-.*method.*|x-goog-fieldmask)$/;
 const CREDENTIAL_HEADER = /authorization$|key$|token$/;
 
@@ -34,7 +34,8 @@ export function upstreamRequest(upstream: Upstream, path: string, query: URLSear
   };
   const headers: OutgoingHttpHeaders = {};
   for (const [name, value] of Object.entries(given)) {
-    if (!DROPPED_HEADERS.test(name)) headers[name] = CREDENTIAL_HEADER.test(name) && typeof value === "string" ? withKey(value) : value;
+    if (!DROPPED_REQUEST_HEADERS.test(name))
+      headers[name] = CREDENTIAL_HEADER.test(name) && typeof value === "string" ? withKey(value) : value;
   }
   const parameters = [...query].map(([name, value]) => [name, name === "key" ? withKey(value) : value] as const);
   if (!isAuthorized) throw new KeyProxyError(401, "The key proxy accepts only the key in the environment of this session.");

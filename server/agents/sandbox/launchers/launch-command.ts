@@ -4,7 +4,7 @@ import type { Isolation, PrivateHome } from "../../process/isolation.ts";
 import { minimalEnvironment } from "../../process/process-environment.ts";
 import type { Command } from "../../process/process-group.ts";
 import { containerMounts } from "../mounts/container-mounts.ts";
-import { mountsOf } from "../mounts.ts";
+import { bubblewrapMounts } from "../mounts.ts";
 import { ptyFiles } from "../runner/pty-files.ts";
 import { RUNNER, RUNNER_OPTIONS } from "../runner/runner-program.ts";
 import { bubblewrapArguments } from "./bubblewrap.ts";
@@ -34,20 +34,20 @@ export async function launchCommand(plan: LaunchPlan): Promise<{ command: Comman
   const place = { cwd: "/", shell: false };
   if (launcher.kind === "bubblewrap") {
     // The bundle is in the data folder, which is hidden.
-    const programs = [...programsOf(plan), ...[process.env[AUTHORITY_BUNDLE] || []].flat()];
-    const steps = await mountsOf({ ...plan, env: process.env, programs });
+    const programs = [...sandboxPrograms(plan), ...[process.env[AUTHORITY_BUNDLE] || []].flat()];
+    const steps = await bubblewrapMounts({ ...plan, env: process.env, programs });
     const { args, inputs } = bubblewrapArguments(isolation, steps, [process.execPath, ...RUNNER_OPTIONS, RUNNER]);
     // Programs inside can read this environment.
     return { command: { ...place, command: launcher.program, args, env: { PATH: process.env["PATH"] ?? "" } }, inputs };
   }
   const rules = { network: isolation.sharesNetwork ? "host" : "none", memory: String(limits.memory), processes: String(limits.processes) };
   const values = { id, runner: RUNNER, node: process.execPath, workspace, home: home.path, ...rules };
-  const mounts = await containerMounts({ ...plan, env: process.env, programs: programsOf(plan) });
+  const mounts = await containerMounts({ ...plan, env: process.env, programs: sandboxPrograms(plan) });
   const [command = "", ...args] = expandCommand(launcher.words, values, mounts);
   return { command: { ...place, cwd: process.cwd(), command, args, env: minimalEnvironment(process.env, ENGINE_VARIABLES) }, inputs: [] };
 }
 
 /** Returns the files of the gateway that run inside. Only the sandbox of an agent can get terminals. */
-function programsOf({ entry }: LaunchPlan): string[] {
+function sandboxPrograms({ entry }: LaunchPlan): string[] {
   return [RUNNER, ...(entry === undefined ? [] : ptyFiles())];
 }

@@ -65,7 +65,7 @@ function readProcess(pid: number, parent: number): TreeProcess | null {
   return {
     pid,
     parent,
-    name: nameOf(path, status),
+    name: processName(path, status),
     path,
     threads,
     isZombie: hasExited && threads === 1,
@@ -74,7 +74,7 @@ function readProcess(pid: number, parent: number): TreeProcess | null {
   };
 }
 
-function nameOf(path: string, status: string): string {
+function processName(path: string, status: string): string {
   const name = /^Name:\t(.*)/.exec(status)?.[1] ?? "";
   // Node.js gives its first thread this name, which then stands for the process.
   return name.endsWith("MainThread") ? orElse(() => basename(readlinkSync(`/proc/${path}/exe`)), name) : name;

@@ -5,15 +5,15 @@ import { promisify } from "node:util";
 import { listProc, orElse } from "../../process/process-table.ts";
 
 /** Gives a thread a ninth of the gateway's share when processors are scarce. */
-const NICER = 10;
-const NICEST = 19;
+const NICE_INCREMENT = 10;
+const MAX_NICE = 19;
 /** Makes the kernel kill these processes before all others when the machine runs out of memory. */
 const OOM_SCORE = "1000";
 const PRLIMIT_MS = 5_000;
 
 /** Lets a process and its later descendants give way to the gateway. Does nothing for a process of another user. */
 export function lowerPriority(pid: number): void {
-  const nice = Math.min(getPriority() + NICER, NICEST);
+  const nice = Math.min(getPriority() + NICE_INCREMENT, MAX_NICE);
   for (const thread of listProc(`${pid}/task`)) orElse(() => setPriority(Number(thread), nice), undefined);
   orElse(() => writeFileSync(`/proc/${pid}/oom_score_adj`, OOM_SCORE), undefined);
 }

@@ -1,7 +1,7 @@
 import { delimiter, isAbsolute, resolve } from "node:path";
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
 import { certificateVariables } from "../../../../packages/network/variables.ts";
-import { mcpServersOf } from "../../mcp/mcp-support.ts";
+import { entryMcpServers } from "../../mcp/mcp-support.ts";
 import { minimalEnvironment } from "../../process/process-environment.ts";
 
 /**
@@ -25,7 +25,7 @@ export interface EntryPaths {
 /** @param gateway the gateway's environment */
 export function entryPaths(entry: AgentConfig | undefined, gateway: Readonly<NodeJS.ProcessEnv>): EntryPaths {
   const agent = entry?.runtime === "acp" ? [entry] : [];
-  const commands = [...agent, ...Object.values(entry === undefined ? {} : mcpServersOf(entry))];
+  const commands = [...agent, ...Object.values(entry === undefined ? {} : entryMcpServers(entry))];
   const environments = [
     minimalEnvironment(gateway, agent[0]?.passEnv),
     certificateVariables(gateway),

@@ -35,7 +35,7 @@ export class Installations {
     // The programs of the distribution stay within the system's folders.
     if (real === undefined || /^(\/usr)?\/s?bin$/.test(real)) return [folder];
     const own = [folder, ...(await this.#around(real))];
-    if (modulesOf(real) !== null) return own;
+    if (outermostModulesFolder(real) !== null) return own;
     const links = (await folderEntries(real)).filter((entry) => entry.isSymbolicLink());
     return [own, ...(await Promise.all(links.map(({ name }) => this.ofProgram(join(real, name)))))].flat();
   }
@@ -65,7 +65,7 @@ export class Installations {
 
   /** Returns the installation or package that a folder of programs belongs to. */
   async #around(folder: string): Promise<string[]> {
-    const modules = modulesOf(folder);
+    const modules = outermostModulesFolder(folder);
     if (modules !== null) return [modules];
     if (basename(folder) === "shims") return [folder, dirname(folder)];
     const installation = installationOf(folder);
@@ -96,7 +96,7 @@ export function installationOf(folder: string): string[] {
 }
 
 /** Returns the outermost `node_modules` that a folder lies in; null if there is none. */
-function modulesOf(folder: string): string | null {
+function outermostModulesFolder(folder: string): string | null {
   return ancestry(folder).findLast((one) => basename(one) === "node_modules") ?? null;
 }
 

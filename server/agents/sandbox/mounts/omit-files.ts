@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { type MountStep, planMounts } from "./mount-plan.ts";
 
 /** Maximum number of entries in a folder that is mounted entry by entry. Each mount delays the start. */
-const MAX_ENTRIES = 500;
+const MAX_MOUNTED_ENTRIES = 500;
 
 /**
  * Like `planMounts`, but mounts the other entries of a folder in place of a folder with a hidden file. The kernel removes the cover of a
@@ -27,7 +27,7 @@ export async function planWithoutHiddenFiles(steps: readonly MountStep[]): Promi
 async function entrySteps(folder: string): Promise<MountStep[] | null> {
   try {
     const entries = await readdir(folder, { withFileTypes: true });
-    if (entries.length > MAX_ENTRIES) return null;
+    if (entries.length > MAX_MOUNTED_ENTRIES) return null;
     return entries.flatMap((entry): MountStep[] => {
       const target = join(folder, entry.name);
       if (entry.isSymbolicLink()) return [{ kind: "link", target, linksTo: readlinkSync(target) }];

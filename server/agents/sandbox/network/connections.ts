@@ -2,7 +2,7 @@ import type { Socket } from "node:net";
 import { type Duplex, pipeline } from "node:stream";
 
 /** Time without data after which a connection is closed, in ms. A model can take many minutes before its first byte. */
-export const IDLE_MS = 60 * 60_000;
+export const CONNECTION_IDLE_MS = 60 * 60_000;
 
 /** Returns a signal that is aborted when a connection closes. */
 export function closeSignal(connection: Duplex): AbortSignal {
@@ -21,7 +21,7 @@ export function splice(inner: Duplex, outer: Socket): void {
   };
   // Two pipelines add more listeners than Node.js expects.
   for (const connection of [inner, outer]) connection.setMaxListeners(2 * connection.getMaxListeners());
-  outer.setTimeout(IDLE_MS, () => outer.destroy());
+  outer.setTimeout(CONNECTION_IDLE_MS, () => outer.destroy());
   pipeline(inner, outer, closeOnError);
   pipeline(outer, inner, closeOnError);
 }

@@ -4,7 +4,7 @@ import type { Resolve } from "../../../core/security/proxied-lookup.ts";
 import { SerialQueue } from "../../../core/util/serial-queue.ts";
 
 /** Maximum number of names that wait for their look-up. */
-const MAX_WAITING = 64;
+const MAX_WAITING_LOOKUPS = 64;
 /** Time in ms after which callers no longer wait for a name, so that its look-up does not begin. */
 export const LOOKUP_MS = 30_000;
 
@@ -22,7 +22,7 @@ export class HostLookup {
   async addressesOf(name: string): Promise<string[]> {
     const known = this.#waiting.get(name);
     if (known !== undefined) return known;
-    if (this.#waiting.size >= MAX_WAITING) throw Object.assign(new Error("Too many look-ups are waiting."), { code: "EAI_AGAIN" });
+    if (this.#waiting.size >= MAX_WAITING_LOOKUPS) throw Object.assign(new Error("Too many look-ups are waiting."), { code: "EAI_AGAIN" });
     const deadline = performance.now() + LOOKUP_MS;
     const found = this.#queue
       .run("", async () => (performance.now() < deadline ? this.#resolve(name, { all: true }) : []))

@@ -4,7 +4,7 @@ import { OperatorProxyError } from "../../../../packages/network/operator-proxy.
 import { HostRejectedError } from "./rejected-host.ts";
 
 /** Headers that concern one connection. `Transfer-Encoding` is kept, because Node.js frames the body again by it. */
-const HOP_BY_HOP = [
+const HOP_BY_HOP_HEADERS = [
   "connection",
   "keep-alive",
   "proxy-connection",
@@ -15,7 +15,7 @@ const HOP_BY_HOP = [
   "upgrade",
 ];
 /** Headers that say where a body ends. Without them, the next server would read the body as another request. */
-const FRAMING = ["content-length", "transfer-encoding"];
+const FRAMING_HEADERS = ["content-length", "transfer-encoding"];
 
 /** A response of the proxy itself. */
 export interface ProxyFailure {
@@ -28,12 +28,12 @@ export interface ProxyFailure {
 /** Returns the headers of a message that the proxy passes on. */
 export function endToEndHeaders({ headersDistinct, headers }: IncomingMessage): Record<string, string[]> {
   const listed = (headers.connection ?? "").split(",").map((name) => name.trim().toLowerCase());
-  const isKept = (name: string) => FRAMING.includes(name) || !(HOP_BY_HOP.includes(name) || listed.includes(name));
+  const isKept = (name: string) => FRAMING_HEADERS.includes(name) || !(HOP_BY_HOP_HEADERS.includes(name) || listed.includes(name));
   return Object.fromEntries(Object.entries(headersDistinct).flatMap(([name, values = []]) => (isKept(name) ? [[name, values]] : [])));
 }
 
 /** Describes why a destination was not reached, without the addresses that the messages of system errors contain. */
-export function failureOf(error: unknown, endpoint: Endpoint): ProxyFailure {
+export function proxyFailure(error: unknown, endpoint: Endpoint): ProxyFailure {
   if (error instanceof HostRejectedError) return { status: 403, phrase: "Host not permitted by SANDBOX_HOSTS", message: error.message };
   if (error instanceof OperatorProxyError) return { status: 502, message: error.message };
   const { code = "unknown error" } = error as NodeJS.ErrnoException;

@@ -6,8 +6,8 @@ import { pipeline } from "node:stream/promises";
 import { type Endpoint, endpointOf, parseEndpoint } from "../../../../packages/network/endpoint.ts";
 import { OperatorProxyError } from "../../../../packages/network/operator-proxy.ts";
 import { connectBy, type Route, requestBy, schemeOf } from "../../../../packages/network/route.ts";
-import { closeSignal, IDLE_MS, splice } from "./connections.ts";
-import { endToEndHeaders, failureOf, failureResponse, type ProxyFailure, responseHead } from "./proxy-messages.ts";
+import { CONNECTION_IDLE_MS, closeSignal, splice } from "./connections.ts";
+import { endToEndHeaders, failureResponse, type ProxyFailure, proxyFailure, responseHead } from "./proxy-messages.ts";
 
 /** Maximum size of the headers of a request in bytes. */
 const MAX_HEADER_BYTES = 65_536;
@@ -51,9 +51,9 @@ export class ProxyServer {
       request.resume();
       inner.end(Buffer.from(failureResponse(failure))).resume();
     };
-    const endpoint = request.method === "CONNECT" ? parseEndpoint(request.url ?? "") : targetOf(request)?.endpoint;
+    const endpoint = request.method === "CONNECT" ? parseEndpoint(request.url ?? "") : requestTarget(request)?.endpoint;
     if (!endpoint) fail(NOT_A_PROXY_REQUEST);
-    else handle().catch((error: unknown) => fail(failureOf(error, endpoint)));
+    else handle().catch((error: unknown) => fail(proxyFailure(error, endpoint)));
   }
 
   async #tunnel(request: IncomingMessage, inner: Duplex, head: Buffer): Promise<void> {
@@ -101,13 +101,13 @@ export class ProxyServer {
   }
 
   async #open(request: IncomingMessage, given: Record<string, string | string[]>): Promise<{ outgoing: ClientRequest; route: Route }> {
-    const { url, path, endpoint } = targetOf(request) as Target;
+    const { url, path, endpoint } = requestTarget(request) as Target;
     const route = await this.#route(endpoint, schemeOf(url));
     // This server has answered `Expect` already.
     const { expect: _expect, host: _host, ...headers } = given;
     const signal = closeSignal(request.socket);
     signal.throwIfAborted();
-    const outgoing = requestBy(route, url, { method: request.method, path, headers, signal, timeout: IDLE_MS });
+    const outgoing = requestBy(route, url, { method: request.method, path, headers, signal, timeout: CONNECTION_IDLE_MS });
     outgoing.on("timeout", () => outgoing.destroy()).on("error", () => undefined);
     return { outgoing, route };
   }
@@ -121,7 +121,7 @@ interface Target {
   readonly endpoint: Endpoint;
 }
 
-function targetOf({ url: text = "" }: IncomingMessage): Target | null {
+function requestTarget({ url: text = "" }: IncomingMessage): Target | null {
   const [matched, rest = ""] = TARGET.exec(text) ?? [];
   const url = matched === undefined ? null : URL.parse(text.replace(/^ws/i, "http"));
   const endpoint = url && endpointOf(url);

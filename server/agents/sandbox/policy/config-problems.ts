@@ -1,7 +1,7 @@
 import type { AgentsFile } from "../../../../generated/gateway/types.ts";
 import type { SandboxConfig } from "../../../core/config/sandbox.ts";
 import { isWithin } from "../../../files/workspace/workspace-path.ts";
-import { sandboxOf } from "../../entry-sandbox.ts";
+import { sandboxSettings } from "../../entry-sandbox.ts";
 import { commandProblem } from "../launchers/command-words.ts";
 import { KERNEL_PATH } from "../mounts/masks.ts";
 import { resolvePath } from "../mounts/resolve-path.ts";
@@ -14,7 +14,7 @@ import { resolvePath } from "../mounts/resolve-path.ts";
 export function sandboxConfigProblems({ mode, command, settings }: SandboxConfig, agents: AgentsFile, hidden: readonly string[]): string[] {
   const ofCommand = command === null ? null : commandProblem(command);
   const ofEntries = Object.entries(agents).flatMap(([agentType, entry]) => {
-    const sandbox = sandboxOf(entry);
+    const sandbox = sandboxSettings(entry);
     const problems = readProblems((sandbox || undefined)?.read, hidden).map((problem) => `sandbox/read ${problem}`);
     if (sandbox === false && mode === "required")
       problems.push("sandbox must not be false with SANDBOX=required. Remove it, or set SANDBOX=auto.");

@@ -2,7 +2,7 @@ import { readFile, stat } from "node:fs/promises";
 import { basename } from "node:path";
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
 import { findProgram } from "../../agent-problems.ts";
-import { mcpServersOf } from "../../mcp/mcp-support.ts";
+import { entryMcpServers } from "../../mcp/mcp-support.ts";
 
 const ENGINE = /^(docker|podman)(-compose)?$/;
 const SHELL = /^(ba|da|z|k)?sh$/;
@@ -12,12 +12,12 @@ const SHELL_SCRIPT = /^#!.*[/ ](ba|da|z|k)?sh\b/;
 /** A command of a shell that starts a container, or a program in one. */
 const CONTAINER_COMMAND = /(^|[\s/("'])(docker|podman)(-compose)?["']?\s(.*\s)?(run|exec|start)(\s|$)/;
 /** A command of a shell whose words are only text. */
-const TEXT = /^\s*(echo|printf)\s/;
+const TEXT_COMMAND = /^\s*(echo|printf)\s/;
 const MAX_SCRIPT_BYTES = 64 * 1024;
 
 /** Whether the program of an entry, or one of its MCP servers, starts `docker` or `podman`: directly, by a wrapper or by a shell script. */
 export async function startsContainers(entry: AgentConfig, searchPath: string): Promise<boolean> {
-  const programs = [...(entry.runtime === "acp" ? [entry] : []), ...Object.values(mcpServersOf(entry))];
+  const programs = [...(entry.runtime === "acp" ? [entry] : []), ...Object.values(entryMcpServers(entry))];
   for (const { command, args = [] } of programs) {
     if (command !== undefined && (await isContainerProgram(command, args, searchPath))) return true;
   }
@@ -40,7 +40,7 @@ function hasContainerCommand(script: string): boolean {
     .replace(/(^|\s)#.*/gm, "$1")
     .replaceAll("\\\n", " ")
     .split(/[\n;&|]/);
-  return commands.some((command) => !TEXT.test(command) && CONTAINER_COMMAND.test(command));
+  return commands.some((command) => !TEXT_COMMAND.test(command) && CONTAINER_COMMAND.test(command));
 }
 
 /** Returns the text of a small regular file; empty for anything else. */

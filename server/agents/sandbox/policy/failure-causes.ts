@@ -55,7 +55,7 @@ export const FAILURES = {
 } as const satisfies Record<string, Explanation>;
 
 /** Messages of bubblewrap. The first match counts. */
-const MESSAGES: readonly (readonly [RegExp, keyof typeof FAILURES])[] = [
+const BUBBLEWRAP_MESSAGES: readonly (readonly [RegExp, keyof typeof FAILURES])[] = [
   [/Unknown option --/, "old"],
   [/setuid/, "setuid"],
   [/setting up [ug]id map: Permission denied|Failed RTM_NEW(ADDR|LINK)|Failed to make \/ slave: Permission denied/, "appArmor"],
@@ -75,5 +75,5 @@ const NOT_PERMITTED = /No permissions to creat\w+ (a )?new namespace|new namespa
  */
 export function explainBubblewrap(output: string, hasSeccomp: boolean): Explanation {
   if (NOT_PERMITTED.test(output)) return hasSeccomp ? FAILURES.seccomp : FAILURES.namespaces;
-  return FAILURES[MESSAGES.find(([message]) => message.test(output))?.[1] ?? "bubblewrap"];
+  return FAILURES[BUBBLEWRAP_MESSAGES.find(([message]) => message.test(output))?.[1] ?? "bubblewrap"];
 }

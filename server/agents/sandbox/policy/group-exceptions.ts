@@ -9,7 +9,7 @@ export interface SharedException extends Explanation {
 }
 
 /** Returns each exemption and exception once. Pure. */
-export function exceptionsOf(policy: SandboxPolicy): SharedException[] {
+export function groupExceptions(policy: SandboxPolicy): SharedException[] {
   const all = policy.states().flatMap(([agentType, { state, cause = "", remedy = "", exceptions }]) => {
     const isExempt = state === "exempt";
     return (isExempt ? [{ cause, remedy }] : exceptions).map(({ cause, remedy }) => ({ agentType, isExempt, cause, remedy }));

@@ -7,7 +7,7 @@ import { AgentCatalogue } from "../../catalogue.ts";
 import { clusterStates } from "./cluster-states.ts";
 import { EXCEPTIONS, EXEMPTIONS, OFF } from "./exceptions.ts";
 import { FAILURES } from "./failure-causes.ts";
-import { exceptionsOf } from "./group-exceptions.ts";
+import { groupExceptions } from "./group-exceptions.ts";
 import { SandboxPolicy, type SandboxPolicyOptions } from "./sandbox-policy.ts";
 
 const GIB = 1024 ** 3;
@@ -87,7 +87,7 @@ test("an entry runs without a sandbox if it says so or starts containers, unless
     [policyOf({}, undefined, containers), EXEMPTIONS.containers],
   ] as const) {
     expect(policy.isolationOf("coder")).toBeUndefined();
-    expect(exceptionsOf(policy)).toMatchObject([
+    expect(groupExceptions(policy)).toMatchObject([
       { cause: EXCEPTIONS.exemptAgent.cause, isExempt: false, agentTypes: ["coding-agent"] },
       { ...exemption, isExempt: true, agentTypes: ["coder"] },
     ]);

@@ -4,7 +4,7 @@ import type { RepositoryRoot } from "../../../core/config/repository-roots.ts";
 import type { SandboxConfig } from "../../../core/config/sandbox.ts";
 import { bytesOf } from "../../../core/config/sizes.ts";
 import { sharesNetwork } from "../../../core/security/host-rules.ts";
-import { sandboxOf, startsPrograms } from "../../entry-sandbox.ts";
+import { sandboxSettings, startsPrograms } from "../../entry-sandbox.ts";
 import { sharesNamedFolder } from "../../home/home-plan.ts";
 import type { Isolation } from "../../process/isolation.ts";
 import { hasProxiedKey } from "../keys/key-plan.ts";
@@ -67,7 +67,7 @@ export class SandboxPolicy {
     const { launcher } = this.support;
     if (launcher === null || this.#exemptionOf(agentType) !== null) return undefined;
     const { hidden, repositoryRoots, diskSize, catalogue } = this.#options;
-    const ofEntry = sandboxOf(catalogue.entries.get(agentType)) || {};
+    const ofEntry = sandboxSettings(catalogue.entries.get(agentType)) || {};
     const { hosts = [this.isEarlierInstallation ? "host" : "public"], read = [], ...limits } = this.#settingsOf(agentType);
     return {
       launcher,
@@ -102,7 +102,7 @@ export class SandboxPolicy {
   unenforcedSettings(): string[] {
     const { config, catalogue } = this.#options;
     if (this.support.failure === null) return [];
-    const entries = [...catalogue.entries].filter(([, entry]) => sandboxOf(entry));
+    const entries = [...catalogue.entries].filter(([, entry]) => sandboxSettings(entry));
     return [...config.changed, ...entries.map(([agentType]) => `"sandbox" of ${agentType}`)];
   }
 
@@ -135,7 +135,7 @@ export class SandboxPolicy {
   #exemptionOf(agentType: string): Explanation | null {
     const { config, catalogue, containerAgents, hiddenAgents } = this.#options;
     if (config.mode === "required") return null;
-    const own = sandboxOf(catalogue.entries.get(agentType));
+    const own = sandboxSettings(catalogue.entries.get(agentType));
     if (own === false) return EXEMPTIONS.entry;
     if (own !== undefined) return null;
     if (containerAgents.includes(agentType)) return EXEMPTIONS.containers;
@@ -144,7 +144,7 @@ export class SandboxPolicy {
 
   #settingsOf(agentType: string): SandboxConfig["settings"] {
     const { config, catalogue } = this.#options;
-    return { ...config.settings, ...(sandboxOf(catalogue.entries.get(agentType)) || {}) };
+    return { ...config.settings, ...(sandboxSettings(catalogue.entries.get(agentType)) || {}) };
   }
 }
 

@@ -4,7 +4,7 @@ import { OwnPorts } from "../../process/own-ports.ts";
 import type { Command, ExitStatus, RunningProcess } from "../../process/process-group.ts";
 import type { SandboxProcess } from "../../process/sandbox.ts";
 import type { Parser, RunnerConnection } from "./runner-connection.ts";
-import { exitStatusOf, inodesOf, portOf, processesOf, processIdOf, socketTableOf } from "./runner-replies.ts";
+import { parseExitStatus, parseInodes, parsePort, parseProcesses, parseProcessId, parseSocketTable } from "./runner-replies.ts";
 import { RunnerStream } from "./runner-stream.ts";
 
 /** Time in ms for the first reply, which includes the start of a container, and for later ones. */
@@ -18,8 +18,8 @@ const KILLED: ExitStatus = { exitCode: null, signal: "SIGKILL" };
 export class RunnerClient {
   /** Its requests have no time limit: looking at a busy sandbox must not end it. */
   readonly ports = new OwnPorts({
-    socketTable: () => this.#ask("socketTable", {}, socketTableOf),
-    ownSockets: (inodes) => this.#ask("ownSockets", { inodes }, inodesOf),
+    socketTable: () => this.#ask("socketTable", {}, parseSocketTable),
+    ownSockets: (inodes) => this.#ask("ownSockets", { inodes }, parseInodes),
     connect: async (port) => {
       const stream = this.#connection.request(`/connect/${port}`);
       await this.#connection.response(stream);
@@ -55,10 +55,10 @@ export class RunnerClient {
       for (const unused of [stdin, stdout, stderr]) unused.destroy();
       throw error;
     });
-    const pid = processIdOf(headers);
+    const pid = parseProcessId(headers);
     if (pid === null) throw connection.close("its runner has sent an invalid reply");
 
-    const ended = connection.reply(stream, exitStatusOf).catch(() => this.#stopped().then(() => KILLED));
+    const ended = connection.reply(stream, parseExitStatus).catch(() => this.#stopped().then(() => KILLED));
     // As for a child process. The stream discards what comes after the exit, so a writer of endless input would never stop.
     void ended.then(() => stdin.destroy());
     const send = (signal: NodeJS.Signals) => this.#call("kill", { key, signal }, Object).catch(() => undefined);
@@ -73,7 +73,7 @@ export class RunnerClient {
   }
 
   processes(variable?: string): Promise<SandboxProcess[]> {
-    return this.#call("processes", { variable }, processesOf);
+    return this.#call("processes", { variable }, parseProcesses);
   }
 
   async signal(ids: readonly number[], signal: NodeJS.Signals): Promise<void> {
@@ -82,7 +82,7 @@ export class RunnerClient {
 
   /** See `OpenSandbox`. @throws NodeJS.ErrnoException if the port is not available */
   async listen(wanted: number, accept: (connection: Duplex) => void): Promise<number> {
-    const port = await this.#call("listen", { port: wanted }, portOf);
+    const port = await this.#call("listen", { port: wanted }, parsePort);
     this.#accept(port, accept).catch(() => this.#connection.close("a connection could not be accepted"));
     return port;
   }

@@ -4,7 +4,7 @@ import { parsedRecord } from "../../../core/util/parsed-json.ts";
 import { workGuard } from "../../../core/util/work-guard.ts";
 import type { RunningProcess } from "../../process/process-group.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
-import { errorOf } from "./runner-replies.ts";
+import { parseSystemError } from "./runner-replies.ts";
 
 const MAX_REPLY_BYTES = 4 * 1024 * 1024;
 /** Bytes that the runner may send ahead on one stream, and on all. */
@@ -63,7 +63,7 @@ export class RunnerConnection {
       stream.once("response", resolve).once("close", () => resolve(null));
     });
     if (headers === null) throw this.close("its runner has dropped a request");
-    const error = errorOf(headers);
+    const error = parseSystemError(headers);
     if (error === null) return headers;
     stream.destroy();
     throw error;

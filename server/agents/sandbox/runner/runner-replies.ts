@@ -10,36 +10,36 @@ type Reply = Readonly<Record<string, unknown>>;
 
 const MAX_PROCESS_ID = 2 ** 22;
 
-export function exitStatusOf({ exitCode, signal }: Reply): ExitStatus | null {
+export function parseExitStatus({ exitCode, signal }: Reply): ExitStatus | null {
   if (isBetween(exitCode, 0, 255)) return { exitCode, signal: null };
   // Node.js has no names for real-time signals.
   const isKnown = typeof signal === "string" && Object.hasOwn(constants.signals, signal);
   return exitCode === null ? { exitCode, signal: isKnown ? (signal as NodeJS.Signals) : "SIGKILL" } : null;
 }
 
-export function processesOf({ processes }: Reply): SandboxProcess[] | null {
+export function parseProcesses({ processes }: Reply): SandboxProcess[] | null {
   if (!Array.isArray(processes) || !processes.every(isProcess)) return null;
   return processes.map(({ id, ancestors, isOrphan }) => ({ id, ancestors, isOrphan }));
 }
 
-export function portOf({ port }: Reply): number | null {
+export function parsePort({ port }: Reply): number | null {
   return isBetween(port, 1, 65_535) ? port : null;
 }
 
-export function socketTableOf({ table }: Reply): string | null {
+export function parseSocketTable({ table }: Reply): string | null {
   return typeof table === "string" ? table : null;
 }
 
-export function inodesOf({ inodes }: Reply): string[] | null {
+export function parseInodes({ inodes }: Reply): string[] | null {
   return Array.isArray(inodes) && inodes.every((inode) => typeof inode === "string") ? inodes : null;
 }
 
-export function processIdOf({ pid }: IncomingHttpHeaders): number | null {
+export function parseProcessId({ pid }: IncomingHttpHeaders): number | null {
   return isProcessId(Number(pid)) ? Number(pid) : null;
 }
 
 /** Returns the system error that a response reports; null if it reports none. */
-export function errorOf({ code: sent }: IncomingHttpHeaders): NodeJS.ErrnoException | null {
+export function parseSystemError({ code: sent }: IncomingHttpHeaders): NodeJS.ErrnoException | null {
   if (sent === undefined) return null;
   const code = typeof sent === "string" && Object.hasOwn(constants.errno, sent) ? sent : "EINVAL";
   return Object.assign(new Error(`System error in the sandbox (${code}).`), { code });

@@ -3,7 +3,7 @@ import { ASSISTANT, assistant } from "../../../agents/default-assistant.ts";
 import { isMachineRoot, ROOT_RISK } from "../../../agents/sandbox/launchers/root-gateway.ts";
 import { isEarlierInstallation } from "../../../agents/sandbox/policy/earlier-installation.ts";
 import { OFF } from "../../../agents/sandbox/policy/exceptions.ts";
-import { exceptionsOf } from "../../../agents/sandbox/policy/group-exceptions.ts";
+import { groupExceptions } from "../../../agents/sandbox/policy/group-exceptions.ts";
 import type { SandboxPolicy } from "../../../agents/sandbox/policy/sandbox-policy.ts";
 import { testSandboxSupport } from "../../../agents/sandbox/policy/sandbox-support.ts";
 import { type Config, ConfigError } from "../../../core/config/environment.ts";
@@ -29,7 +29,7 @@ export async function checkSandbox(config: Config): Promise<Finding[]> {
   }
   const support = await testSandboxSupport(config.sandbox);
   const policy = await sandboxPolicyOf(config, new AgentCatalogue(agents), { support, hasEarlierData, diskSize: 0 });
-  const exceptions = exceptionsOf(policy).map(({ agentTypes, isExempt, cause, remedy }): Finding => {
+  const exceptions = groupExceptions(policy).map(({ agentTypes, isExempt, cause, remedy }): Finding => {
     const subject = isExempt ? "No sandbox for" : "Exception for";
     return { check, status: "warning", message: `${subject} ${agentTypes.join(", ")}: ${cause}`, remedy };
   });

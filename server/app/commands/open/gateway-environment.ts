@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { delimiter, isAbsolute, join } from "node:path";
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
 import { recordOfferedAssistant } from "../../../agents/default-assistant.ts";
-import { PROVIDERS } from "../../../agents/sandbox/keys/providers.ts";
+import { KEY_PROVIDERS } from "../../../agents/sandbox/keys/providers.ts";
 import { readAssistant } from "../../../core/config/assistant.ts";
 import { VARIABLES } from "../../../core/config/variable-definitions.ts";
 import type { Env } from "../../../core/config/variables.ts";
@@ -45,7 +45,7 @@ export async function gatewayEnvironment(user: Env, dataDir: string): Promise<En
 function installedAgents(env: Env): (readonly [string, AgentConfig])[] {
   const found = PROGRAMS.flatMap(({ name, title, adapter, args = [], passEnv: keys, keyMethod }) => {
     // A key that is meant for another server must not go to the provider's default URL.
-    const urls = PROVIDERS.filter(({ keyVariables }) => keyVariables.some((key) => keys.includes(key))).flatMap(
+    const urls = KEY_PROVIDERS.filter(({ keyVariables }) => keyVariables.some((key) => keys.includes(key))).flatMap(
       ({ urlVariables }) => urlVariables,
     );
     const passEnv = [...keys, ...urls].filter((variable) => env[variable]);

@@ -1,6 +1,6 @@
 import { posix } from "node:path";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
-import { fileName } from "../../../../agents/runtime/store-attachment.ts";
+import { safeFileName } from "../../../../agents/runtime/store-attachment.ts";
 import { type Diff, type DocumentVersion, OMITTED, type OmitParts } from "./conversation.ts";
 
 /** File extensions of the languages and formats whose name is not their extension. */
@@ -62,7 +62,7 @@ export class Documents {
   }
 
   #freePath(wanted: string): string {
-    const safe = wanted.slice(-PATH_LENGTH).split("/").filter(Boolean).slice(-PATH_DEPTH).map(fileName).join("/") || "document";
+    const safe = wanted.slice(-PATH_LENGTH).split("/").filter(Boolean).slice(-PATH_DEPTH).map(safeFileName).join("/") || "document";
     const number = (this.#uses.get(safe.toLowerCase()) ?? 0) + 1;
     this.#uses.set(safe.toLowerCase(), number);
     const { dir, name, ext } = posix.parse(safe);
