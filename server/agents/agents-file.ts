@@ -6,7 +6,7 @@ import { ConfigError } from "../core/config/environment.ts";
 import { parseSettingsFile, readSettingsFile } from "../core/config/settings-file.ts";
 import { isRecord } from "../core/util/is-record.ts";
 import { sandboxProblemsOf } from "./entry-sandbox.ts";
-import { mcpProblemsOf } from "./mcp/mcp-support.ts";
+import { mcpProblemsOf } from "./mcp/agent-servers.ts";
 import { unsupportedSettings } from "./model/providers/model-entry.ts";
 import { describeUnknownField, unknownFieldsOf } from "./unknown-fields.ts";
 

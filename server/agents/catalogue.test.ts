@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import type { AgentConfig } from "../../generated/gateway/types.ts";
-import { AgentCatalogue } from "./catalogue.ts";
-import { Catalogues } from "./catalogues.ts";
+import { AgentCatalogue, Catalogues } from "./catalogue.ts";
 
 const entry = (fields: Partial<AgentConfig> = {}): AgentConfig => ({ runtime: "demo", script: "echo", ...fields }) as AgentConfig;
 

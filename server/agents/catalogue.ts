@@ -2,16 +2,15 @@ import type { Agent, AgentConfig, AgentPricing, McpServerConfig, McpTransport, S
 import { GatewayError } from "../core/request/gateway-error.ts";
 import { type AgentEnvironment, agentProblem } from "./agent-problems.ts";
 import { type DrivenAgent, drivenAgent } from "./driven-agent.ts";
-import { entryMcpServers, mcpRejectionOf } from "./mcp/mcp-support.ts";
+import { entryMcpServers, mcpRejectionOf } from "./mcp/agent-servers.ts";
 import { modelEndpoint, offeredModels } from "./model/providers/model-entry.ts";
 import { providerAddress } from "./model/providers/providers.ts";
 import { ModelClient } from "./model/requests/model-client.ts";
 import type { FirstTurn } from "./model/session-title.ts";
-import { personalCredentialNames } from "./personal-credential-names.ts";
 import type { Podium } from "./podium/podium.ts";
-import { secretNames, secretVariables } from "./secret-variables.ts";
+import { personalCredentialNames, secretNames, secretVariables } from "./secret-variables.ts";
 import { type SkillsFolder, skillsFolderOf } from "./skills-folder.ts";
-import type { TenantAgent } from "./tenant-agent.ts";
+import type { TenantAgent, TenantAgentSource } from "./tenant-agent.ts";
 
 /** Agents available without configuration. */
 const BUILT_IN = {
@@ -261,5 +260,33 @@ export class AgentCatalogue {
    */
   driven(agentType: string): DrivenAgent {
     return drivenAgent(this.#entries.get(agentType), { models: this.#models, podium: this.#podium });
+  }
+}
+
+/** Calls to the modules that store the agents and prices of tenants. */
+export interface CatalogueHooks {
+  readonly agentsOf: TenantAgentSource;
+  readonly pricesOf: (tenantId: string) => Promise<TenantPrices>;
+}
+
+/** The agent catalogues of a gateway: that of the operator, and for each tenant the same with its own agents and prices. */
+export class Catalogues {
+  readonly operator: AgentCatalogue;
+  readonly #hooks: CatalogueHooks;
+
+  constructor(operator: AgentCatalogue, hooks: CatalogueHooks) {
+    this.operator = operator;
+    this.#hooks = hooks;
+  }
+
+  /**
+   * Returns the catalogue with the agents and prices that a tenant has at present.
+   *
+   * @param agentType the only type that the caller needs. No agents are read if it is one of the operator
+   */
+  async of(tenantId: string, agentType?: string): Promise<AgentCatalogue> {
+    const isOfOperator = agentType !== undefined && this.operator.entries.has(agentType);
+    const agents = isOfOperator ? new Map<string, TenantAgent>() : this.#hooks.agentsOf(tenantId);
+    return this.operator.with(...(await Promise.all([agents, this.#hooks.pricesOf(tenantId)])));
   }
 }

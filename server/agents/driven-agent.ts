@@ -3,8 +3,14 @@ import type { AgentConfig } from "../../generated/gateway/types.ts";
 import { pause } from "../core/util/time-slice.ts";
 import type { ModelClient } from "./model/requests/model-client.ts";
 import type { PodiumAccess } from "./podium/podium.ts";
-import { type AgentContext, AgentError, type AgentInstance, type AgentRuntime, signInRuntime } from "./runtime/agent-runtime.ts";
-import { checkRuntime } from "./runtime/check-runtime.ts";
+import {
+  type AgentContext,
+  AgentError,
+  type AgentInstance,
+  type AgentRuntime,
+  checkRuntime,
+  signInRuntime,
+} from "./runtime/agent-runtime.ts";
 import type { SignInContext } from "./runtime/sign-in-context.ts";
 
 /** Runtime and time limits of a session's agent, from the catalogue. */

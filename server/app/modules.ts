@@ -1,6 +1,6 @@
 import type { Handlers } from "../../generated/gateway/handlers.ts";
 import type { Operations } from "../../generated/gateway/operations.ts";
-import { type CatalogueHooks, Catalogues } from "../agents/catalogues.ts";
+import { type CatalogueHooks, Catalogues } from "../agents/catalogue.ts";
 import { billingModule } from "../billing/billing-module.ts";
 import type { BillingHooks } from "../billing/billing-operations.ts";
 import type { GatewayConnections } from "../cluster/drain/cluster-drain.ts";

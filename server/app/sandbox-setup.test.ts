@@ -2,7 +2,7 @@ import { mkdir, realpath, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { AgentPage, AgentsFile } from "../../generated/gateway/types.ts";
-import { FAILURES } from "../agents/sandbox/policy/failure-causes.ts";
+import { FAILURES } from "../agents/sandbox/policy/explanations.ts";
 import { readConfig } from "../core/config/environment.ts";
 import { GatewayProcess } from "../test/fixtures/gateway-process.ts";
 import { temporaryFolder } from "../test/fixtures/temporary-folder.ts";

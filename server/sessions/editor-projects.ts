@@ -3,7 +3,7 @@ import { realpath, stat } from "node:fs/promises";
 import { homedir, hostname } from "node:os";
 import { isAbsolute, resolve } from "node:path";
 import { readBootId } from "../../packages/event-log/boot-id.ts";
-import type { Catalogues } from "../agents/catalogues.ts";
+import type { Catalogues } from "../agents/catalogue.ts";
 import { knownAgentOf } from "../agents/known-agents.ts";
 import { AgentError } from "../agents/runtime/agent-runtime.ts";
 import type { Layout } from "../core/storage/layout.ts";

@@ -1,7 +1,7 @@
 import { serializeError } from "../../generated/gateway/serializers.ts";
 import { EventLog } from "../../packages/event-log/event-log.ts";
 import { textFrame } from "../../packages/event-log/text-frame.ts";
-import type { Catalogues } from "../agents/catalogues.ts";
+import type { Catalogues } from "../agents/catalogue.ts";
 import type { Podium } from "../agents/podium/podium.ts";
 import type { SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
 import type { CreditLedger } from "../billing/credit-ledger.ts";

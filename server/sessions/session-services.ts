@@ -1,5 +1,5 @@
 import type { EventLog } from "../../packages/event-log/event-log.ts";
-import type { Catalogues } from "../agents/catalogues.ts";
+import type { Catalogues } from "../agents/catalogue.ts";
 import type { SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
 import type { CreditLedger } from "../billing/credit-ledger.ts";
 import type { ModuleContext } from "../core/modules/module.ts";

@@ -19,7 +19,7 @@ import {
 import type { Session, SessionVisibility } from "../../generated/gateway/types.ts";
 import { isConditionFailure } from "../../packages/event-log/storage-error.ts";
 import { textFrame } from "../../packages/event-log/text-frame.ts";
-import type { Catalogues } from "../agents/catalogues.ts";
+import type { Catalogues } from "../agents/catalogue.ts";
 import type { FirstTurn } from "../agents/model/session-title.ts";
 import type { Podium } from "../agents/podium/podium.ts";
 import type { CreditLedger } from "../billing/credit-ledger.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { cpuTimeOf } from "../../scripts/test/clock.ts";
-import { describeRunning } from "../agents/model/tools/command-output.ts";
+import { describeRunning } from "../agents/model/tools/command-tool.ts";
 import { csvCell } from "../core/util/csv-cell.ts";
 import { parsedRecord } from "../core/util/parsed-json.ts";
 import { hasNothingToReport } from "../features/automations/answer.ts";

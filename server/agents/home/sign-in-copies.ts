@@ -1,7 +1,9 @@
 import { unwatchFile, watchFile } from "node:fs";
 import { join } from "node:path";
 import { KNOWN_HOMES } from "../known-agents.ts";
-import type { HomeFile } from "../process/isolation.ts";
+import type { HomeFile, PrivateHome } from "../process/isolation.ts";
+import type { Sandbox } from "../process/sandbox.ts";
+import type { AgentContext } from "../runtime/agent-runtime.ts";
 import { readHomeFile, removeFromHome, writeHomeFile } from "./home-files.ts";
 import { withRefreshedTokens } from "./refreshed-tokens.ts";
 
@@ -96,4 +98,22 @@ export class SignInCopies {
       this.#known.set(path, original);
     }
   }
+}
+
+/** Returns a sandbox whose home has its sign-in files from the first program until it is closed. */
+export function withSignIns(sandbox: Sandbox, home: PrivateHome | undefined, warn: AgentContext["warn"]): Sandbox {
+  if (home?.signIns === undefined) return sandbox;
+  const copies = new SignInCopies(home.path, home.signIns, (error) => warn("copying a sign-in failed", { reason: String(error) }));
+  return {
+    start: (command) => copies.open().then(() => sandbox.start(command)),
+    adaptServer: (server) => sandbox.adaptServer?.(server) ?? server,
+    processes: (variable) => sandbox.processes(variable),
+    signal: (ids, signal) => sandbox.signal(ids, signal),
+    async close() {
+      // A program whose start waits for the files must not outlive this call.
+      await copies.settled;
+      await sandbox.close();
+      await copies.close();
+    },
+  };
 }

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { parseAgentsFile } from "../agents-file.ts";
-import { toAcpServer } from "./mcp-config.ts";
-import { mcpServerSecrets } from "./mcp-secrets.ts";
+import { mcpServerSecrets, toAcpServer } from "./mcp-config.ts";
 
 test("secrets are removed from an agent's output, ordinary values are not", () => {
   const ordinary = { NODE_ENV: "production", ROOT: "/srv/data", REGION: "eu-central-1", API: "https://api.example.com" };

@@ -1,9 +1,15 @@
 import type { McpServer } from "@agentclientprotocol/sdk";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
-import type { McpServerConfig, McpServer as McpServerView, McpTransport } from "../../../generated/gateway/types.ts";
+import type { McpServerConfig, McpServer as McpServerView, McpTransport, TenantMcpServerConfig } from "../../../generated/gateway/types.ts";
 import { isHeader } from "../../core/util/is-header.ts";
 
 /* Pure functions on the configuration of an MCP server. */
+
+const SECRET_NAME = /key|token|secret|passw|credential|auth|cookie/i;
+/** Values that also occur in ordinary text: words, media types, host names, dates, paths, and URLs without a path. */
+const ORDINARY_VALUE = /^(?:[a-z][a-z./_ -]*|[A-Z_]+|[\d.:-]+|[a-z]+(?:-[a-z]+)+-\d|[./~][\w./ -]*|https?:\/\/[\w.:-]+\/?)$/;
+/** Value of an `Authorization` header. */
+const AUTHORIZATION_VALUE = /^(?:Bearer|Basic|Token) +(?! )(.+)$/i;
 
 const SERVER_NAME = new RegExp(SCALARS.McpServerName.pattern);
 const VARIABLE_NAME = new RegExp(SCALARS.CredentialName.pattern);
@@ -86,4 +92,41 @@ export function toAcpServer(name: string, config: McpServerConfig): McpServer {
   const listOf = (values: Readonly<Record<string, string>>) => Object.entries(values).map(([key, value]) => ({ name: key, value }));
   const type = mcpTransport(config);
   return type === "stdio" ? { name, command, args, env: listOf(env) } : { type, name, url, headers: listOf(headers) };
+}
+
+/** Adds the values of credentials to the variables or headers of a server. Pure. @param values by variable or header */
+export function withCredentials(config: McpServerConfig, values: readonly (readonly [name: string, value: string])[]): McpServerConfig {
+  if (config.url === undefined) return { ...config, env: { ...config.env, ...Object.fromEntries(values) } };
+  const headers = values.map(([name, value]) => [name, /^authorization$/i.test(name) && !value.includes(" ") ? `Bearer ${value}` : value]);
+  return { ...config, headers: { ...config.headers, ...Object.fromEntries(headers) } };
+}
+
+/** Returns the mistakes in a server of a tenant that its schema allows. Pure. */
+export function problemsOfTenantServer({ credentials = {}, ...config }: TenantMcpServerConfig): McpProblem[] {
+  const problems = problemsOfServer(config);
+  if (problems.length > 0) return problems;
+  const names = Object.keys(credentials);
+  const all = [...names, ...Object.keys(config.env ?? config.headers ?? {})];
+  if (new Set(config.url === undefined ? all : all.map((name) => name.toLowerCase())).size < all.length) {
+    return [{ path: "/credentials", message: "must not set a variable or header twice" }];
+  }
+  const placeholders = names.map((name) => [name, "value"] as const);
+  return problemsOfServer(withCredentials(config, placeholders)).map(({ message }) => ({ path: "/credentials", message }));
+}
+
+/**
+ * Returns the values of a server's variables or headers that must be removed from an agent's output. Omits ordinary values such as
+ * `NODE_ENV=production`, because removing them would garble texts and the files that a model reads. Pure.
+ */
+export function mcpServerSecrets(server: McpServer): string[] {
+  return ("type" in server ? server.headers : server.env)
+    .filter(({ name, value }) => SECRET_NAME.test(name) || !ORDINARY_VALUE.test(value))
+    .map(({ value }) => AUTHORIZATION_VALUE.exec(value)?.[1] ?? value);
+}
+
+/** Returns all parts of a server's configuration that the reason for its failure must not quote. Pure. */
+export function privatePartsOf(server: McpServer): string[] {
+  if (!("type" in server)) return [...mcpServerSecrets(server), ...server.args.filter((arg) => !ORDINARY_VALUE.test(arg))];
+  const url = URL.parse(server.url);
+  return [...mcpServerSecrets(server), ...(url === null ? [] : [url.pathname + url.search])];
 }

@@ -2,9 +2,9 @@ import type { McpServer } from "@agentclientprotocol/sdk";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { HostNotPermittedError } from "../../core/security/restricted-fetch.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
-import { MissingProgramError } from "../process/missing-program.ts";
+import { MissingProgramError } from "../process/sandbox.ts";
 import type { AgentEvent } from "../runtime/agent-runtime.ts";
-import { privatePartsOf } from "./mcp-secrets.ts";
+import { privatePartsOf } from "./mcp-config.ts";
 
 /** The event that reports a server that did not start or connect. */
 export type McpFailure = Extract<AgentEvent, { type: "mcp_server.failed" }>;

@@ -1,6 +1,6 @@
 import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
+import { sessionMcpServers } from "../mcp/agent-servers.ts";
 import type { McpFailure } from "../mcp/mcp-failure.ts";
-import { sessionMcpServers } from "../mcp/session-servers.ts";
 import { minimalEnvironment } from "../process/process-environment.ts";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
 import { serverFetch } from "../sandbox/network/server-fetch.ts";
@@ -9,8 +9,7 @@ import { McpTools } from "./mcp/mcp-tools.ts";
 import { AgentTools, type AgentToolsOptions, type ToolSource } from "./tools/agent-tools.ts";
 import { commandTool } from "./tools/command-tool.ts";
 import { fileTools } from "./tools/file-tools.ts";
-import { AgentModes } from "./tools/modes.ts";
-import { Permissions } from "./tools/permissions.ts";
+import { AgentModes, Permissions } from "./tools/permissions.ts";
 import type { Tool } from "./tools/tool.ts";
 import type { ToolSet } from "./tools/tool-set.ts";
 import { WorkspaceFiles } from "./tools/workspace-files.ts";

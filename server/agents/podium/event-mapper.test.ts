@@ -5,7 +5,7 @@ import type { AgentEvent } from "../runtime/agent-runtime.ts";
 import { eventChecker } from "../testing/event-schema.ts";
 import { RecordingOutput } from "../testing/recording-output.ts";
 import { mapMessage } from "./event-mapper.ts";
-import { readMessage } from "./message-fields.ts";
+import { readMessage } from "./podium-messages.ts";
 import { PodiumTurn } from "./podium-turn.ts";
 
 const violation = eventChecker();

@@ -5,7 +5,7 @@ import { isRecord } from "../../core/util/is-record.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import type { AgentEvent, AgentPermission, AgentQuestion } from "../runtime/agent-runtime.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
-import { type Fields, firstCount, firstText, type PodiumMessage, recordsIn } from "./message-fields.ts";
+import { type Fields, firstCount, firstText, type PodiumMessage, recordsIn } from "./podium-messages.ts";
 
 /** Effect of a message on the running turn. */
 export type MappedMessage =

@@ -1,7 +1,8 @@
 import { createHash } from "node:crypto";
 import type { PodiumAgent } from "../../../generated/gateway/types.ts";
-import type { AgentContext } from "../runtime/agent-runtime.ts";
-import { readStoredInstance, type StoredInstance } from "./agent-memory.ts";
+import { isRecord } from "../../core/util/is-record.ts";
+import type { AgentContext, AgentMemory } from "../runtime/agent-runtime.ts";
+import type { MirroredFile } from "./file-mirror.ts";
 import type { PodiumAccess } from "./podium.ts";
 
 /** The instance of a session. */
@@ -38,4 +39,26 @@ export async function openInstance(
   const created = { instanceId, fingerprint, files: [] };
   await memory.write(JSON.stringify(created));
   return { ...created, isNew: true };
+}
+
+/** The instance of a session, stored for the next start. */
+export interface StoredInstance {
+  readonly instanceId: string;
+  /** Identifies the agent, its configuration and credentials. */
+  readonly fingerprint: string;
+  /** See `FileMirror.files`. */
+  readonly files: readonly (readonly [path: string, file: MirroredFile])[];
+  /** Whether the instance has received a turn whose end did not arrive. */
+  readonly isWorking?: boolean;
+}
+
+/** Reads the stored instance. Returns null if there is none. */
+async function readStoredInstance(memory: AgentMemory): Promise<StoredInstance | null> {
+  try {
+    const stored: unknown = JSON.parse((await memory.read()) ?? "null");
+    const isStored = isRecord(stored) && typeof stored["instanceId"] === "string" && Array.isArray(stored["files"]);
+    return isStored ? (stored as unknown as StoredInstance) : null;
+  } catch {
+    return null;
+  }
 }

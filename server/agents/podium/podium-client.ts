@@ -7,7 +7,7 @@ import { isRecord } from "../../core/util/is-record.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
 import { EndpointFetch, RedirectError } from "../model/requests/endpoint-fetch.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
-import { type Fields, firstCount, firstText, recordsIn } from "./message-fields.ts";
+import { type Fields, firstCount, firstText, recordsIn } from "./podium-messages.ts";
 
 /** A file in the workspace of an instance. */
 export interface RemoteFile {

@@ -5,12 +5,11 @@ import { promptContent } from "../acp/prompt-content.ts";
 import type { AgentContext, AgentInstance, TurnInput, TurnOutput } from "../runtime/agent-runtime.ts";
 import type { TurnFailure, TurnOutcome } from "../runtime/turn-outcome.ts";
 import { AgentConnection } from "./agent-connection.ts";
-import type { StoredInstance } from "./agent-memory.ts";
 import { FileMirror } from "./file-mirror.ts";
-import type { OpenedInstance } from "./open-instance.ts";
-import { cancelMessage, earlierMessages, processMessage, steerMessage } from "./outgoing.ts";
+import type { OpenedInstance, StoredInstance } from "./open-instance.ts";
 import type { PodiumAccess } from "./podium.ts";
 import { failure } from "./podium-client.ts";
+import { cancelMessage, earlierMessages, processMessage, steerMessage } from "./podium-messages.ts";
 import { PodiumTurn } from "./podium-turn.ts";
 
 /** Time in which an agent must end a stopped turn, in ms. */

@@ -1,14 +1,15 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { PlanEntry } from "../../../generated/gateway/types.ts";
 import { hasTooManyValues } from "../../core/util/parsed-json.ts";
-import { AgentError, type TurnOutput } from "../runtime/agent-runtime.ts";
+import { AgentError, type AgentEvent, type TurnOutput } from "../runtime/agent-runtime.ts";
 import type { RequestAnswer, TurnOutcome } from "../runtime/turn-outcome.ts";
 import { type MappedMessage, mapMessage } from "./event-mapper.ts";
-import { EventOrder } from "./event-order.ts";
-import { readMessage } from "./message-fields.ts";
-import { answerMessage, approvalMessage } from "./outgoing.ts";
+import { answerMessage, approvalMessage, readMessage } from "./podium-messages.ts";
 
 const TOO_MANY_VALUES = `The agent wrote a message that exceeds the maximum of ${LIMITS.bulkJsonValues} values.`;
+
+/** Maximum length of an ID that a number is added to. */
+const MAX_TOOL_CALL_ID_UNITS = 200;
 
 /** A turn of an agent on Podium: applies the agent's messages to the output. */
 export class PodiumTurn {
@@ -130,5 +131,63 @@ export class PodiumTurn {
 
   #withdrawRequests(): void {
     for (const request of this.#requests.values()) request.abort();
+  }
+}
+
+type ToolEvent = Extract<AgentEvent, { type: "tool_call_start" | "tool_call_delta" | "tool_call" | "tool_result" | "tool_error" }>;
+
+interface ToolCall {
+  /** ID in the log, unique within the turn. */
+  readonly id: string;
+  isCalled: boolean;
+  isEnded: boolean;
+}
+
+/** Completes and filters the events of a turn, so that each tool call starts first, and it and each terminal end once. */
+class EventOrder {
+  readonly #toolCalls = new Map<string, ToolCall>();
+  readonly #completedTerminals = new Set<string>();
+  #reused = 0;
+
+  /** Returns the events to write for an event of the agent. */
+  order(event: AgentEvent): AgentEvent[] {
+    switch (event.type) {
+      case "tool_call_start":
+        return this.#open(event).events;
+      case "tool_call": {
+        const { call, events } = this.#open(event);
+        if (call.isCalled) return [];
+        call.isCalled = true;
+        return [...events, { ...event, toolCallId: call.id }];
+      }
+      case "tool_call_delta":
+      case "tool_result":
+      case "tool_error": {
+        if (this.#toolCalls.get(event.toolCallId)?.isEnded) return [];
+        const { call, events } = this.#open(event);
+        call.isEnded = event.type !== "tool_call_delta";
+        return [...events, { ...event, toolCallId: call.id }];
+      }
+      case "terminal.stream":
+        return this.#completedTerminals.has(event.terminalId) ? [] : [event];
+      case "terminal.complete": {
+        const isFirst = !this.#completedTerminals.has(event.terminalId);
+        this.#completedTerminals.add(event.terminalId);
+        return isFirst ? [event] : [];
+      }
+      default:
+        return [event];
+    }
+  }
+
+  /** Returns the open tool call of an event. If there is none, starts one, also if an ended one had the same ID. */
+  #open(event: ToolEvent): { call: ToolCall; events: AgentEvent[] } {
+    const known = this.#toolCalls.get(event.toolCallId);
+    if (known !== undefined && !known.isEnded) return { call: known, events: [] };
+    const id = known === undefined ? event.toolCallId : `${event.toolCallId.slice(0, MAX_TOOL_CALL_ID_UNITS)} (${++this.#reused})`;
+    const call = { id, isCalled: false, isEnded: false };
+    this.#toolCalls.set(event.toolCallId, call);
+    const toolName = "toolName" in event ? event.toolName : "";
+    return { call, events: [{ type: "tool_call_start", toolCallId: id, toolName }] };
   }
 }

@@ -1,5 +1,6 @@
 import type { McpServer } from "@agentclientprotocol/sdk";
-import type { Command, RunningProcess } from "../process/process-group.ts";
+import type { Isolation } from "./isolation.ts";
+import type { Command, RunningProcess } from "./process-group.ts";
 
 /** A process of a sandbox. IDs are valid only for that sandbox. */
 export interface SandboxProcess {
@@ -31,4 +32,20 @@ export interface Sandbox {
   signal(ids: readonly number[], signal: NodeJS.Signals): Promise<void>;
   /** Kills every process inside. A later `start` opens the sandbox again. Never rejects. */
   close(): Promise<void>;
+}
+
+/** Returns the remedy for a program that a sandbox lacks, although the gateway's machine may have it. Pure. */
+export function missingProgramAdvice({ launcher }: Pick<Isolation, "launcher">): string {
+  const remedy = launcher.kind === "bubblewrap" ? "add its folder to" : "install it in the image, or add its folder to";
+  return `If the sandbox hides a program, the operator can ${remedy} SANDBOX_READ, or to sandbox.read if the agent's entry has that.`;
+}
+
+/** A sandbox does not have a program. The message is the remedy. */
+export class MissingProgramError extends Error {
+  override readonly name = "MissingProgramError";
+  readonly code = "ENOENT";
+
+  constructor(isolation: Pick<Isolation, "launcher">) {
+    super(missingProgramAdvice(isolation));
+  }
 }

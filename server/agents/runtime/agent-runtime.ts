@@ -363,3 +363,14 @@ export async function signInRuntime(runtime: AgentRuntime, context: SignInContex
   if (runtime.signIn !== undefined) return runtime.signIn(context);
   throw new AgentError({ code: "AGENT_UNAVAILABLE", message: "The agent has no sign-in. Only agent programs have one." });
 }
+
+/**
+ * Tests whether a runtime can run its agent: by its own test, else by starting the agent and shutting it down.
+ *
+ * @throws AgentError if it cannot
+ */
+export async function checkRuntime(runtime: AgentRuntime, context: AgentContext): Promise<void> {
+  if (runtime.check !== undefined) return runtime.check(context);
+  const instance = await runtime.start(context);
+  await instance.close();
+}

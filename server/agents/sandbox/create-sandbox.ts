@@ -1,15 +1,16 @@
 import { basename } from "node:path";
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
-import { withSignIns } from "../home/with-sign-ins.ts";
+import { certificateVariables } from "../../../packages/network/variables.ts";
+import { withSignIns } from "../home/sign-in-copies.ts";
 import type { Isolation } from "../process/isolation.ts";
 import { NoSandbox } from "../process/no-sandbox.ts";
+import { withGatewayNetwork } from "../process/process-environment.ts";
 import type { Sandbox } from "../process/sandbox.ts";
 import type { AgentContext, AgentEvent, AgentProvisions } from "../runtime/agent-runtime.ts";
 import { hasModelKeys, proxiedHosts, replacedVariables } from "./keys/key-plan.ts";
 import { KeyProxy } from "./keys/key-proxy.ts";
 import type { RequestMeter } from "./keys/request-meter.ts";
 import { LimitsPart } from "./limits/limits-part.ts";
-import { hostNetwork } from "./network/host-network.ts";
 import { SessionNetwork, type SessionNetworkOptions } from "./network/session-network.ts";
 import { RunnerSandbox } from "./runner-sandbox.ts";
 import type { SandboxPart } from "./sandbox-part.ts";
@@ -55,4 +56,16 @@ function createIsolated(options: SandboxOptions, isolation: Isolation): RunnerSa
 /** Returns the entry whose paths the sandbox contains. Those that a tenant names could lead to the operator's keys. */
 function mountedEntry({ entry, provisions: { tenantLimits } }: SandboxOptions): AgentConfig | undefined {
   return entry?.runtime === "acp" && tenantLimits?.mountsPaths === false ? { ...entry, command: basename(entry.command), args: [] } : entry;
+}
+
+/** Returns the part of a sandbox that shares the machine's network. Its programs use the operator's proxy by themselves. */
+function hostNetwork({ launcher }: Isolation, gateway: Readonly<NodeJS.ProcessEnv>): SandboxPart {
+  // Other launchers have their own files.
+  const missing = launcher.kind === "bubblewrap" ? [] : Object.keys(certificateVariables(gateway));
+  const variables = Object.fromEntries(Object.entries(gateway).filter(([name]) => !missing.includes(name)));
+  return {
+    open: async () => undefined,
+    adapt: (command) => ({ ...command, env: withGatewayNetwork(command.env, variables) }),
+    close: async () => undefined,
+  };
 }

@@ -1,16 +1,25 @@
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { delimiter, dirname, isAbsolute, join, resolve } from "node:path";
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
+import { certificateVariables } from "../../../packages/network/variables.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
 import { KNOWN_HOMES } from "../known-agents.ts";
+import { entryMcpServers } from "../mcp/agent-servers.ts";
 import type { Isolation, PrivateHome } from "../process/isolation.ts";
-import { entryPaths } from "./mounts/entry-paths.ts";
+import { minimalEnvironment } from "../process/process-environment.ts";
 import { Installations } from "./mounts/installations.ts";
 import { bindSteps, gatewayFolders, KERNEL_PATH, planWithMasks } from "./mounts/masks.ts";
 import type { MountStep } from "./mounts/mount-plan.ts";
 import { projectMounts } from "./mounts/project-mounts.ts";
 import { resolveAll } from "./mounts/resolve-path.ts";
 import { ownSettings, SYSTEM_FOLDERS, systemSettings } from "./mounts/system-files.ts";
+
+/**
+ * Variables that name folders of software. Other folders stay hidden, because programs keep their state in them, which would show one
+ * session to another.
+ */
+const SOFTWARE_VARIABLE =
+  /^((NODE|MODULE|GEM|LD_LIBRARY|PKG_CONFIG)_PATH|PYTHONPATH|CLASSPATH|(JAVA|MAVEN|GRADLE|ANDROID|RUSTUP|GEM)_HOME|(GO|DOTNET_|PYENV_)ROOT|VIRTUAL_ENV|SSL_CERT_DIR|PLAYWRIGHT_BROWSERS_PATH)$/;
 
 export type { MountStep };
 
@@ -59,4 +68,39 @@ export async function bubblewrapMounts({ isolation, entry, workspace, home, env,
   const steps = await planWithMasks({ required, readable, hidden: isolation.hidden, env });
   const last = [...(await projectMounts(isolation, workspace)), ...(home?.mounts ?? [])];
   return [...steps, ...last.map((mount): MountStep => ({ kind: "bind", ...mount }))];
+}
+
+/** Absolute paths that the operator has named for an agent and its MCP servers. They need not exist. */
+interface EntryPaths {
+  /** Folders of `PATH`. */
+  readonly searched: string[];
+  readonly programs: string[];
+  /** Arguments, and folders of software. */
+  readonly named: string[];
+  /** Values of other variables. They count only if they are files. */
+  readonly files: string[];
+}
+
+/** @param gateway the gateway's environment */
+function entryPaths(entry: AgentConfig | undefined, gateway: Readonly<NodeJS.ProcessEnv>): EntryPaths {
+  const agent = entry?.runtime === "acp" ? [entry] : [];
+  const commands = [...agent, ...Object.values(entry === undefined ? {} : entryMcpServers(entry))];
+  const environments = [
+    minimalEnvironment(gateway, agent[0]?.passEnv),
+    certificateVariables(gateway),
+    ...commands.map(({ env = {} }) => env),
+  ];
+  const variables = environments.flatMap((environment) => Object.entries(environment));
+  const valuesOf = (isWanted: (name: string) => boolean) =>
+    variables.flatMap(([name, value]) => (isWanted(name) ? value.split(delimiter) : [])).filter((path) => isAbsolute(path));
+  const words = [...commands.flatMap(({ args = [] }) => args), ...environments.flatMap((one) => one["NODE_OPTIONS"]?.split(" ") ?? [])];
+  return {
+    searched: [...new Set(valuesOf((name) => name === "PATH"))],
+    programs: commands.flatMap(({ command = "" }) => (command.includes("/") ? [resolve(command)] : [])),
+    named: [
+      ...words.map((word) => word.replace(/^(-[\w-]+=)?(file:\/\/)?/, "")).filter((path) => isAbsolute(path)),
+      ...valuesOf((name) => SOFTWARE_VARIABLE.test(name)),
+    ],
+    files: valuesOf((name) => name !== "PATH"),
+  };
 }

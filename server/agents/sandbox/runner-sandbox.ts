@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from "node:util";
 import type { McpServer } from "@agentclientprotocol/sdk";
 import { whenNotHeld, workGuard } from "../../core/util/work-guard.ts";
-import { MissingProgramError } from "../process/missing-program.ts";
 import type { SessionPorts } from "../process/own-ports.ts";
 import type { Command, RunningProcess } from "../process/process-group.ts";
 import type { Sandbox, SandboxProcess } from "../process/sandbox.ts";
+import { MissingProgramError } from "../process/sandbox.ts";
 import { killFound } from "../process/stray-processes.ts";
 import { SANDBOX_USER_NAME } from "./mounts/system-files.ts";
 import type { RunnerClient } from "./runner/runner-client.ts";

@@ -1,10 +1,9 @@
 import type { Readable } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
-import { Backpressure } from "../process/backpressure.ts";
+import { Backpressure, OutputThrottle } from "../process/output-flow.ts";
 import { OutputTail } from "../process/output-tail.ts";
 import type { Command, ExitStatus, RunningProcess } from "../process/process-group.ts";
 import type { Sandbox } from "../process/sandbox.ts";
-import { OutputThrottle } from "./output-throttle.ts";
 
 export type OutputStream = "stdout" | "stderr";
 

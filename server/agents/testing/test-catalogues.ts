@@ -1,5 +1,5 @@
 import type { AgentCatalogue, TenantPrices } from "../catalogue.ts";
-import { Catalogues } from "../catalogues.ts";
+import { Catalogues } from "../catalogue.ts";
 
 /** Returns the catalogues of tenants that have added no agents. */
 export function testCatalogues(operator: AgentCatalogue, prices: TenantPrices = {}): Catalogues {

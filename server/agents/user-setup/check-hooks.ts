@@ -1,8 +1,8 @@
 import { text } from "node:stream/consumers";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
 import type { HookNeed, Isolation } from "../process/isolation.ts";
-import { missingProgramAdvice } from "../process/missing-program.ts";
 import type { Environment } from "../process/process-environment.ts";
+import { missingProgramAdvice } from "../process/sandbox.ts";
 import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
 
 /** Prints the index of the first pair of a test and a value in its arguments that fails, or else the number of pairs. */

@@ -8,9 +8,8 @@ import { NoSandbox } from "../process/no-sandbox.ts";
 import { NO_PROVISIONS } from "../runtime/agent-runtime.ts";
 import { testIsolation } from "../sandbox/testing/test-sandbox.ts";
 import { checkHooks } from "./check-hooks.ts";
-import { linkSetup } from "./link-setup.ts";
 import { shellReferences } from "./shell-references.ts";
-import { findUserSetup, type SetupSituation } from "./user-setup.ts";
+import { findUserSetup, linkSetup, type SetupSituation } from "./user-setup.ts";
 
 const hooks = (handler: string | object, event = "PreToolUse") => ({
   hooks: { [event]: [{ hooks: [typeof handler === "string" ? { type: "command", command: handler } : handler] }] },

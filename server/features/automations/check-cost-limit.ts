@@ -1,4 +1,4 @@
-import type { Catalogues } from "../../agents/catalogues.ts";
+import type { Catalogues } from "../../agents/catalogue.ts";
 import { costsCredits } from "../../billing/credits.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import type { Definition } from "./automation.ts";

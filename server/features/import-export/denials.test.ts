@@ -1,8 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { expect, test, vi } from "vitest";
 import type { Import, Permission } from "../../../generated/gateway/types.ts";
-import { AgentCatalogue } from "../../agents/catalogue.ts";
-import { Catalogues } from "../../agents/catalogues.ts";
+import { AgentCatalogue, Catalogues } from "../../agents/catalogue.ts";
 import { testCatalogues } from "../../agents/testing/test-catalogues.ts";
 import type { Member } from "../../core/request/membership.ts";
 import { expectNeeds, expectNeedsMember, memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";

@@ -1,4 +1,4 @@
-import type { Catalogues } from "../../agents/catalogues.ts";
+import type { Catalogues } from "../../agents/catalogue.ts";
 import type { JobContext } from "../../core/jobs/job.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Membership } from "../../core/request/membership.ts";

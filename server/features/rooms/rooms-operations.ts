@@ -1,5 +1,5 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
-import type { Catalogues } from "../../agents/catalogues.ts";
+import type { Catalogues } from "../../agents/catalogue.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { listed, pageByKey } from "../../core/request/paging.ts";

@@ -1,6 +1,5 @@
 import type { AgentCheck, AgentSettings, SettingValues } from "../../../generated/gateway/types.ts";
-import type { AgentCatalogue } from "../../agents/catalogue.ts";
-import type { Catalogues } from "../../agents/catalogues.ts";
+import type { AgentCatalogue, Catalogues } from "../../agents/catalogue.ts";
 import type { Podium } from "../../agents/podium/podium.ts";
 import type { AgentContext, AgentRuntime } from "../../agents/runtime/agent-runtime.ts";
 import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";

@@ -1,5 +1,4 @@
-import type { AgentCatalogue } from "../../agents/catalogue.ts";
-import type { Catalogues } from "../../agents/catalogues.ts";
+import type { AgentCatalogue, Catalogues } from "../../agents/catalogue.ts";
 import { MISSING_AGENT } from "../../agents/driven-agent.ts";
 import { AgentError, type AgentProvisions, NO_PROVISIONS } from "../../agents/runtime/agent-runtime.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";

@@ -22,7 +22,7 @@ import type { AgentProvisions } from "../../agents/runtime/agent-runtime.ts";
 import { prefersSignIn } from "../../agents/sandbox/keys/inherited-config.ts";
 import { hasProxiedKey, operatorEnvironment } from "../../agents/sandbox/keys/key-plan.ts";
 import { mountsOtherFolders } from "../../agents/sandbox/launchers/command-words.ts";
-import { EXCEPTIONS } from "../../agents/sandbox/policy/exceptions.ts";
+import { EXCEPTIONS } from "../../agents/sandbox/policy/explanations.ts";
 import { findUserSetup, NO_SETUP, type SetupSituation, type UserSetup } from "../../agents/user-setup/user-setup.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Layout } from "../../core/storage/layout.ts";

@@ -1,5 +1,5 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
-import type { Catalogues } from "../../agents/catalogues.ts";
+import type { Catalogues } from "../../agents/catalogue.ts";
 import type { Call } from "../../core/request/call.ts";
 import { pageByKey } from "../../core/request/paging.ts";
 import { created, versioned } from "../../core/request/resource.ts";

@@ -3,17 +3,17 @@ import { basename } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { McpServer, McpServerConfig, NewSession } from "../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
-import type { Catalogues } from "../../agents/catalogues.ts";
+import type { Catalogues } from "../../agents/catalogue.ts";
 import { checkMcpUrls } from "../../agents/mcp/mcp-addresses.ts";
 import {
   type McpProblem,
+  mcpServerSecrets,
   mcpSummary,
   mcpTransport,
   problemsOfServer,
   problemsOfServers,
   toAcpServer,
 } from "../../agents/mcp/mcp-config.ts";
-import { mcpServerSecrets } from "../../agents/mcp/mcp-secrets.ts";
 import { AgentError } from "../../agents/runtime/agent-runtime.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import type { Call } from "../../core/request/call.ts";

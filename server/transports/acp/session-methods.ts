@@ -18,7 +18,7 @@ import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { AcpSessionMeta } from "../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
 import type { EventSource } from "../../../packages/event-log/replay.ts";
-import type { Catalogues } from "../../agents/catalogues.ts";
+import type { Catalogues } from "../../agents/catalogue.ts";
 import { checkMcpAddresses } from "../../agents/mcp/mcp-addresses.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";

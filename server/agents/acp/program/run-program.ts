@@ -2,12 +2,12 @@ import { resolve } from "node:path";
 import type { Readable } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
 import type { AcpAgent } from "../../../../generated/gateway/types.ts";
-import { MissingProgramError } from "../../process/missing-program.ts";
+import { OutputThrottle } from "../../process/output-flow.ts";
 import type { Environment } from "../../process/process-environment.ts";
 import type { RunningProcess } from "../../process/process-group.ts";
 import type { Sandbox } from "../../process/sandbox.ts";
+import { MissingProgramError } from "../../process/sandbox.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
-import { OutputThrottle } from "../../terminals/output-throttle.ts";
 import { programFailureMessage } from "../agent-failure.ts";
 
 /** Explanations for system errors when starting a program. */

@@ -7,8 +7,8 @@ import {
   RequestError,
   type Stream,
 } from "@agentclientprotocol/sdk";
-import { hostTerminalId } from "../../runtime/host-terminal-id.ts";
 import type { TurnHost } from "../../runtime/turn-host.ts";
+import { hostTerminalId } from "../../runtime/turn-host.ts";
 import type { SubagentSessions } from "../updates/subagent-sessions.ts";
 import { emptyIfMissing, readHostedFile, writeHostedFile, writeProjectFile } from "./file-requests.ts";
 import { handleRequest } from "./handle-request.ts";

@@ -1,8 +1,8 @@
 import { symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { hostTerminalId } from "../../runtime/host-terminal-id.ts";
 import type { TurnHost } from "../../runtime/turn-host.ts";
+import { hostTerminalId } from "../../runtime/turn-host.ts";
 import { MAX_TERMINALS } from "../../terminals/terminals.ts";
 import { RecordingOutput } from "../../testing/recording-output.ts";
 import { testHost } from "../../testing/test-host.ts";

@@ -2,8 +2,8 @@ import type { CreateTerminalRequest, CreateTerminalResponse, TerminalExitStatus,
 import { splitText } from "../../../core/util/split-text.ts";
 import { relativeToWorkspace, resolveInside } from "../../../files/workspace/workspace-path.ts";
 import { AgentError, type TurnOutput } from "../../runtime/agent-runtime.ts";
-import { nameHostTerminal } from "../../runtime/host-terminal-id.ts";
 import type { HostExit, HostOutput, HostTerminals } from "../../runtime/turn-host.ts";
+import { nameHostTerminal } from "../../runtime/turn-host.ts";
 import { MAX_OUTPUT_BYTES, MAX_TERMINALS, TooManyTerminalsError } from "../../terminals/terminals.ts";
 import { OutputDiff } from "./output-diff.ts";
 import { type TerminalHandler, unknownTerminal } from "./terminal-requests.ts";

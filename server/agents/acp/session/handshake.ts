@@ -14,7 +14,7 @@ import { isRecord } from "../../../core/util/is-record.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import { ownVersion } from "../../../core/util/own-version.ts";
 import type { ForkFacts, KnownAgent } from "../../known-agents.ts";
-import { sessionMcpServers } from "../../mcp/session-servers.ts";
+import { sessionMcpServers } from "../../mcp/agent-servers.ts";
 import { type AgentContext, AgentError } from "../../runtime/agent-runtime.ts";
 import { agentErrorOf } from "../agent-failure.ts";
 import { objectsIn, textField } from "../json-fields.ts";

@@ -3,9 +3,8 @@ import type { DocumentReader, DocumentSource } from "../../../files/documents/do
 import { cutTo, type ExtractedText } from "../../../files/documents/extracted-text.ts";
 import { IMAGE_TYPES } from "../../runtime/image-types.ts";
 import { BYTES_PER_TOKEN, IMAGE_TOKENS } from "../../runtime/token-counts.ts";
-import { filePart, IMAGE_BYTES, type UserPart } from "../model-messages.ts";
+import { filePart, IMAGE_BYTES, pdfPart, type UserPart } from "../model-messages.ts";
 import { documentNotes, withNote } from "../tools/result-text.ts";
-import { pdfPart } from "./pdf-part.ts";
 
 /** Share of the model's context for the documents of a prompt. */
 const CONTEXT_SHARE = 0.5;

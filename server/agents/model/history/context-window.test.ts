@@ -3,8 +3,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { testContext } from "../../acp/testing/start-test-agent.ts";
 import { AgentState } from "../agent-state.ts";
-import { conversationText, conversationUnits, splitConversation } from "./compaction.ts";
-import { ContextWindow } from "./context-window.ts";
+import { ContextWindow, conversationText, conversationUnits, splitConversation } from "./context-window.ts";
 
 const CONTEXT = 4_000;
 /** Length that fills the context. */

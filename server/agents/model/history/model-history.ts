@@ -2,15 +2,19 @@ import type { ModelMessage } from "ai";
 import type { AgentContext, ConversationEvent } from "../../runtime/agent-runtime.ts";
 import type { AgentState } from "../agent-state.ts";
 import type { Recipient } from "../attachments/attachment-parts.ts";
+import { pdfAsText, resultMessages, withPdfsAsText } from "../model-messages.ts";
 import { summaryMessage } from "./context-window.ts";
-import { limitFiles } from "./limit-files.ts";
-import { reconcileTurn } from "./reconcile-turn.ts";
 import { FILE_BYTES, fileReader } from "./session-messages.ts";
-import { type Transcript, transcript } from "./transcript.ts";
+import { type FileReader, loggedResult, type Transcript, transcript } from "./transcript.ts";
 import { parseRecords, recordFields, replay, type TurnRecord } from "./turn-records.ts";
 
 /** Bytes of the log that are read for each token of the model's context. A token has about four characters. */
 const BYTES_PER_TOKEN = 8;
+
+/** Length of the prefix by which errors are compared, because the log shortens long ones. */
+const COMPARED_ERROR_UNITS = 100;
+
+const OMITTED_IMAGE = { type: "text", text: "(An earlier image was omitted.)" } as const;
 
 type Start = Extract<TurnRecord, { type: "start" }>;
 
@@ -119,4 +123,93 @@ export class ModelHistory {
 
 function isTurnEnd(event: ConversationEvent): event is Extract<ConversationEvent, { turnId?: string }> {
   return event.type === "turn_complete" || event.type === "turn_stopped" || event.type === "turn_error";
+}
+
+/** The parts of a turn, in their order in the conversation. */
+interface ReconciledTurn {
+  /** Number of records that the log confirms. */
+  readonly records: number;
+  /** Events that `results` converts. */
+  readonly outcomes: readonly ConversationEvent[];
+  /** Returns the results of the last confirmed answer, if its records lack them. */
+  readonly results: (read: FileReader) => ModelMessage[];
+  /** Events that the confirmed records do not cover. */
+  readonly events: readonly ConversationEvent[];
+}
+
+/**
+ * Compares the transcript of a turn with its events, which decide what has happened. The log has more if the turn was interrupted in the
+ * middle of an answer, and less if the session was forked in the middle of the turn. Pure.
+ */
+function reconcileTurn(records: readonly TurnRecord[], events: readonly ConversationEvent[]): ReconciledTurn {
+  const guidance = events.filter(({ type }) => type === "steered");
+  /** @param from index of the first event that the records do not cover, apart from guidance that the model has not read */
+  const confirm = (count: number, from: number): ReconciledTurn => {
+    const unread = new Set(guidance.slice(guidanceIn(records.slice(0, count))));
+    const rest = events.filter((event, index) => (event.type === "steered" ? unread.has(event) : index >= from));
+    return { records: count, outcomes: [], results: () => [], events: rest };
+  };
+  if (records.at(-1)?.type === "end" && events.at(-1)?.type === "turn_complete") return confirm(records.length, events.length);
+
+  const called = new Set(events.flatMap((event) => (event.type === "tool_call" ? [event.toolCallId] : [])));
+  const last = records.findLastIndex((record) => record.type === "answer" && record.calls.some(({ id }) => called.has(id)));
+  const answer = records[last];
+  const calls = answer?.type === "answer" ? answer.calls : [];
+  const isOfCalls = (event: ConversationEvent) => "toolCallId" in event && calls.some(({ id }) => id === event.toolCallId);
+  const from = events.findLastIndex((event) => event.type === "turn_started" || isOfCalls(event)) + 1;
+  const outcomes = events.filter(isOfCalls).filter((event) => event.type === "tool_result" || event.type === "tool_error");
+  const outcomeOf = (id: string) => outcomes.find(({ toolCallId }) => toolCallId === id);
+  const stored = resultTexts(records[last + 1]);
+  if (!calls.every(({ id }, index) => isSameOutcome(outcomeOf(id), stored[index]))) {
+    const results = (read: FileReader) =>
+      resultMessages(
+        calls.map(({ id, providerId, name }) => ({ call: { id: providerId, name }, result: loggedResult(outcomeOf(id), read) })),
+      );
+    return { ...confirm(last + 1, from), outcomes, results };
+  }
+
+  let count = calls.length === 0 ? 1 : last + 2;
+  while (records[count]?.type === "guidance" && guidanceIn(records.slice(0, count)) < guidance.length) count++;
+  while (records[count]?.type === "compaction") count++;
+  return confirm(count, from);
+}
+
+function resultTexts(record: TurnRecord | undefined): string[] {
+  const [message] = record?.type === "results" ? record.messages : [];
+  if (message?.role !== "tool") return [];
+  return message.content.map((part) => (part.type === "tool-result" && "value" in part.output ? String(part.output.value) : ""));
+}
+
+/** A fork ends the calls that are open at its last event with errors, while the transcript has their later results. */
+function isSameOutcome(event: ConversationEvent | undefined, stored: string | undefined): boolean {
+  if (event === undefined || stored === undefined) return false;
+  return event.type !== "tool_error" || stored.startsWith(event.message.slice(0, COMPARED_ERROR_UNITS));
+}
+
+function guidanceIn(records: readonly TurnRecord[]): number {
+  return records.filter(({ type }) => type === "guidance").length;
+}
+
+/**
+ * Replaces the oldest images by notes, and PDFs by their text, until the others fit into a number of bytes. Pure.
+ *
+ * @param keepsPdfs false replaces all PDFs
+ */
+export function limitFiles({ messages, turns }: Transcript, maxBytes: number, keepsPdfs: boolean): Transcript {
+  let room = maxBytes;
+  const limited = new Map<ModelMessage, ModelMessage>();
+  for (const original of messages.toReversed()) {
+    const message = keepsPdfs ? original : withPdfsAsText(original);
+    if (message.role !== "user" || typeof message.content === "string") continue;
+    const content = message.content.map((part) => {
+      if (part.type !== "file" || typeof part.data !== "string") return part;
+      room -= Buffer.byteLength(part.data, "base64");
+      return room < 0 ? (pdfAsText(part) ?? OMITTED_IMAGE) : part;
+    });
+    limited.set(original, room < 0 ? { ...message, content } : message);
+  }
+  return {
+    messages: messages.map((message) => limited.get(message) ?? message),
+    turns: new Map([...turns].map(([message, seq]) => [limited.get(message) ?? message, seq])),
+  };
 }

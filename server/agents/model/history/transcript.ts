@@ -1,8 +1,7 @@
 import type { AssistantModelMessage, ModelMessage, ToolCallPart } from "ai";
 import type { Media, ToolContent } from "../../../../generated/gateway/types.ts";
 import type { ConversationEvent } from "../../runtime/agent-runtime.ts";
-import { portableCallId, resultMessages, type UserPart, userMessage } from "../model-messages.ts";
-import { toolInput } from "../tool-input.ts";
+import { portableCallId, resultMessages, toolInput, type UserPart, userMessage } from "../model-messages.ts";
 import type { ToolImage, ToolResult } from "../tools/tool-set.ts";
 
 /** Result of a tool call that the log does not contain. */

@@ -7,7 +7,7 @@ import fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { answerMcp, type McpMessage } from "../testing/mcp-answers.ts";
 import { testTools } from "../testing/test-tools.ts";
-import { toolNames } from "./tool-names.ts";
+import { toolNames } from "./mcp-tools.ts";
 
 const PROGRAM = fileURLToPath(new URL("../testing/mcp-server.ts", import.meta.url));
 const program = (name = "local"): McpServer => ({ name, command: process.execPath, args: [PROGRAM], env: [] });

@@ -1,7 +1,6 @@
 import type { ModelMessage } from "ai";
 import type { AgentEvent } from "../../runtime/agent-runtime.ts";
-import { hasPdfs, pdfContent, withPdfsAsText } from "../attachments/pdf-part.ts";
-import { hasImages, NO_ANSWER_TEXT } from "../model-messages.ts";
+import { hasImages, hasPdfs, NO_ANSWER_TEXT, pdfContent, withPdfsAsText } from "../model-messages.ts";
 import { asForeign } from "../requests/request-messages.ts";
 
 const NO_IMAGE = "(An image was omitted, because the model's endpoint rejects the conversation with it.)";

@@ -1,7 +1,6 @@
 import type { ModelMessage } from "ai";
 import type { AgentState } from "../agent-state.ts";
-import { withPdfsAsText } from "../attachments/pdf-part.ts";
-import { hasImages } from "../model-messages.ts";
+import { hasImages, withPdfsAsText } from "../model-messages.ts";
 import { NO_OMISSION, type Omission, omit } from "./omissions.ts";
 
 /** Remembers which content of a session a model has rejected, so that later turns do not send it again. Another model receives it. */

@@ -1,5 +1,17 @@
 import { APICallError, StreamProviderError } from "ai";
+import { isRecord } from "../../../core/util/is-record.ts";
+import { parsedJson } from "../../../core/util/parsed-json.ts";
 import type { EndpointError } from "./endpoint-limit.ts";
+
+/** Wordings by which endpoints reject a conversation that exceeds the model's context. */
+export const TOO_LONG =
+  /context[ _](?:length|window|size)|prompt is too long|too many (?:input )?tokens|maximum context|exceeds? the (?:available )?context|input token count.* exceeds/i;
+/** Wordings of content filters. */
+export const FILTERED = /flagged|moderation|content[ _](?:filter|policy|management)/i;
+/** Wordings by which endpoints reject images, PDFs, or messages that do not fit the model's chat template. */
+const UNSUPPORTED = /\bimage|\bpdf|\bvision\b|multi-?modal|roles must alternate/i;
+/** Wordings that blame the server, and nothing in the request. */
+const GENERIC = /internal (?:server )?error|server had an error|overloaded|unavailable/i;
 
 /** Returns what the endpoint has sent for a failed request; null if the error is not the endpoint's. */
 export function endpointError(error: unknown): EndpointError | null {
@@ -11,4 +23,36 @@ export function endpointError(error: unknown): EndpointError | null {
     return { status, headers: {}, body: JSON.stringify({ type, code, message, data }) };
   }
   return typeof error === "string" ? { status: undefined, headers: {}, body: error } : null;
+}
+
+/** Whether an endpoint's error message blames the content of the request. */
+export function blamesContent(reason: string): boolean {
+  return [TOO_LONG, FILTERED, UNSUPPORTED].some((wording) => wording.test(reason));
+}
+
+/**
+ * Whether the content of a request may have caused status 500. Local servers such as llama.cpp, Ollama and vLLM use this status for input
+ * that they cannot process, and do not always give a reason.
+ */
+export function mayBlameContent(reason: string | undefined, hasImages: boolean): boolean {
+  return hasImages || (reason !== undefined && !GENERIC.test(reason));
+}
+
+/** Returns the message in an error, or in the parsed body of an error response; undefined if there is none. */
+export function reasonIn(value: unknown): string | undefined {
+  if (typeof value === "string") return value.trim() === "" ? undefined : value;
+  if (value instanceof Error) return value.message;
+  if (Array.isArray(value)) return reasonIn(value[0]);
+  if (!isRecord(value)) return undefined;
+  // The event `response.failed` of OpenAI's Responses API has its error in `response`.
+  const failed = isRecord(value["response"]) ? value["response"] : value;
+  return reasonIn(failed["error"] ?? value["error"]) ?? relayedReason(value) ?? reasonIn(value["message"] ?? value["detail"]);
+}
+
+/** Returns the message of the provider behind OpenRouter, whose own message says only that the provider has returned an error. */
+export function relayedReason(error: unknown): string | undefined {
+  const raw = isRecord(error) && isRecord(error["metadata"]) ? error["metadata"]["raw"] : undefined;
+  if (typeof raw !== "string") return reasonIn(raw);
+  // The page of a proxy does not help the user.
+  return raw.trimStart().startsWith("<") ? undefined : reasonIn(parsedJson(raw) ?? raw);
 }

@@ -1,6 +1,6 @@
 import type { ModelUsage } from "../../../../generated/gateway/types.ts";
 import { ANSWER_TOKENS, BYTES_PER_TOKEN, IMAGE_TOKENS } from "../../runtime/token-counts.ts";
-import { pdfContent } from "../attachments/pdf-part.ts";
+import { pdfContent } from "../model-messages.ts";
 import type { ModelRequest } from "../model-request.ts";
 
 /** Estimates the tokens of a request before it is sent. Pure. */

@@ -7,9 +7,8 @@ import { blamesKey } from "../../runtime/blames-key.ts";
 import { hasImages } from "../model-messages.ts";
 import type { ModelFailure, ModelRequest } from "../model-request.ts";
 import { RedirectError, RejectionError, SilenceError } from "../requests/endpoint-fetch.ts";
-import { endpointError } from "./endpoint-error.ts";
+import { blamesContent, endpointError, FILTERED, mayBlameContent, reasonIn, relayedReason, TOO_LONG } from "./endpoint-error.ts";
 import { type EndpointLimit, endpointLimit } from "./endpoint-limit.ts";
-import { blamesContent, FILTERED, mayBlameContent, reasonIn, relayedReason, TOO_LONG } from "./rejection.ts";
 
 const SERVER_ERROR = 500;
 const REDACTED = "[redacted]";

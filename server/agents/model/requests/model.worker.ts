@@ -6,8 +6,7 @@ import { expectedUsage } from "./expected-usage.ts";
 import { modelFailure } from "./model-failure.ts";
 import { Outbox } from "./outbox.ts";
 import { RequestCounter } from "./request-counter.ts";
-import { type PartSink, streamRequest } from "./stream-request.ts";
-import { retryTransient } from "./transient-retry.ts";
+import { type PartSink, retryTransient, streamRequest } from "./stream-request.ts";
 
 /** Sends the requests of all model agents, so that reading their answers does not delay the gateway's main thread. */
 

@@ -1,6 +1,6 @@
 import type { AssistantModelMessage, ModelMessage } from "ai";
 import { expect, test } from "vitest";
-import { limitFiles } from "../history/limit-files.ts";
+import { limitFiles } from "../history/model-history.ts";
 import { resultMessages, userMessage } from "../model-messages.ts";
 import type { ModelEndpoint } from "../model-request.ts";
 import { omissionsFor, omit } from "../recovery/omissions.ts";

@@ -1,20 +1,31 @@
 import { randomUUID } from "node:crypto";
-import { type AssistantModelMessage, jsonSchema, type ModelMessage, streamText, type ToolSet, tool } from "ai";
+import { setTimeout as delay } from "node:timers/promises";
+import {
+  APICallError,
+  type AssistantModelMessage,
+  jsonSchema,
+  type ModelMessage,
+  StreamProviderError,
+  streamText,
+  type ToolSet,
+  tool,
+} from "ai";
 import { parsedJson } from "../../../core/util/parsed-json.ts";
-import { hasImages } from "../model-messages.ts";
+import { hasImages, toolInput } from "../model-messages.ts";
 import type { ModelAnswer, ModelCall, ModelPart, ModelRequest } from "../model-request.ts";
 import { languageModel } from "../providers/language-model.ts";
 import { PROVIDERS } from "../providers/providers.ts";
-import { toolInput } from "../tool-input.ts";
 import type { ToolDescription } from "../tools/tool-set.ts";
-import { CACHE_BREAKPOINT, withCacheBreakpoints } from "./cache-breakpoints.ts";
+import { blamesContent, endpointError, mayBlameContent, reasonIn } from "./endpoint-error.ts";
 import { type EndpointFetch, isServerError, RejectionError, SilenceError } from "./endpoint-fetch.ts";
-import { endpointLimit } from "./endpoint-limit.ts";
-import { blamesContent, mayBlameContent, reasonIn } from "./rejection.ts";
-import { requestMessages } from "./request-messages.ts";
+import { endpointLimit, requestedDelay } from "./endpoint-limit.ts";
+import { CACHE_BREAKPOINT, requestMessages, withCacheBreakpoints } from "./request-messages.ts";
 
 /** Node.js closes connections that are silent for longer. */
 const MAX_SILENCE_MS = 295_000;
+
+/** Delays before the retries, in ms. More retries would delay the error by half a minute. */
+const RETRY_DELAYS_MS = [2_000, 4_000];
 
 /** Receives the answer while it arrives. */
 export interface PartSink {
@@ -135,4 +146,34 @@ function ownParts(message: AssistantModelMessage, calls: readonly ModelCall[]): 
     return [{ ...part, toolCallId: providerId, input: toolInput(input) }];
   });
   return content.length === 0 ? [] : [{ ...message, content }];
+}
+
+/**
+ * Sends a request again if it fails with a transient error before any of its answer has arrived. Overload and rate limits are left to the
+ * caller: a turn waits for them visibly, and a check does not wait. The retries of `ai` cannot make this distinction.
+ */
+export async function retryTransient<Answer>(
+  send: (sink: PartSink) => Promise<Answer>,
+  sink: PartSink,
+  signal: AbortSignal,
+): Promise<Answer> {
+  let hasOutput = false;
+  const watched: PartSink = {
+    add: (part) => {
+      hasOutput ||= part.type === "call" || part.text !== "";
+      sink.add(part);
+    },
+    ready: () => sink.ready(),
+  };
+  for (const delayMs of RETRY_DELAYS_MS) {
+    try {
+      return await send(watched);
+    } catch (error) {
+      const isRetryable = (APICallError.isInstance(error) || StreamProviderError.isInstance(error)) && error.isRetryable;
+      const response = endpointError(error);
+      if (hasOutput || !isRetryable || response === null || endpointLimit(response, Date.now()) !== null) throw error;
+      await delay(Math.min(delayMs, requestedDelay(response, Date.now()) ?? delayMs), undefined, { signal });
+    }
+  }
+  return send(sink);
 }

@@ -5,7 +5,7 @@ import type { TurnHost } from "../../runtime/turn-host.ts";
 import { RecordingOutput } from "../../testing/recording-output.ts";
 import { AgentState } from "../agent-state.ts";
 import { createTools, type ToolGroup } from "../create-tools.ts";
-import type { AgentModes } from "../tools/modes.ts";
+import type { AgentModes } from "../tools/permissions.ts";
 import type { ToolResult, ToolSet } from "../tools/tool-set.ts";
 
 export interface TestTools {

@@ -1,16 +1,14 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { z } from "zod";
+import { withoutEscapes } from "../../../core/util/without-escapes.ts";
 import { relativeToWorkspace } from "../../../files/workspace/workspace-path.ts";
 import { HostedTerminals } from "../../acp/requests/hosted-terminals.ts";
-import type { TerminalHandler } from "../../acp/requests/terminal-requests.ts";
-import { TerminalRequests } from "../../acp/requests/terminal-requests.ts";
+import { type TerminalHandler, TerminalRequests } from "../../acp/requests/terminal-requests.ts";
 import type { Environment } from "../../process/process-environment.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
-import { Terminals } from "../../terminals/terminals.ts";
-import { terminalSink } from "../../terminals/tool-terminals.ts";
-import { type CommandEnd, describeOutput, describeRunning } from "./command-output.ts";
-import { type Tool, type ToolAction, ToolFailure, type ToolOutcome, type ToolRun } from "./tool.ts";
-import { describeTool, parseInput } from "./tool-input.ts";
+import { Terminals, terminalSink } from "../../terminals/terminals.ts";
+import { textSuffix, withNote } from "./result-text.ts";
+import { describeTool, parseInput, type Tool, type ToolAction, ToolFailure, type ToolOutcome, type ToolRun } from "./tool.ts";
 
 const DEFAULT_SECONDS = 120;
 const MAX_SECONDS = 3600;
@@ -136,4 +134,43 @@ function openTerminals({ sandbox, root, host, environment, warn }: CommandToolOp
   own.output = sink;
   const requests = new TerminalRequests(root, own, environment);
   return { terminals: requests, create: (request) => requests.create({ ...request, sessionId: "" }), close: () => own.killAll() };
+}
+
+/** End of a command. */
+interface CommandEnd {
+  readonly exitCode: number | null;
+  readonly signal: string | null;
+  /** Whether it was killed after its time limit, in seconds; else null. */
+  readonly timedOutAfter: number | null;
+}
+
+/**
+ * Returns the output of a command for a model: its end, without colours and overwritten lines, and how the command ended.
+ *
+ * @param units maximum length of the output
+ */
+function describeOutput(output: string, isTruncated: boolean, end: CommandEnd, units: number): string {
+  const plain = plainText(output);
+  const shown = textSuffix(plain, units);
+  const isCut = isTruncated || shown.length < plain.length;
+  return withNote(
+    isCut ? `…${shown}` : shown,
+    [isCut ? "Only the end of the output is shown." : "", describeEnd(end, plain === "")].join(" ").trim(),
+  );
+}
+
+/** Returns the first output of a command that continues in the background. */
+export function describeRunning(output: string, units: number): string {
+  return withNote(textSuffix(plainText(output), units), "The command continues in the background. Use kill to stop it.");
+}
+
+function plainText(output: string): string {
+  return withoutEscapes(output.replaceAll("\r\n", "\n")).replace(/(?<![^\n])[^\n]*\r/g, "");
+}
+
+function describeEnd({ exitCode, signal, timedOutAfter }: CommandEnd, isSilent: boolean): string {
+  if (timedOutAfter !== null) return `The command was killed because it ran longer than ${timedOutAfter} s.`;
+  if (signal !== null) return `The command was ended by ${signal}.`;
+  if (exitCode !== 0) return `Exit code ${exitCode ?? "unknown"}.`;
+  return isSilent ? "The command succeeded without output." : "";
 }

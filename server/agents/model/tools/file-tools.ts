@@ -3,12 +3,9 @@ import type { ToolContent } from "../../../../generated/gateway/types.ts";
 import type { TextDocument } from "../../../files/documents/text-document.ts";
 import { IgnoredFolders } from "../../../files/workspace/ignored-folders.ts";
 import { listFolder } from "../../../files/workspace/workspace.ts";
-import { lineEndOf, withLineEnds } from "./line-ends.ts";
 import { documentNotes, excerptOf, withNote } from "./result-text.ts";
-import { textChange } from "./text-change.ts";
-import { type EditResult, replaceOnce } from "./text-edit.ts";
-import { type NeededPermission, type Tool, type ToolAction, ToolFailure, type ToolRun } from "./tool.ts";
-import { describeTool, parseInput } from "./tool-input.ts";
+import { type EditResult, lineEndOf, replaceOnce, textChange, withLineEnds } from "./text-edit.ts";
+import { describeTool, type NeededPermission, parseInput, type Tool, type ToolAction, ToolFailure, type ToolRun } from "./tool.ts";
 import type { WorkspaceFiles } from "./workspace-files.ts";
 
 const MAX_ENTRIES = 1_000;

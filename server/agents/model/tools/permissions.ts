@@ -1,8 +1,7 @@
 import { createHash } from "node:crypto";
-import type { PermissionOption } from "../../../../generated/gateway/types.ts";
-import type { AgentPermission } from "../../runtime/agent-runtime.ts";
+import type { PermissionOption, SessionModes } from "../../../../generated/gateway/types.ts";
+import { AgentError, type AgentPermission } from "../../runtime/agent-runtime.ts";
 import type { AgentState } from "../agent-state.ts";
-import type { AgentModes } from "./modes.ts";
 import { type NeededPermission, ToolFailure, type ToolRun } from "./tool.ts";
 
 /** Maximum number of permissions that are remembered for a session. The oldest is forgotten first. */
@@ -10,6 +9,15 @@ const MAX_REMEMBERED = 200;
 
 const ALLOW_ONCE = "allow";
 const ALLOW_SESSION = "allow-session";
+
+/** Modes by ID, with the permissions that a call needs in each. */
+const MODES = {
+  ask: { name: "Ask", description: "Asks before it changes files or runs commands.", asksFor: ["files", "commands"] },
+  edit: { name: "Edit", description: "Changes files without asking. Asks before it runs commands.", asksFor: ["commands"] },
+  auto: { name: "Auto", description: "Changes files and runs commands without asking.", asksFor: [] },
+} as const satisfies Record<string, { name: string; description: string; asksFor: readonly NeededPermission["group"][] }>;
+
+const DEFAULT_MODE: ModeId = "ask";
 
 /** Asks users before tools change something, and remembers what they allowed for the session. */
 export class Permissions {
@@ -54,4 +62,32 @@ export class Permissions {
 /** Returns a hash, because a command may contain secrets. */
 function permissionKey({ group, subject }: NeededPermission): string {
   return createHash("sha256").update(`${group}\0${subject}`).digest("base64url");
+}
+
+type ModeId = keyof typeof MODES;
+
+/** The mode of a model agent: decides which tool calls need a permission. The session applies it whenever the agent starts. */
+export class AgentModes {
+  #current = DEFAULT_MODE;
+
+  /** The modes for `settingsChanged`. */
+  get modes(): SessionModes {
+    const available = Object.entries(MODES).map(([modeId, { name, description }]) => ({ modeId, name, description }));
+    return { currentModeId: this.#current, available };
+  }
+
+  /** Whether a call has to ask for its permission. */
+  asksFor(group: NeededPermission["group"]): boolean {
+    return (MODES[this.#current].asksFor as readonly string[]).includes(group);
+  }
+
+  /** @throws AgentError for an unknown mode */
+  async set(modeId: string): Promise<void> {
+    if (!isMode(modeId)) throw new AgentError({ code: "AGENT_FAILED", message: "The agent has no such mode." });
+    this.#current = modeId;
+  }
+}
+
+function isMode(modeId: string): modeId is ModeId {
+  return Object.hasOwn(MODES, modeId);
 }

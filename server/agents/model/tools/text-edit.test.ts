@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { textChange } from "./text-change.ts";
-import { replaceOnce } from "./text-edit.ts";
+import { replaceOnce, textChange } from "./text-edit.ts";
 
 test.each([
   ["a b c", "b", "x", { kind: "edited", text: "a x c", line: 1 }],

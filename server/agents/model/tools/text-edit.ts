@@ -1,4 +1,5 @@
-import { lineEndOf, withLineEnds } from "./line-ends.ts";
+/** Number of unchanged lines that are shown before and after a change. */
+const CONTEXT_LINES = 3;
 
 /** Result of an edit: the new text, or why the text could not be replaced. */
 export type EditResult =
@@ -85,4 +86,47 @@ export function lineAt(text: string, offset: number): number {
   let line = 1;
   for (let at = text.indexOf("\n"); at !== -1 && at < offset; at = text.indexOf("\n", at + 1)) line++;
   return line;
+}
+
+/** The part of a text that has changed, in whole lines, with the lines around it. */
+interface TextChange {
+  /** Null if the file is new. */
+  readonly oldText: string | null;
+  readonly newText: string;
+}
+
+/** Returns the changed part of a text, so that a small edit of a long file gives a small event. Pure. */
+export function textChange(oldText: string | null, newText: string): TextChange {
+  if (oldText === null) return { oldText, newText };
+  const [before, after] = [splitLines(oldText), splitLines(newText)];
+  const most = Math.min(before.length, after.length);
+  let start = 0;
+  while (start < most && before[start] === after[start]) start++;
+  let end = 0;
+  while (end < most - start && before.at(-1 - end) === after.at(-1 - end)) end++;
+  const from = Math.max(0, start - CONTEXT_LINES);
+  const left = Math.max(0, end - CONTEXT_LINES);
+  const part = (lines: readonly string[]) => lines.slice(from, lines.length - left).join("");
+  return { oldText: part(before), newText: part(after) };
+}
+
+/** Splits a text into lines with their line ends. */
+function splitLines(text: string): string[] {
+  return text.split(/(?<=\n)/);
+}
+
+/** The line end that most lines of a text have; `\n` for a text of one line. Pure. */
+export function lineEndOf(text: string): "\n" | "\r\n" {
+  let [plain, windows] = [0, 0];
+  for (let at = text.indexOf("\n"); at !== -1; at = text.indexOf("\n", at + 1)) {
+    if (text[at - 1] === "\r") windows++;
+    else plain++;
+  }
+  return windows > plain ? "\r\n" : "\n";
+}
+
+/** Gives all lines of a text the same line end. Pure. */
+export function withLineEnds(text: string, lineEnd: "\n" | "\r\n"): string {
+  const plain = text.replaceAll("\r\n", "\n");
+  return lineEnd === "\n" ? plain : plain.replaceAll("\n", lineEnd);
 }

@@ -1,6 +1,6 @@
 import { parseEnv } from "node:util";
 import { isRecord } from "../../../core/util/is-record.ts";
-import { parseSettings } from "../../home/parse-settings.ts";
+import { parseSettings } from "../../home/settings-files.ts";
 import { type Fields, fieldsOf } from "./model-apis.ts";
 
 /**

@@ -1,6 +1,6 @@
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
 import { type KeyProvider, knownAgentOf } from "../../known-agents.ts";
-import { entryMcpServers } from "../../mcp/mcp-support.ts";
+import { entryMcpServers } from "../../mcp/agent-servers.ts";
 import { type Environment, minimalEnvironment } from "../../process/process-environment.ts";
 import type { AgentProvisions } from "../../runtime/agent-runtime.ts";
 import { KEY_PROVIDERS, KEY_VARIABLES, type KeyProviderSettings } from "./providers.ts";

@@ -12,8 +12,7 @@ import { readHomeFile, writeHomeFile } from "../../home/home-files.ts";
 import { type AgentEvent, type AgentProvisions, NO_PROVISIONS } from "../../runtime/agent-runtime.ts";
 import { prefersSignIn } from "./inherited-config.ts";
 import { hasProxiedKey, proxiedHosts } from "./key-plan.ts";
-import { KeyProxy } from "./key-proxy.ts";
-import { planKeys } from "./plan-keys.ts";
+import { KeyProxy, planKeys } from "./key-proxy.ts";
 import { answerMessage, events, startProvider } from "./testing/mock-provider.ts";
 
 const KEY = "made-up-key-of-the-operator";

@@ -1,23 +1,28 @@
+import { randomBytes } from "node:crypto";
+import { writeFile } from "node:fs/promises";
 import type { ClientRequest } from "node:http";
 import type { McpServer } from "@agentclientprotocol/sdk";
 import { Outgoing, type RequestOptions, requestBy } from "../../../../packages/network/route.ts";
 import { HostNotPermittedError, permittedRoute } from "../../../core/security/restricted-fetch.ts";
+import { readIfExists } from "../../../core/util/missing-files.ts";
 import { knownAgentOf } from "../../known-agents.ts";
+import type { PrivateHome } from "../../process/isolation.ts";
+import type { Environment } from "../../process/process-environment.ts";
 import type { Command } from "../../process/process-group.ts";
-import type { AgentEvent, AgentProvisions } from "../../runtime/agent-runtime.ts";
-import { proxySources } from "../network/proxy-sources.ts";
+import { AgentError, type AgentEvent, type AgentProvisions } from "../../runtime/agent-runtime.ts";
+import { proxySources } from "../network/proxy-variables.ts";
 import type { OpenSandbox, SandboxPart } from "../sandbox-part.ts";
-import { usesSignIn } from "./inherited-config.ts";
-import type { KeySources, Upstream } from "./key-plan.ts";
+import { baseUrlsOf, type InheritedConfig, readConfigs, usesSignIn } from "./inherited-config.ts";
+import { KeyPlan, type KeySources, operatorEnvironment, type Upstream } from "./key-plan.ts";
 import { KeyServer } from "./key-server.ts";
-import { placeholderSecret } from "./placeholder-secret.ts";
-import { planKeys } from "./plan-keys.ts";
 import { KeyProxyError } from "./proxy-error.ts";
 import { Redirection } from "./redirection.ts";
 import type { RequestMeter } from "./request-meter.ts";
 
 /** Maximum number of rejected paths that a session shows. */
 const MAX_NOTICES = 10;
+
+const PLACEHOLDER_SECRET = /^[0-9a-f]{32}$/;
 
 export interface KeyProxyOptions extends KeySources {
   readonly provisions: AgentProvisions;
@@ -106,4 +111,51 @@ export class KeyProxy implements SandboxPart {
       "It permits only requests whose tokens it can count. For other APIs of a provider, store a key under another name, which programs can read.";
     this.#options.report({ type: "agent.notice", severity: "warning", title: `The key proxy rejected ${request}.`, description });
   }
+}
+
+/**
+ * Decides where the keys of a session may go, with the operator's settings files.
+ *
+ * @throws AgentError if a key would go to its provider's default address, although a file that the proxy does not use names another one
+ */
+export async function planKeys(
+  sources: KeySources,
+  home: PrivateHome | undefined,
+  secret: string,
+): Promise<{ plan: KeyPlan; configs: InheritedConfig[] }> {
+  const { entry, gateway, provisions } = sources;
+  const operators = operatorEnvironment(entry, gateway);
+  const configs = await readConfigs({ entry, home, operators, environment: { ...operators, ...provisions.environment } });
+  const urls = configuredBaseUrls(configs);
+  // An unknown program may read none of these settings. If it does, they lead it to the proxy by themselves.
+  const isRedirected = ({ agent }: InheritedConfig) => (agent.providerConfig ?? agent.variablesFile?.field) !== undefined;
+  const isKnown = entry !== undefined && knownAgentOf(entry) !== undefined;
+  const plan = new KeyPlan(sources, secret, isKnown ? urls : configuredBaseUrls(configs.filter((config) => !isRedirected(config))));
+  const given = { ...urls, ...plan.environment };
+  const unset = plan.agentUpstreams.flatMap(({ provider }) => (provider?.urlVariables.some((name) => given[name]) ? [] : (provider ?? [])));
+  for (const file of unset.length === 0 ? [] : (home?.otherSettings ?? [])) {
+    const other = configuredBaseUrls(await readConfigs({ entry, home: { operatorSettings: [file] }, operators, environment: {} }));
+    const variable = unset.flatMap(({ urlVariables }) => urlVariables).find((name) => name in other);
+    if (variable === undefined) continue;
+    const message = `The key proxy does not use the base URL in ${file.path}. The operator has to set ${variable} in the env of the agent's entry.`;
+    throw new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
+  }
+  return { plan, configs };
+}
+
+function configuredBaseUrls(configs: readonly InheritedConfig[]): Environment {
+  return Object.assign({}, ...configs.map(baseUrlsOf));
+}
+
+/**
+ * Returns the random part of a session's placeholders. It is stored, because agents copy their key into their home folder.
+ *
+ * @param file outside of the sandbox; undefined for a secret that is not stored
+ */
+async function placeholderSecret(file: string | undefined): Promise<string> {
+  const stored = file === undefined ? null : await readIfExists(file);
+  if (stored && PLACEHOLDER_SECRET.test(stored)) return stored;
+  const secret = randomBytes(16).toString("hex");
+  if (file !== undefined) await writeFile(file, secret, { mode: 0o600 });
+  return secret;
 }

@@ -1,4 +1,11 @@
-import { type ClientRequest, createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import {
+  type ClientRequest,
+  createServer,
+  type IncomingHttpHeaders,
+  type IncomingMessage,
+  type OutgoingHttpHeaders,
+  type ServerResponse,
+} from "node:http";
 import type { Duplex } from "node:stream";
 import type { RequestOptions } from "../../../../packages/network/route.ts";
 import { isSameSecret } from "../../../core/security/is-same-secret.ts";
@@ -9,7 +16,6 @@ import { MAX_BODY_BYTES, readBody } from "./message-body.ts";
 import { modelCallOf, prepareRequest } from "./model-apis.ts";
 import { KeyProxyError } from "./proxy-error.ts";
 import type { RecordUsage, RequestMeter } from "./request-meter.ts";
-import { upstreamRequest } from "./upstream-request.ts";
 
 /** Maximum number of requests of a session at once, including those whose program has disconnected. */
 const MAX_REQUESTS = 64;
@@ -17,6 +23,11 @@ const TARGET = /^\/([\w-]+)(\/[^?]*)(?:\?(.*))?$/s;
 const MAX_SHOWN_PATH = 200;
 /** Codex uses plain requests after this answer. */
 const NO_WEBSOCKET = "HTTP/1.1 426 Upgrade Required\r\nconnection: close\r\ncontent-length: 0\r\n\r\n";
+
+/** Headers of the connection and the encoding, and those with which a server could take a request for another one. */
+const DROPPED_REQUEST_HEADERS =
+  /^(?:host|connection|keep-alive|te|trailer|transfer-encoding|upgrade|expect|content-(?:length|encoding)|cookie|range|forwarded|proxy-.*|x-(?:forwarded|original|rewrite|envoy)-.*|x-.*method.*|x-goog-fieldmask)$/;
+const CREDENTIAL_HEADER = /authorization$|key$|token$/;
 
 export interface KeyServerOptions {
   readonly plan: KeyPlan;
@@ -123,4 +134,42 @@ function unreachable(error: unknown): KeyProxyError {
 
 function sendError(response: ServerResponse, { status, body, isRetryable }: KeyProxyError): void {
   response.writeHead(status, { "content-type": "application/json", "x-should-retry": String(isRetryable) }).end(body);
+}
+
+/** Address and headers of a request, with the key. */
+interface UpstreamRequest {
+  readonly url: URL;
+  readonly headers: OutgoingHttpHeaders;
+}
+
+/**
+ * Replaces the placeholders of a request by their keys. Pure.
+ *
+ * @param path follows the base URL, and must be checked before it is requested
+ * @throws KeyProxyError if the request has no valid placeholder, or its key must not go to the upstream
+ */
+function upstreamRequest(upstream: Upstream, path: string, query: URLSearchParams, given: IncomingHttpHeaders): UpstreamRequest {
+  let isAuthorized = upstream.provider === null;
+  const withKey = (text: string) => {
+    const token = text.replace(/^Bearer +/i, "");
+    const key = upstream.keys.find(({ placeholder }) => isSameSecret(token, placeholder));
+    if (key === undefined) return text;
+    if (key.isOperators && !upstream.isTrusted) {
+      throw new KeyProxyError(400, `The operator's ${key.variable} is not sent to a base URL of the tenant. Store a key for that URL.`);
+    }
+    isAuthorized = true;
+    return text.slice(0, -token.length) + key.value.trim();
+  };
+  const headers: OutgoingHttpHeaders = {};
+  for (const [name, value] of Object.entries(given)) {
+    if (!DROPPED_REQUEST_HEADERS.test(name))
+      headers[name] = CREDENTIAL_HEADER.test(name) && typeof value === "string" ? withKey(value) : value;
+  }
+  const parameters = [...query].map(([name, value]) => [name, name === "key" ? withKey(value) : value] as const);
+  if (!isAuthorized) throw new KeyProxyError(401, "The key proxy accepts only the key in the environment of this session.");
+  const url = URL.parse(upstream.url);
+  if (url === null || !/^https?:$/.test(url.protocol)) throw new KeyProxyError(400, "The agent's base URL must be an http or https URL.");
+  url.pathname = url.pathname.replace(/(?<!\/)\/+$/, "") + path;
+  for (const [name, value] of parameters) if (!url.searchParams.has(name)) url.searchParams.set(name, value);
+  return { url, headers: { ...headers, "accept-encoding": "identity" } };
 }

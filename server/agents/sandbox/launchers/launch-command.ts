@@ -5,8 +5,7 @@ import { minimalEnvironment } from "../../process/process-environment.ts";
 import type { Command } from "../../process/process-group.ts";
 import { containerMounts } from "../mounts/container-mounts.ts";
 import { bubblewrapMounts } from "../mounts.ts";
-import { ptyFiles } from "../runner/pty-files.ts";
-import { RUNNER, RUNNER_OPTIONS } from "../runner/runner-program.ts";
+import { ptyFiles, RUNNER, RUNNER_OPTIONS } from "../runner/program-paths.ts";
 import { bubblewrapArguments } from "./bubblewrap.ts";
 import { expandCommand } from "./command-words.ts";
 

@@ -1,7 +1,12 @@
+import { execFile } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { getPriority, release, setPriority } from "node:os";
+import { promisify } from "node:util";
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
 import { isRecord } from "../../../core/util/is-record.ts";
 import type { Isolation, SandboxLimits } from "../../process/isolation.ts";
 import type { Command } from "../../process/process-group.ts";
+import { listProc, orElse } from "../../process/process-table.ts";
 import type { AgentContext, AgentEvent } from "../../runtime/agent-runtime.ts";
 import type { OpenSandbox, SandboxPart } from "../sandbox-part.ts";
 import { DiskCheck } from "./disk-check.ts";
@@ -9,9 +14,15 @@ import { exceededLimit, type LimitOutcome } from "./exceeded-limit.ts";
 import { limitWatcher } from "./limit-watcher.ts";
 import { MemoryMeter } from "./memory-meter.ts";
 import { isNamespaceInit, readTree } from "./process-tree.ts";
-import { limitThreads, lowerPriority } from "./restrain.ts";
 import { UsageCheck } from "./usage-check.ts";
 import { WatchedSandbox } from "./watched-sandbox.ts";
+
+/** Gives a thread a ninth of the gateway's share when processors are scarce. */
+const NICE_INCREMENT = 10;
+const MAX_NICE = 19;
+/** Makes the kernel kill these processes before all others when the machine runs out of memory. */
+const OOM_SCORE = "1000";
+const PRLIMIT_MS = 5_000;
 
 interface LimitsOptions extends Pick<AgentContext, "workspace" | "provisions" | "warn"> {
   /** The agent's entry in the catalogue; undefined for programs of the gateway itself. */
@@ -78,4 +89,23 @@ export class LimitsPart implements SandboxPart {
     warn("a session exceeded a limit of its sandbox", { resource: event.resource, limit: event.limit, killed: event.killed });
     report(event);
   }
+}
+
+/** Lets a process and its later descendants give way to the gateway. Does nothing for a process of another user. */
+function lowerPriority(pid: number): void {
+  const nice = Math.min(getPriority() + NICE_INCREMENT, MAX_NICE);
+  for (const thread of listProc(`${pid}/task`)) orElse(() => setPriority(Number(thread), nice), undefined);
+  orElse(() => writeFileSync(`/proc/${pid}/oom_score_adj`, OOM_SCORE), undefined);
+}
+
+/**
+ * Makes the kernel reject threads beyond a number, for a process in a user namespace and its later descendants. Does nothing where that
+ * would have no effect or a wrong one: for root, without `prlimit`, and before Linux 5.14, which counts all threads of the user.
+ */
+async function limitThreads(pid: number, threads: number): Promise<void> {
+  const [major = 0, minor = 0] = release().split(".").map(Number);
+  if (process.getuid?.() === 0 || major < 5 || (major === 5 && minor < 14)) return;
+  const options = { env: { PATH: "/usr/bin:/bin" }, timeout: PRLIMIT_MS };
+  // It also fails if the gateway's own limit is lower, which then applies.
+  await promisify(execFile)("prlimit", [`--pid=${pid}`, `--nproc=${threads}`], options).catch(() => undefined);
 }

@@ -1,5 +1,5 @@
+import type { MachineCounters } from "./limit-watcher.ts";
 import { type LimitCheck, limitWatcher } from "./limit-watcher.ts";
-import type { MachineCounters } from "./machine-counters.ts";
 import type { MemoryMeter, MemoryUse } from "./memory-meter.ts";
 import { PacedTask, TimeBudget } from "./paced-task.ts";
 import type { TreeProcess } from "./process-tree.ts";

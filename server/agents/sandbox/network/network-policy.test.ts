@@ -2,9 +2,8 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import type { AcpAgent } from "../../../../generated/gateway/types.ts";
 import { type Endpoint, formatEndpoint, parseEndpoint } from "../../../../packages/network/endpoint.ts";
 import { operatorProxyFor } from "../../../../packages/network/operator-proxy.ts";
-import { HostLookup, LOOKUP_MS } from "./host-lookup.ts";
 import { namedEndpoints } from "./named-endpoints.ts";
-import { NetworkPolicy, type NetworkPolicyOptions } from "./network-policy.ts";
+import { HostLookup, LOOKUP_MS, NetworkPolicy, type NetworkPolicyOptions } from "./network-policy.ts";
 import { withProxy } from "./proxy-variables.ts";
 
 const PUBLIC = "93.184.215.14";

@@ -1,3 +1,4 @@
+import { lookup } from "node:dns/promises";
 import { isIP } from "node:net";
 import { networkInterfaces } from "node:os";
 import type { McpServer } from "@agentclientprotocol/sdk";
@@ -10,8 +11,13 @@ import type { Route } from "../../../../packages/network/route.ts";
 import type { Variables } from "../../../../packages/network/variables.ts";
 import { HostRules } from "../../../core/security/host-rules.ts";
 import { PROXIED_LOOKUP_MS, type Resolve } from "../../../core/security/proxied-lookup.ts";
-import { HostLookup, LOOKUP_MS } from "./host-lookup.ts";
+import { SerialQueue } from "../../../core/util/serial-queue.ts";
 import { HostRejectedError, type HostsSetting } from "./rejected-host.ts";
+
+/** Maximum number of names that wait for their look-up. */
+const MAX_WAITING_LOOKUPS = 64;
+/** Time in ms after which callers no longer wait for a name, so that its look-up does not begin. */
+export const LOOKUP_MS = 30_000;
 
 export interface NetworkPolicyOptions extends HostsSetting {
   /** Destinations that the agent's entry names. They are permitted unless they are on the internet, for which only `hosts` count. */
@@ -110,4 +116,32 @@ function includes(endpoints: readonly Endpoint[], endpoint: Endpoint): boolean {
 
 function ownAddresses(): string[] {
   return Object.values(networkInterfaces()).flatMap((all = []) => all.flatMap(({ address }) => canonicalAddress(address) ?? []));
+}
+
+/** Looks names up for one session, one at a time, because look-ups occupy threads that all sessions of the process share. */
+export class HostLookup {
+  readonly #resolve: Resolve;
+  readonly #queue = new SerialQueue();
+  readonly #waiting = new Map<string, Promise<string[]>>();
+
+  constructor(resolve: Resolve = lookup) {
+    this.#resolve = resolve;
+  }
+
+  /** Returns canonical addresses; none if the name is unknown. @throws Error if too many names are waiting */
+  async addressesOf(name: string): Promise<string[]> {
+    const known = this.#waiting.get(name);
+    if (known !== undefined) return known;
+    if (this.#waiting.size >= MAX_WAITING_LOOKUPS) throw Object.assign(new Error("Too many look-ups are waiting."), { code: "EAI_AGAIN" });
+    const deadline = performance.now() + LOOKUP_MS;
+    const found = this.#queue
+      .run("", async () => (performance.now() < deadline ? this.#resolve(name, { all: true }) : []))
+      .then(
+        (all) => all.flatMap(({ address }) => canonicalAddress(address) ?? []),
+        () => [],
+      )
+      .finally(() => this.#waiting.delete(name));
+    this.#waiting.set(name, found);
+    return found;
+  }
 }

@@ -1,13 +1,13 @@
 import { once } from "node:events";
-import { type ClientRequest, createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import { type ClientRequest, createServer, type IncomingMessage, type ServerResponse, STATUS_CODES } from "node:http";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import { type Endpoint, endpointOf, parseEndpoint } from "../../../../packages/network/endpoint.ts";
+import { type Endpoint, endpointOf, formatEndpoint, parseEndpoint } from "../../../../packages/network/endpoint.ts";
 import { OperatorProxyError } from "../../../../packages/network/operator-proxy.ts";
 import { connectBy, type Route, requestBy, schemeOf } from "../../../../packages/network/route.ts";
 import { CONNECTION_IDLE_MS, closeSignal, splice } from "./connections.ts";
-import { endToEndHeaders, failureResponse, type ProxyFailure, proxyFailure, responseHead } from "./proxy-messages.ts";
+import { HostRejectedError } from "./rejected-host.ts";
 
 /** Maximum size of the headers of a request in bytes. */
 const MAX_HEADER_BYTES = 65_536;
@@ -17,6 +17,20 @@ const HEADERS_MS = 60_000;
 const TARGET = /^(?:http|ws)s?:\/\/[^/?#\\]+([/?][^#]*)?$/i;
 
 const NOT_A_PROXY_REQUEST = { status: 400, message: "This is the sandbox's proxy. Send CONNECT host:port, or an absolute http URL." };
+
+/** Headers that concern one connection. `Transfer-Encoding` is kept, because Node.js frames the body again by it. */
+const HOP_BY_HOP_HEADERS = [
+  "connection",
+  "keep-alive",
+  "proxy-connection",
+  "proxy-authorization",
+  "proxy-authenticate",
+  "te",
+  "trailer",
+  "upgrade",
+];
+/** Headers that say where a body ends. Without them, the next server would read the body as another request. */
+const FRAMING_HEADERS = ["content-length", "transfer-encoding"];
 
 /** Returns the way to a destination. @throws HostRejectedError */
 export type Router = (endpoint: Endpoint, scheme: "http" | "https") => Promise<Route>;
@@ -133,4 +147,41 @@ function checkProxyAnswer({ proxy }: Route, answer: IncomingMessage): void {
   if (proxy === null || answer.statusCode !== 407) return;
   answer.destroy();
   throw new OperatorProxyError("The operator's proxy rejects the gateway's credentials (HTTP 407).");
+}
+
+/** A response of the proxy itself. */
+interface ProxyFailure {
+  readonly status: number;
+  /** Reason phrase. Most tools show only this part of the response to `CONNECT`. */
+  readonly phrase?: string;
+  readonly message: string;
+}
+
+/** Returns the headers of a message that the proxy passes on. */
+function endToEndHeaders({ headersDistinct, headers }: IncomingMessage): Record<string, string[]> {
+  const listed = (headers.connection ?? "").split(",").map((name) => name.trim().toLowerCase());
+  const isKept = (name: string) => FRAMING_HEADERS.includes(name) || !(HOP_BY_HOP_HEADERS.includes(name) || listed.includes(name));
+  return Object.fromEntries(Object.entries(headersDistinct).flatMap(([name, values = []]) => (isKept(name) ? [[name, values]] : [])));
+}
+
+/** Describes why a destination was not reached, without the addresses that the messages of system errors contain. */
+function proxyFailure(error: unknown, endpoint: Endpoint): ProxyFailure {
+  if (error instanceof HostRejectedError) return { status: 403, phrase: "Host not permitted by SANDBOX_HOSTS", message: error.message };
+  if (error instanceof OperatorProxyError) return { status: 502, message: error.message };
+  const { code = "unknown error" } = error as NodeJS.ErrnoException;
+  const isLate = code === "ABORT_ERR" || code === "ETIMEDOUT";
+  return { status: isLate ? 504 : 502, message: `${formatEndpoint(endpoint)} cannot be reached (${isLate ? "ETIMEDOUT" : code}).` };
+}
+
+/** Returns a complete response, after which the connection closes. */
+function failureResponse({ status, phrase = STATUS_CODES[status], message }: ProxyFailure): string {
+  const body = `${message}\n`;
+  const headers = `Content-Type: text/plain; charset=utf-8\r\nContent-Length: ${Buffer.byteLength(body)}\r\nConnection: close`;
+  return `HTTP/1.1 ${status} ${phrase}\r\n${headers}\r\n\r\n${body}`;
+}
+
+/** Returns the status line and the headers of a response. */
+function responseHead({ statusCode, statusMessage }: IncomingMessage, headers: Readonly<Record<string, readonly string[]>>): Buffer {
+  const lines = Object.entries(headers).flatMap(([name, values]) => values.map((value) => `${name}: ${value}\r\n`));
+  return Buffer.from(`HTTP/1.1 ${statusCode} ${statusMessage}\r\n${lines.join("")}\r\n`, "latin1");
 }

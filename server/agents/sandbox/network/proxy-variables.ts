@@ -1,3 +1,5 @@
+import type { AgentConfig } from "../../../../generated/gateway/types.ts";
+import type { Variables } from "../../../../packages/network/variables.ts";
 import type { Environment } from "../../process/process-environment.ts";
 
 /** Hosts that programs reach without the proxy: the sandbox's own loopback, with its relayed ports. */
@@ -27,4 +29,9 @@ function javaOptions(port: number): string {
   const proxies = ["http", "https"].flatMap((scheme) => [`${scheme}.proxyHost=127.0.0.1`, `${scheme}.proxyPort=${port}`]);
   const properties = [...proxies, `http.nonProxyHosts=${JAVA_INNER_HOSTS}`, "aether.connector.http.useSystemProperties=true"];
   return properties.map((property) => `-D${property}`).join(" ");
+}
+
+/** Returns the variables that name the operator's proxy for an agent, in the order of their precedence. */
+export function proxySources(entry: AgentConfig | undefined, gateway: Variables): Variables[] {
+  return [(entry?.runtime === "acp" && entry.env) || {}, gateway];
 }

@@ -16,8 +16,7 @@ import { closeSignal, splice } from "./connections.ts";
 import { namedEndpoints } from "./named-endpoints.ts";
 import { NetworkPolicy } from "./network-policy.ts";
 import { ProxyServer } from "./proxy-server.ts";
-import { proxySources } from "./proxy-sources.ts";
-import { withProxy } from "./proxy-variables.ts";
+import { proxySources, withProxy } from "./proxy-variables.ts";
 import { HostRejectedError } from "./rejected-host.ts";
 
 /** Maximum number of rejected hosts that a sandbox writes to the log. */

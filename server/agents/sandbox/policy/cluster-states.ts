@@ -1,6 +1,6 @@
 import type { AgentSandbox } from "../../../../generated/gateway/types.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
-import { EXCEPTIONS } from "./exceptions.ts";
+import { EXCEPTIONS } from "./explanations.ts";
 import type { SandboxPolicy } from "./sandbox-policy.ts";
 
 const CALL = "sandbox.states";

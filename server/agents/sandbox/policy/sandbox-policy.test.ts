@@ -5,10 +5,8 @@ import type { Env } from "../../../core/config/variables.ts";
 import { Unreachable } from "../../../core/util/gateways.ts";
 import { AgentCatalogue } from "../../catalogue.ts";
 import { clusterStates } from "./cluster-states.ts";
-import { EXCEPTIONS, EXEMPTIONS, OFF } from "./exceptions.ts";
-import { FAILURES } from "./failure-causes.ts";
-import { groupExceptions } from "./group-exceptions.ts";
-import { SandboxPolicy, type SandboxPolicyOptions } from "./sandbox-policy.ts";
+import { EXCEPTIONS, EXEMPTIONS, FAILURES, OFF } from "./explanations.ts";
+import { groupExceptions, SandboxPolicy, type SandboxPolicyOptions } from "./sandbox-policy.ts";
 
 const GIB = 1024 ** 3;
 const launcher = { kind: "bubblewrap", program: "/usr/bin/bwrap" } as const;

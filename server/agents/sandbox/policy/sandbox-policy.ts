@@ -8,8 +8,7 @@ import { sandboxSettings, startsPrograms } from "../../entry-sandbox.ts";
 import { sharesNamedFolder } from "../../home/home-plan.ts";
 import type { Isolation } from "../../process/isolation.ts";
 import { hasProxiedKey } from "../keys/key-plan.ts";
-import { EXCEPTIONS, EXEMPTIONS, OFF } from "./exceptions.ts";
-import type { Explanation } from "./failure-causes.ts";
+import { EXCEPTIONS, EXEMPTIONS, type Explanation, OFF } from "./explanations.ts";
 import type { SandboxSupport } from "./sandbox-support.ts";
 
 /** Default of `SANDBOX_DISK_RESERVE`: a number of bytes, and the largest share of the file system. */
@@ -152,4 +151,24 @@ export class SandboxPolicy {
 function rootsOfOthers(roots: readonly RepositoryRoot[], tenantId: string | undefined): string[] {
   const own = roots.filter((root) => root.tenantId === null || root.tenantId === tenantId).map(({ path }) => resolve(path));
   return roots.map(({ path }) => resolve(path)).filter((path) => !own.includes(path));
+}
+
+/** An exemption or exception, with the agents that have it. */
+interface SharedException extends Explanation {
+  readonly agentTypes: readonly string[];
+  /** Whether the agents have no sandbox at all. */
+  readonly isExempt: boolean;
+}
+
+/** Returns each exemption and exception once. Pure. */
+export function groupExceptions(policy: SandboxPolicy): SharedException[] {
+  const all = policy.states().flatMap(([agentType, { state, cause = "", remedy = "", exceptions }]) => {
+    const isExempt = state === "exempt";
+    return (isExempt ? [{ cause, remedy }] : exceptions).map(({ cause, remedy }) => ({ agentType, isExempt, cause, remedy }));
+  });
+  const groups = new Map<string, SharedException>();
+  for (const { agentType, ...exception } of all) {
+    groups.set(exception.cause, { ...exception, agentTypes: [...(groups.get(exception.cause)?.agentTypes ?? []), agentType] });
+  }
+  return [...groups.values()];
 }

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { readConfig } from "../../../core/config/environment.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import { explainBubblewrap, FAILURES } from "./failure-causes.ts";
+import { explainBubblewrap, FAILURES } from "./explanations.ts";
 import { testSandboxSupport } from "./sandbox-support.ts";
 
 const AUTO = readConfig({ SANDBOX: "auto" }).sandbox;

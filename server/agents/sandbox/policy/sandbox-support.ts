@@ -11,7 +11,7 @@ import { minimalEnvironment } from "../../process/process-environment.ts";
 import { NO_PROVISIONS } from "../../runtime/agent-runtime.ts";
 import { createSandbox } from "../create-sandbox.ts";
 import { SandboxOpenError } from "../sandbox-run.ts";
-import { type Explanation, explainBubblewrap, FAILURES } from "./failure-causes.ts";
+import { type Explanation, explainBubblewrap, FAILURES } from "./explanations.ts";
 
 /** Time limit of the test, in ms. A container engine may have to start its daemon first. */
 const TEST_MS = { bubblewrap: 15_000, command: 60_000 };

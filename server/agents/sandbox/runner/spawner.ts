@@ -3,9 +3,9 @@ import type { Socket } from "node:net";
 import { resolve } from "node:path";
 import { whenNotHeld, workGuard } from "../../../core/util/work-guard.ts";
 import { type Command, type RunningProcess, signalGroup } from "../../process/process-group.ts";
+import { RUNNER, RUNNER_OPTIONS } from "./program-paths.ts";
 import { RunnerClient } from "./runner-client.ts";
 import { RunnerConnection } from "./runner-connection.ts";
-import { RUNNER, RUNNER_OPTIONS } from "./runner-program.ts";
 
 /** Time in ms after the last program at which the runner exits. */
 const IDLE_MS = 300_000;

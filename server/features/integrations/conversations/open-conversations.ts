@@ -1,5 +1,5 @@
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
-import type { Catalogues } from "../../../agents/catalogues.ts";
+import type { Catalogues } from "../../../agents/catalogue.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
 import type { Broadcaster } from "../../../sessions/log/broadcaster.ts";

@@ -1,4 +1,4 @@
-import type { Catalogues } from "../../../agents/catalogues.ts";
+import type { Catalogues } from "../../../agents/catalogue.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { addFact, replaceFact } from "../../../core/platform/gateway-facts.ts";
 import { requirePermission } from "../../../core/request/authorize.ts";

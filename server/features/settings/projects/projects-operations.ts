@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { Entry } from "#concordance-client";
 import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { Project } from "../../../../generated/gateway/types.ts";
-import type { Catalogues } from "../../../agents/catalogues.ts";
+import type { Catalogues } from "../../../agents/catalogue.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Call } from "../../../core/request/call.ts";
 import { checkSettingFields } from "../../../core/request/known-fields.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { DurableEvent } from "../../../../generated/gateway/types.ts";
-import { nameHostTerminal } from "../../../agents/runtime/host-terminal-id.ts";
+import { nameHostTerminal } from "../../../agents/runtime/turn-host.ts";
 import { SessionUpdates } from "./session-updates.ts";
 import { acpChecker } from "./testing/acp-schema.ts";
 import { anyEvent, anyLog, type EventBody, logOf, SESSION_ID, TURN_ID } from "./testing/logs.ts";

@@ -13,7 +13,7 @@ import type {
   ToolLocation,
   ToolResult,
 } from "../../../../generated/gateway/types.ts";
-import { hostTerminalId } from "../../../agents/runtime/host-terminal-id.ts";
+import { hostTerminalId } from "../../../agents/runtime/turn-host.ts";
 import { pathBelow } from "./client-folder.ts";
 import { TerminalOutputs } from "./terminal-outputs.ts";
 import { shownContent, textContent } from "./tool-content.ts";

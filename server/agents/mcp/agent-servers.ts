@@ -1,6 +1,8 @@
 import { resolve } from "node:path";
+import type { McpServer } from "@agentclientprotocol/sdk";
 import type { AgentConfig, McpServerConfig, McpTransport } from "../../../generated/gateway/types.ts";
 import { knownAgentOf } from "../known-agents.ts";
+import type { AgentContext } from "../runtime/agent-runtime.ts";
 import { problemsOfServers } from "./mcp-config.ts";
 
 /** Explains why users cannot give a server with a transport to an agent. Null if they can, as far as is known before it starts. Pure. */
@@ -29,4 +31,10 @@ export function mcpProblemsOf(entry: AgentConfig): string[] {
     ...problemsOfServers(servers).map(({ path, message }) => `mcpServers${path} ${message}.`),
     ...(isUnused ? ['mcpServers requires "mcp" in tools.'] : []),
   ];
+}
+
+/** Returns all MCP servers of an agent. Those of an editor replace stored ones of the same name. Pure. */
+export function sessionMcpServers({ provisions, mcpServers }: Pick<AgentContext, "provisions" | "mcpServers">): McpServer[] {
+  const stored = (provisions.mcpServers ?? []).filter(({ name }) => !mcpServers.some((server) => server.name === name));
+  return [...stored, ...mcpServers];
 }

@@ -1,10 +1,10 @@
-import { realpath, symlink, writeFile } from "node:fs/promises";
+import { mkdir, realpath, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import { WorkspaceFiles } from "../tools/workspace-files.ts";
-import { repositoryInstructions } from "./repository-instructions.ts";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { folderInstructions, repositoryInstructions } from "./instructions.ts";
+import { WorkspaceFiles } from "./tools/workspace-files.ts";
 
 /** Returns the instructions of a workspace whose `AGENTS.md` is created by a function. */
 async function instructionsOf(create: (path: string) => Promise<unknown>, contextTokens = 128_000): Promise<string> {
@@ -33,4 +33,23 @@ test("a file that is missing, empty, binary or outside of the workspace adds not
 test("the model learns where a long file continues", async () => {
   expect(await instructionsOf((path) => writeFile(path, "Be brief.\n".repeat(500)), 2000)).toContain("Continue at line 101.");
   expect(await instructionsOf((path) => writeFile(path, "x".repeat(LIMITS.fileBytes + 1)))).toContain("Read its beginning");
+});
+
+test("paths, folders and commands lead to the rules of their folders, within the workspace and outside of dependencies", async () => {
+  const outside = await realpath(await temporaryFolder());
+  const root = join(outside, "workspace");
+  for (const folder of ["..", ".", "a", "a/b", "c", "node_modules/d"]) {
+    await mkdir(join(root, folder), { recursive: true });
+    await writeFile(join(root, folder, "AGENTS.md"), `<${folder}>`);
+  }
+  await symlink(outside, join(root, "link"));
+  const source = { files: new WorkspaceFiles(root, () => null), contextTokens: 10_000, signal: new AbortController().signal };
+  const found = async (input: unknown) =>
+    (await folderInstructions({ id: "1", name: "tool", input }, [], source)).match(/^<\S+(?<!file)>$/gm);
+  expect(await found({ path: "a/b/new.txt" })).toEqual(["<a>", "<a/b>"]);
+  expect(await found({ path: join(root, "c/AGENTS.md") })).toEqual(["<c>"]);
+  expect(await found({ folder: "a", command: "(cd b && ls); cat '../c/x'" })).toEqual(["<a>", "<a/b>", "<c>"]);
+  for (const input of [{ path: "../x" }, { path: "link/x" }, { path: "node_modules/d/x" }, { command: "echo a" }, { path: 1 }, "{"]) {
+    expect(await found(input)).toBeNull();
+  }
 });
