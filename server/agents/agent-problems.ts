@@ -1,7 +1,7 @@
 import { access, constants } from "node:fs/promises";
 import { delimiter, resolve } from "node:path";
 import type { AgentConfig } from "../../generated/gateway/types.ts";
-import { secretNames } from "./secret-variables.ts";
+import { secretNames } from "./entry-secrets.ts";
 
 /** Place where an agent gets its keys and programs. */
 export interface AgentEnvironment {

@@ -2,13 +2,13 @@ import type { Agent, AgentConfig, AgentPricing, McpServerConfig, McpTransport, S
 import { GatewayError } from "../core/request/gateway-error.ts";
 import { type AgentEnvironment, agentProblem } from "./agent-problems.ts";
 import { type DrivenAgent, drivenAgent } from "./driven-agent.ts";
+import { personalCredentialNames, secretNames, secretVariables } from "./entry-secrets.ts";
 import { entryMcpServers, mcpRejectionOf } from "./mcp/agent-servers.ts";
 import { modelEndpoint, offeredModels } from "./model/providers/model-entry.ts";
 import { providerAddress } from "./model/providers/providers.ts";
 import { ModelClient } from "./model/requests/model-client.ts";
 import type { FirstTurn } from "./model/session-title.ts";
 import type { Podium } from "./podium/podium.ts";
-import { personalCredentialNames, secretNames, secretVariables } from "./secret-variables.ts";
 import { type SkillsFolder, skillsFolderOf } from "./skills-folder.ts";
 import type { TenantAgent, TenantAgentSource } from "./tenant-agent.ts";
 

@@ -38,7 +38,7 @@ export async function offerAssistant(core: Core, closing: AbortSignal): Promise<
   // The last known model stands in until Ollama answers, so that the default agent does not depend on which starts first.
   const { ollamaUrl: url } = source;
   if (earlier.model !== undefined) add({ api: "ollama", url, model: earlier.model });
-  const { findOllama } = await import("../agents/ollama.ts");
+  const { findOllama } = await import("../agents/model/providers/ollama.ts");
   const offer = (found: AssistantModel): Promise<void> => {
     add(found);
     log.info({ model: found.model }, "found a model of Ollama");

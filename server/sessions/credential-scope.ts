@@ -1,5 +1,5 @@
 import type { AgentCatalogue } from "../agents/catalogue.ts";
-import { personalCredentialNames } from "../agents/secret-variables.ts";
+import { personalCredentialNames } from "../agents/entry-secrets.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import type { Membership, Person } from "../core/request/membership.ts";
 import type { CredentialScope, SessionRecord } from "./session-record.ts";

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
 import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
+import { modelKeyNames } from "../entry-secrets.ts";
 import { knownAgentNamed, knownAgentOf } from "../known-agents.ts";
 import { sessionMcpServers } from "../mcp/agent-servers.ts";
 import type { McpFailure } from "../mcp/mcp-failure.ts";
@@ -20,7 +21,6 @@ import {
 import type { SignInContext } from "../runtime/sign-in-context.ts";
 import { createSandbox } from "../sandbox/create-sandbox.ts";
 import { serverFetch } from "../sandbox/network/server-fetch.ts";
-import { modelKeyNames } from "../secret-variables.ts";
 import { checkHooks } from "../user-setup/check-hooks.ts";
 import { AcpInstance } from "./acp-instance.ts";
 import { startProgram } from "./program/run-program.ts";

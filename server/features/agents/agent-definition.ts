@@ -1,7 +1,7 @@
 import type { AgentDefinition, NewAgent } from "../../../generated/gateway/types.ts";
+import { configOfProgram } from "../../agents/agent-programs.ts";
 import { unsupportedSettings } from "../../agents/model/providers/model-entry.ts";
 import { providerAddress } from "../../agents/model/providers/providers.ts";
-import { configOfProgram } from "../../agents/programs/agent-programs.ts";
 import type { TenantAgent } from "../../agents/tenant-agent.ts";
 import { checkPrice } from "../../billing/check-budget.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";

@@ -1,9 +1,9 @@
 import { randomUUID } from "node:crypto";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AgentDefinition, NewAgent } from "../../../generated/gateway/types.ts";
+import { configOfProgram } from "../../agents/agent-programs.ts";
 import type { AgentWriter } from "../../agents/agents-operations.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
-import { configOfProgram } from "../../agents/programs/agent-programs.ts";
 import type { SandboxPolicy } from "../../agents/sandbox/policy/sandbox-policy.ts";
 import type { TenantAgent, TenantAgentSource, TenantLimits } from "../../agents/tenant-agent.ts";
 import type { BillingOperations } from "../../billing/billing-operations.ts";

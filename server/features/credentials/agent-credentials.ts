@@ -1,8 +1,8 @@
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import { headerSecrets } from "../../agents/entry-secrets.ts";
 import { readHomeFile } from "../../agents/home/home-files.ts";
 import { hasModelKey } from "../../agents/home/home-plan.ts";
 import { AgentError } from "../../agents/runtime/agent-runtime.ts";
-import { headerSecrets } from "../../agents/secret-variables.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
 import { isRecord } from "../../core/util/is-record.ts";

@@ -1,7 +1,7 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Credential } from "../../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
-import { personalCredentialNames } from "../../agents/secret-variables.ts";
+import { personalCredentialNames } from "../../agents/entry-secrets.ts";
 import type { Call } from "../../core/request/call.ts";
 import type { Person } from "../../core/request/membership.ts";
 import { listed, pageByKey } from "../../core/request/paging.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Session } from "../../../generated/gateway/types.ts";
-import { personalCredentialNames } from "../../agents/secret-variables.ts";
+import { personalCredentialNames } from "../../agents/entry-secrets.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { claudeLog, LOGIN_FIX } from "../import-export/testing/agent-logs.ts";

@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import { modelKeyNames, personalCredentialNames } from "../../agents/entry-secrets.ts";
 import { KNOWN_HOMES } from "../../agents/known-agents.ts";
-import { modelKeyNames, personalCredentialNames } from "../../agents/secret-variables.ts";
 import type { EncryptedColumn, ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Person } from "../../core/request/membership.ts";

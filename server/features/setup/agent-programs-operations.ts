@@ -1,5 +1,5 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
-import { listPrograms } from "../../agents/programs/agent-programs.ts";
+import { listPrograms } from "../../agents/agent-programs.ts";
 import { pageByKey } from "../../core/request/paging.ts";
 
 /** `/api/v1/agent-programs` */

@@ -1,12 +1,12 @@
 import { mkdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import { modelKeyNames } from "../../agents/entry-secrets.ts";
 import { knownAgentOf } from "../../agents/known-agents.ts";
 import { AgentError, type AgentEvent, type AgentProvisions, NO_PROVISIONS, signInRuntime } from "../../agents/runtime/agent-runtime.ts";
 import type { SignInContext, SignInFiles } from "../../agents/runtime/sign-in-context.ts";
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
 import type { SandboxPolicy } from "../../agents/sandbox/policy/sandbox-policy.ts";
-import { modelKeyNames } from "../../agents/secret-variables.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Person } from "../../core/request/membership.ts";
 import type { Layout } from "../../core/storage/layout.ts";

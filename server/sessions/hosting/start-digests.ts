@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
+import { secretNames } from "../../agents/entry-secrets.ts";
 import type { Isolation } from "../../agents/process/isolation.ts";
-import { secretNames } from "../../agents/secret-variables.ts";
 
 /** Returns a value that changes when the operator changes the rules of a sandbox; undefined without a sandbox. */
 export function isolationDigest(isolation: Isolation | undefined): string | undefined {

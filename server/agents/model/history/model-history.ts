@@ -1,8 +1,8 @@
 import type { ModelMessage } from "ai";
 import type { AgentContext, ConversationEvent } from "../../runtime/agent-runtime.ts";
 import type { AgentState } from "../agent-state.ts";
-import type { Recipient } from "../attachments/attachment-parts.ts";
 import { pdfAsText, resultMessages, withPdfsAsText } from "../model-messages.ts";
+import type { Recipient } from "./attachment-parts.ts";
 import { summaryMessage } from "./context-window.ts";
 import { FILE_BYTES, fileReader } from "./session-messages.ts";
 import { type FileReader, loggedResult, type Transcript, transcript } from "./transcript.ts";

@@ -16,8 +16,8 @@ import {
 } from "../../runtime/agent-runtime.ts";
 import { IMAGE_TYPES } from "../../runtime/image-types.ts";
 import { storeAttachment } from "../../runtime/store-attachment.ts";
-import { type AttachedFile, attachmentParts, type Recipient } from "../attachments/attachment-parts.ts";
 import { filePart, type UserPart, userMessage } from "../model-messages.ts";
+import { type AttachedFile, attachmentParts, type Recipient } from "./attachment-parts.ts";
 import type { FileReader } from "./transcript.ts";
 
 /** Maximum size of all files of the earlier conversation, in bytes. Older ones are only named. */

@@ -3,8 +3,8 @@ import type { AgentModel, EnsembleAgent, ModelChoice } from "../../../../generat
 import { isHeader } from "../../../core/util/is-header.ts";
 import { pricingOf } from "../../../core/util/model-pricing.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import { headerSecrets } from "../../entry-secrets.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
-import { headerSecrets } from "../../secret-variables.ts";
 import type { TenantLimits } from "../../tenant-agent.ts";
 import type { ModelEndpoint } from "../model-request.ts";
 import { PROVIDERS, providerAddress } from "./providers.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import { AgentCatalogue } from "../../catalogue.ts";
-import { findOllama } from "../../ollama.ts";
 import { startOllama } from "../testing/ollama-server.ts";
+import { findOllama } from "./ollama.ts";
 import { OllamaApi } from "./ollama-api.ts";
 
 test("the assistant offers the language models of Ollama, the newest first", async () => {

@@ -8,8 +8,8 @@ import { type KnownAgent, knownAgentOf, type ProviderConfig, possibleAgentsOf } 
 import type { HomeFile, PrivateHome } from "../../process/isolation.ts";
 import type { Environment } from "../../process/process-environment.ts";
 import { merge, parseConfig, valueAt } from "./config-fields.ts";
+import { KEY_PROVIDERS, KEY_VARIABLES } from "./key-providers.ts";
 import { type Fields, fieldsOf } from "./model-apis.ts";
-import { KEY_PROVIDERS, KEY_VARIABLES } from "./providers.ts";
 
 const URL_FIELD = /(?:base[-_]?url|api[-_]?base)$/i;
 const URL_VARIABLES = KEY_PROVIDERS.flatMap(({ urlVariables }) => urlVariables);

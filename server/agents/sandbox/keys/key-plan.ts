@@ -3,7 +3,7 @@ import { type KeyProvider, knownAgentOf } from "../../known-agents.ts";
 import { entryMcpServers } from "../../mcp/agent-servers.ts";
 import { type Environment, minimalEnvironment } from "../../process/process-environment.ts";
 import type { AgentProvisions } from "../../runtime/agent-runtime.ts";
-import { KEY_PROVIDERS, KEY_VARIABLES, type KeyProviderSettings } from "./providers.ts";
+import { KEY_PROVIDERS, KEY_VARIABLES, type KeyProviderSettings } from "./key-providers.ts";
 
 /** Shorter keys are replaced only in their own variable, because they occur in ordinary text. */
 const MIN_SEARCHED_LENGTH = 8;

@@ -21,7 +21,7 @@ const BURST_BYTES = 128 * 1024;
 /** Modes that the serializer omits, with their defaults: the visible cursor, and the encodings of the mouse. */
 const OMITTED_MODES = { 25: true, 1006: false, 1016: false };
 
-/** @type {import("../../pty/pty-process.ts").PtySettings} */
+/** @type {import("./pty-process.ts").PtySettings} */
 const { libraries, command, limits, ...size } = JSON.parse(process.argv[2]);
 // Keeps `pkill node` from ending the terminal.
 process.title = "terminal";

@@ -1,7 +1,7 @@
 import type { AcpAgent, AgentConfig, EnsembleAgent } from "../../../../generated/gateway/types.ts";
 import { isProgram } from "../../../agents/agent-problems.ts";
 import { ASSISTANT, assistant } from "../../../agents/default-assistant.ts";
-import { secretNames } from "../../../agents/secret-variables.ts";
+import { secretNames } from "../../../agents/entry-secrets.ts";
 import { describeUnknownField, unknownFieldsOf } from "../../../agents/unknown-fields.ts";
 import type { AssistantSource } from "../../../core/config/assistant.ts";
 import { type Config, ConfigError } from "../../../core/config/environment.ts";

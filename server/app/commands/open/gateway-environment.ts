@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { delimiter, isAbsolute, join } from "node:path";
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
 import { recordOfferedAssistant } from "../../../agents/default-assistant.ts";
-import { KEY_PROVIDERS } from "../../../agents/sandbox/keys/providers.ts";
+import { KEY_PROVIDERS } from "../../../agents/sandbox/keys/key-providers.ts";
 import { readAssistant } from "../../../core/config/assistant.ts";
 import { VARIABLES } from "../../../core/config/variable-definitions.ts";
 import type { Env } from "../../../core/config/variables.ts";

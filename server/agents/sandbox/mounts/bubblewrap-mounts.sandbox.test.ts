@@ -1,12 +1,12 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { replaceFile } from "../../core/util/replace-file.ts";
-import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { explainExit } from "../acp/agent-failure.ts";
-import { startProgram } from "../acp/program/run-program.ts";
-import { mcpFailureOf } from "../mcp/mcp-failure.ts";
-import { testIsolation, testSandbox } from "./testing/test-sandbox.ts";
+import { replaceFile } from "../../../core/util/replace-file.ts";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { explainExit } from "../../acp/agent-failure.ts";
+import { startProgram } from "../../acp/program/run-program.ts";
+import { mcpFailureOf } from "../../mcp/mcp-failure.ts";
+import { testIsolation, testSandbox } from "../testing/test-sandbox.ts";
 
 test("a hidden file in a readable folder stays hidden when the operator replaces it", async () => {
   const folder = await temporaryFolder();

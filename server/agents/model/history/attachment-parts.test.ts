@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { DocumentReader, sourceOf } from "../../../files/documents/document-reader.ts";
 import { pdfOf } from "../../../files/documents/testing/documents.ts";
-import { fileReader } from "../history/session-messages.ts";
 import { attachmentParts } from "./attachment-parts.ts";
+import { fileReader } from "./session-messages.ts";
 
 const RECIPIENT = { documents: new DocumentReader(), contextTokens: 1000, readsPdfs: true, hasFileTools: false };
 

@@ -5,10 +5,10 @@ import { keepLargeMedia, toolContent, toolContentText } from "../../acp/updates/
 import { McpConnection, type McpServerContext } from "../../mcp/mcp-connection.ts";
 import { type McpFailure, mcpFailureOf } from "../../mcp/mcp-failure.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
-import type { ToolSource } from "../tools/agent-tools.ts";
-import { textPrefix, withNote } from "../tools/result-text.ts";
-import { type Tool, type ToolAction, ToolFailure, type ToolOutcome, type ToolRun } from "../tools/tool.ts";
-import type { ToolDescription, ToolImage } from "../tools/tool-set.ts";
+import type { ToolSource } from "./agent-tools.ts";
+import { textPrefix, withNote } from "./result-text.ts";
+import { type Tool, type ToolAction, ToolFailure, type ToolOutcome, type ToolRun } from "./tool.ts";
+import type { ToolDescription, ToolImage } from "./tool-set.ts";
 
 /** Longest name of a tool that all endpoints accept. */
 const MAX_TOOL_NAME_LENGTH = 64;

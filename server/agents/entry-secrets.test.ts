@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { secretVariables } from "./secret-variables.ts";
+import { secretVariables } from "./entry-secrets.ts";
 
 const GATEWAY = { OPENAI_API_KEY: "a", AWS_ACCESS_KEY_ID: "b", GIT_AUTHOR_NAME: "Ada", OTHER_TOKEN: "c" };
 

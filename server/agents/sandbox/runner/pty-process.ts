@@ -1,16 +1,16 @@
-import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { ScreenUpdate } from "../../../generated/gateway/types.ts";
-import { waitAtMost } from "../../../packages/async/timeout.ts";
-import { LineSplitter } from "../../../packages/text-files/line-splitter.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
-import { parsedRecord } from "../../core/util/parsed-json.ts";
-import type { Isolation } from "../process/isolation.ts";
-import { OutputThrottle } from "../process/output-flow.ts";
-import { OutputTail } from "../process/output-tail.ts";
-import type { Environment } from "../process/process-environment.ts";
-import type { RunningProcess } from "../process/process-group.ts";
-import type { Sandbox } from "../process/sandbox.ts";
-import { PTY_PROGRAM, type PtyLibraries, ptyLibraries, RUNNER_OPTIONS } from "../sandbox/runner/program-paths.ts";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { ScreenUpdate } from "../../../../generated/gateway/types.ts";
+import { waitAtMost } from "../../../../packages/async/timeout.ts";
+import { LineSplitter } from "../../../../packages/text-files/line-splitter.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { parsedRecord } from "../../../core/util/parsed-json.ts";
+import type { Isolation } from "../../process/isolation.ts";
+import { OutputThrottle } from "../../process/output-flow.ts";
+import { OutputTail } from "../../process/output-tail.ts";
+import type { Environment } from "../../process/process-environment.ts";
+import type { RunningProcess } from "../../process/process-group.ts";
+import type { Sandbox } from "../../process/sandbox.ts";
+import { PTY_PROGRAM, type PtyLibraries, ptyLibraries, RUNNER_OPTIONS } from "./program-paths.ts";
 
 /** Time in ms for the program to open its terminal, and to exit. */
 const START_MS = 15_000;

@@ -2,10 +2,10 @@ import { mkdir, realpath, symlink, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import type { AcpAgent } from "../../../generated/gateway/types.ts";
-import { isWithin } from "../../files/workspace/workspace-path.ts";
-import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { bubblewrapMounts } from "./mounts.ts";
+import type { AcpAgent } from "../../../../generated/gateway/types.ts";
+import { isWithin } from "../../../files/workspace/workspace-path.ts";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { bubblewrapMounts } from "./bubblewrap-mounts.ts";
 
 interface Setup {
   readonly entry?: Partial<AcpAgent>;

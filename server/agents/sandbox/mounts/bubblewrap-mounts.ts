@@ -1,18 +1,18 @@
 import { tmpdir } from "node:os";
 import { delimiter, dirname, isAbsolute, join, resolve } from "node:path";
-import type { AgentConfig } from "../../../generated/gateway/types.ts";
-import { certificateVariables } from "../../../packages/network/variables.ts";
-import { isWithin } from "../../files/workspace/workspace-path.ts";
-import { KNOWN_HOMES } from "../known-agents.ts";
-import { entryMcpServers } from "../mcp/agent-servers.ts";
-import type { Isolation, PrivateHome } from "../process/isolation.ts";
-import { minimalEnvironment } from "../process/process-environment.ts";
-import { Installations } from "./mounts/installations.ts";
-import { bindSteps, gatewayFolders, KERNEL_PATH, planWithMasks } from "./mounts/masks.ts";
-import type { MountStep } from "./mounts/mount-plan.ts";
-import { projectMounts } from "./mounts/project-mounts.ts";
-import { resolveAll } from "./mounts/resolve-path.ts";
-import { ownSettings, SYSTEM_FOLDERS, systemSettings } from "./mounts/system-files.ts";
+import type { AgentConfig } from "../../../../generated/gateway/types.ts";
+import { certificateVariables } from "../../../../packages/network/variables.ts";
+import { isWithin } from "../../../files/workspace/workspace-path.ts";
+import { KNOWN_HOMES } from "../../known-agents.ts";
+import { entryMcpServers } from "../../mcp/agent-servers.ts";
+import type { Isolation, PrivateHome } from "../../process/isolation.ts";
+import { minimalEnvironment } from "../../process/process-environment.ts";
+import { Installations } from "./installations.ts";
+import { bindSteps, gatewayFolders, KERNEL_PATH, planWithMasks } from "./masks.ts";
+import type { MountStep } from "./mount-plan.ts";
+import { projectMounts } from "./project-mounts.ts";
+import { resolveAll } from "./resolve-path.ts";
+import { ownSettings, SYSTEM_FOLDERS, systemSettings } from "./system-files.ts";
 
 /**
  * Variables that name folders of software. Other folders stay hidden, because programs keep their state in them, which would show one

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { AssistantModel } from "../core/config/assistant.ts";
-import { OllamaApi } from "./model/providers/ollama-api.ts";
+import type { AssistantModel } from "../../../core/config/assistant.ts";
+import { OllamaApi } from "./ollama-api.ts";
 
 /** Time between two attempts, in ms. */
 const RETRY_MS = 5_000;

@@ -1,9 +1,9 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { KNOWN_HOMES, knownAgentOf } from "../known-agents.ts";
+import { temporaryFolder } from "../test/fixtures/temporary-folder.ts";
 import { configOfProgram, listPrograms } from "./agent-programs.ts";
+import { KNOWN_HOMES, knownAgentOf } from "./known-agents.ts";
 
 test("a program that is not installed runs in the version that is tested, and the gateway knows it and its keys", async () => {
   const empty = await temporaryFolder();

@@ -1,5 +1,5 @@
-import type { AcpAgent } from "../../../generated/gateway/types.ts";
-import { isProgram } from "../agent-problems.ts";
+import type { AcpAgent } from "../../generated/gateway/types.ts";
+import { isProgram } from "./agent-problems.ts";
 
 /** An agent program that is tested with the gateway. */
 interface Program {
