@@ -8,7 +8,7 @@ import { digestOf } from "../features/search/text/output-digest.ts";
 import { rangeOf } from "../files/uploads/byte-range.ts";
 import { removeOverwritten, START } from "../sessions/agent/printed-lines.ts";
 import { titleOf } from "../sessions/session-title.ts";
-import { forwarded } from "../transports/http/forwarded.ts";
+import { parseForwarded } from "../transports/http/forwarded.ts";
 import { decode } from "../transports/pipeline/decode.ts";
 
 const long = (unit: string) => unit.repeat(100_000 / unit.length);
@@ -21,7 +21,7 @@ test.each<[string, () => unknown]>([
   ["a cell of spaces", () => csvCell(`a${long(" ")}=`)],
   ["an answer of underscores", () => hasNothingToReport(`a${long("_")}a`)],
   ["a range of spaces", () => rangeOf(`bytes=${long(" ")}a`, 1)],
-  ["a Forwarded header of spaces", () => forwarded({ forwarded: `for=a${long(" ")}a` })],
+  ["a Forwarded header of spaces", () => parseForwarded({ forwarded: `for=a${long(" ")}a` })],
   ["output of line separators", () => describeRunning(long("\u2028"), 100)],
   ["output of unfinished terminal titles", () => describeRunning(long("\u001b]0;"), 100)],
   ["searched output of unfinished terminal titles", () => digestOf(long("\u001b]0;"))],

@@ -94,7 +94,7 @@ export class AcpCalls {
     const start = performance.now();
     const { id, method } = call;
     const isLong = LONG.has(method);
-    const route = { method, sessionId: sessionOf(call.params), answers: call };
+    const route = { method, sessionId: sessionIdParam(call.params), answers: call };
     const known = Object.hasOwn(AGENT_METHODS, method) || methodNamed(method) !== undefined;
     let outcome = "ok";
     let hasStarted = false;
@@ -199,6 +199,6 @@ function check(validate: Validator, params: Params): void {
   throw new GatewayError("INVALID_MESSAGE", "The parameters do not match the schema of the method.", { details });
 }
 
-function sessionOf({ sessionId }: Params): string | null {
+function sessionIdParam({ sessionId }: Params): string | null {
   return typeof sessionId === "string" ? sessionId : null;
 }

@@ -46,9 +46,9 @@ export function clientHost(client: AcpClient, sessionId: string, folder: () => s
     },
     async output(terminalId) {
       const { output, truncated, exitStatus } = await ask<TerminalOutputResponse>("terminal/output", { terminalId });
-      return { output, truncated, exit: exitStatus == null ? null : exitOf(exitStatus) };
+      return { output, truncated, exit: exitStatus == null ? null : hostExit(exitStatus) };
     },
-    waitForExit: async (terminalId) => exitOf(await ask<TerminalExitStatus>("terminal/wait_for_exit", { terminalId })),
+    waitForExit: async (terminalId) => hostExit(await ask<TerminalExitStatus>("terminal/wait_for_exit", { terminalId })),
     kill: async (terminalId) => void (await ask("terminal/kill", { terminalId })),
     async release(terminalId) {
       // Only kill the command now, and release the terminal after the turn. Agents release a terminal before they end its
@@ -77,7 +77,7 @@ export function clientHost(client: AcpClient, sessionId: string, folder: () => s
   };
 }
 
-function exitOf({ exitCode, signal }: TerminalExitStatus): HostExit {
+function hostExit({ exitCode, signal }: TerminalExitStatus): HostExit {
   return { exitCode: exitCode ?? null, signal: signal ?? null };
 }
 

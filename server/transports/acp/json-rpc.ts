@@ -30,22 +30,22 @@ const ID_LENGTH = 1024;
 
 /** Parses a JSON-RPC message. Pure. */
 export function readRpcMessage(frame: Buffer): RpcMessage {
-  return messageOf(frame, parseJson(frame));
+  return toRpcMessage(frame, parseJson(frame));
 }
 
 /** Does the same as `readRpcMessage`, and lets other work run if the message is large. */
 export async function readRpcMessageInSlices(frame: Buffer): Promise<RpcMessage> {
-  return messageOf(frame, await parseJsonInSlices(frame));
+  return toRpcMessage(frame, await parseJsonInSlices(frame));
 }
 
-function messageOf(frame: Buffer, value: unknown): RpcMessage {
+function toRpcMessage(frame: Buffer, value: unknown): RpcMessage {
   if (value instanceof GatewayError) return { kind: "refused", id: salvagedId(frame), rejection: value };
   if (Array.isArray(value)) return rejected(null, "Batches are not supported. Send one message at a time.");
   if (!isRecord(value)) return rejected(null, "The message must be a JSON object.");
   const { jsonrpc, id, method } = value;
   if (id !== undefined && !isCallId(id)) return rejected(null, "The id must be a string, an integer or null.");
   if (jsonrpc !== "2.0") return rejected(id ?? null, 'The member jsonrpc must be "2.0".');
-  if (method === undefined && ("result" in value || "error" in value)) return responseOf(value, id);
+  if (method === undefined && ("result" in value || "error" in value)) return toRpcResponse(value, id);
   if (typeof method !== "string") return rejected(id ?? null, "The method must be a string.");
   const params = value["params"] ?? {};
   if (!isRecord(params)) return rejected(id ?? null, "The parameters must be an object.");
@@ -59,7 +59,7 @@ function salvagedId(frame: Buffer): CallId {
   return method !== undefined && isCallId(id) && (typeof id !== "string" || isLegible(id)) ? id : null;
 }
 
-function responseOf(value: Record<string, unknown>, id: CallId | undefined): RpcMessage {
+function toRpcResponse(value: Record<string, unknown>, id: CallId | undefined): RpcMessage {
   if (id === undefined) return rejected(null, "A response must have the ID of its request.");
   if ("result" in value === "error" in value) return rejected(id, "A response must have either a result or an error.");
   if (!("error" in value)) return { kind: "response", id, outcome: { result: value["result"] } };

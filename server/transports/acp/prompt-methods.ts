@@ -7,7 +7,7 @@ import { sessionArchived } from "../../sessions/session-archived.ts";
 import type { AcpCaller } from "./acp-caller.ts";
 import type { AcpConnection } from "./acp-connection.ts";
 import type { AcpSession } from "./acp-session.ts";
-import { promptOf } from "./mapping/prompt.ts";
+import { toTurnPrompt } from "./mapping/prompt.ts";
 import { promptMeta } from "./meta.ts";
 import type { SessionMethods } from "./session-methods.ts";
 
@@ -33,7 +33,7 @@ export class PromptMethods {
     if (session.record.archived) {
       throw sessionArchived(session.record.id);
     }
-    const input = { ...promptOf(prompt, view.cwd), ...promptMeta(_meta) };
+    const input = { ...toTurnPrompt(prompt, view.cwd), ...promptMeta(_meta) };
     view.sendNotice();
     const naming = this.#sessions.nameAfter(input.text, session, caller);
     // The client gets the new name before any output of the turn.

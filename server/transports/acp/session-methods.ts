@@ -101,7 +101,7 @@ export class SessionMethods {
       session.mcpServers = params.mcpServers ?? [];
       await session.agent.activate();
       const opened = await this.#open(session, caller, { cwd: params.cwd, cursor: {}, isLoad: false, notice });
-      return { sessionId: created.id, ...settingsOf(session, caller), _meta: metaOf(session, opened) };
+      return { sessionId: created.id, ...settingsFields(session, caller), _meta: openResultMeta(session, opened) };
     } catch (error) {
       // Delete the session, because the client does not know its ID and cannot use it.
       await sessions.deleteSession({ type: "delete_session", sessionId: created.id }, this.#call(caller, session));
@@ -165,7 +165,7 @@ export class SessionMethods {
     const { value } = params;
     await session.scope.admit({ membership: caller.member });
     await session.agent.setOption(params.configId, typeof value === "boolean" ? value : String(value), caller.member.userId, "/configId");
-    return { configOptions: settingsOf(session, caller).configOptions ?? [] };
+    return { configOptions: settingsFields(session, caller).configOptions ?? [] };
   }
 
   /**
@@ -198,7 +198,7 @@ export class SessionMethods {
     const opened = await this.#open(session, caller, { ...how, cwd: params.cwd, notice });
     // A client that resumes from a cursor already knows the agent's settings and does not have to wait for it.
     if (how.isLoad || how.cursor.afterSeq === undefined) await activation;
-    return { ...settingsOf(session, caller), _meta: metaOf(session, opened) };
+    return { ...settingsFields(session, caller), _meta: openResultMeta(session, opened) };
   }
 
   /**
@@ -278,13 +278,13 @@ function checkOpenParams({ cwd, additionalDirectories, mcpServers }: OpenParams)
     throw invalidField("/additionalDirectories", "is not supported; a session has only one folder");
 }
 
-function settingsOf(session: SessionRuntime, { client }: AcpCaller): Pick<NewSessionResponse, "modes" | "configOptions"> {
+function settingsFields(session: SessionRuntime, { client }: AcpCaller): Pick<NewSessionResponse, "modes" | "configOptions"> {
   const modes = modeState(session.settings);
   const options = configOptions(session.settings, client.offers("session", "configOptions", "boolean"));
   return { ...(modes === null ? {} : { modes }), ...(options === null ? {} : { configOptions: options }) };
 }
 
-function metaOf({ record }: SessionRuntime, { resume, epoch, lastSeq }: OpenResult): Record<string, unknown> {
+function openResultMeta({ record }: SessionRuntime, { resume, epoch, lastSeq }: OpenResult): Record<string, unknown> {
   const meta: AcpSessionMeta = { epoch, lastSeq, resume, agentType: record.agentType };
   return { ...meta };
 }

@@ -14,7 +14,7 @@ export function keepOrigin(socket: Duplex, origin: string | undefined): void {
 }
 
 /** Remembers the origin in the first packet of a connection if its headers continue in another packet. */
-export function keepOriginOf(socket: Duplex, packet: Buffer): void {
+export function keepPacketOrigin(socket: Duplex, packet: Buffer): void {
   if (!packet.includes(HEADERS_END)) keepOrigin(socket, originIn(packet));
 }
 

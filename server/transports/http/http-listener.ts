@@ -1,7 +1,7 @@
 import type { Server } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
 import type { Health } from "../../../generated/gateway/types.ts";
-import { keepOriginOf } from "./connection-origins.ts";
+import { keepPacketOrigin } from "./connection-origins.ts";
 import { isKnownHost } from "./known-host.ts";
 import { createServer, GatewayRequest } from "./node-http.ts";
 import { type Probe, readProbe } from "./probe.ts";
@@ -106,7 +106,7 @@ export class HttpListener {
       this.#probing.delete(socket);
       socket.off("data", onData).off("timeout", end).off("error", end).off("close", forget).off("end", end);
       socket.setTimeout(0);
-      keepOriginOf(socket, chunk);
+      keepPacketOrigin(socket, chunk);
       // The HTTP server reads the request again from its first byte.
       socket.pause();
       socket.unshift(chunk);

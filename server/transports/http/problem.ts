@@ -24,11 +24,11 @@ export function toProblem({ code, message, data }: GatewayError, requestId: stri
 }
 
 /** Statuses of temporary errors. Their responses always have `Retry-After`. */
-const PASSING = [429, 503];
+const TEMPORARY_STATUSES = [429, 503];
 
 /** Returns the headers of a problem response. */
 export function problemHeaders({ status, instance, ...facts }: ProblemDetails): Record<string, string> {
-  const retryAfterMs = facts.retryAfterMs ?? (PASSING.includes(status) ? LIMITS.reconnectAfterShutdown : undefined);
+  const retryAfterMs = facts.retryAfterMs ?? (TEMPORARY_STATUSES.includes(status) ? LIMITS.reconnectAfterShutdown : undefined);
   return {
     "content-type": "application/problem+json",
     "x-request-id": instance,

@@ -2,7 +2,7 @@ import type { IncomingMessage } from "node:http";
 import { PATHS } from "../../../generated/gateway/paths.ts";
 import { SOCKETS } from "../../../generated/gateway/sockets.ts";
 import { AddressRanges, canonicalAddress } from "../../../packages/network/address-ranges.ts";
-import { forwarded, type Hops, xForwardedFor } from "./forwarded.ts";
+import { type Hops, parseForwarded, parseXForwardedFor } from "./forwarded.ts";
 
 export interface ReverseProxiesOptions {
   /** Addresses and ranges of the proxies whose forwarding headers are trusted. */
@@ -39,9 +39,9 @@ export class ReverseProxies {
    */
   callerOf(request: IncomingMessage): string {
     const { headers } = request;
-    const peer = peerOf(request);
+    const peer = peerAddress(request);
     if (!this.#isTrusted(peer)) return peer;
-    const callers = [xForwardedFor(headers), forwarded(headers)]
+    const callers = [parseXForwardedFor(headers), parseForwarded(headers)]
       .filter((hops) => hops.length > 0)
       .map((hops) => this.#firstUntrusted(peer, hops));
     // A proxy passes on the header that it does not write itself. If the two differ, the client may have forged one of them.
@@ -52,7 +52,7 @@ export class ReverseProxies {
   /** Returns the path that the client reaches the gateway under: empty, or for instance `/gateway`. */
   prefixOf(request: IncomingMessage): string {
     const given = request.headers["x-forwarded-prefix"];
-    if (given === undefined || !this.#isTrusted(peerOf(request))) return this.#publicPath;
+    if (given === undefined || !this.#isTrusted(peerAddress(request))) return this.#publicPath;
     // Each proxy appends its value, so the outermost one comes first.
     const prefix = String(given)
       .split(",")
@@ -77,7 +77,7 @@ export class ReverseProxies {
     const { host = "", "x-forwarded-proto": protocol } = request.headers;
     if (this.publicUrl !== null) return this.publicUrl;
     if (!HOST.test(host)) return null;
-    const isSecure = protocol === "https" && this.#isTrusted(peerOf(request));
+    const isSecure = protocol === "https" && this.#isTrusted(peerAddress(request));
     return `${isSecure ? "https" : "http"}://${host}${this.prefixOf(request)}`;
   }
 
@@ -120,6 +120,6 @@ export class ReverseProxies {
 }
 
 /** Returns the remote address of a request's connection; empty if it has closed. */
-function peerOf({ socket }: IncomingMessage): string {
+function peerAddress({ socket }: IncomingMessage): string {
   return canonicalAddress(socket.remoteAddress ?? "") ?? "";
 }

@@ -13,7 +13,7 @@ const LINGER_MS = 30_000;
 
 /** Responds to a request with an error. */
 export function sendProblem(error: FastifyError | GatewayError, request: FastifyRequest, reply: FastifyReply, log: () => Logger): void {
-  const shown = toGatewayError(translate(error, request), log);
+  const shown = toGatewayError(translateFastifyError(error, request), log);
   if (shown.data.size !== undefined) reply.header("content-range", `bytes */${shown.data.size}`);
   sendProblemDetails(toProblem(shown, request.id), request, reply);
 }
@@ -22,14 +22,14 @@ export function sendProblem(error: FastifyError | GatewayError, request: Fastify
 export function sendProblemDetails(problem: ProblemDetails, request: FastifyRequest, reply: FastifyReply): void {
   const json = serializeProblemDetails(problem);
   reply.code(problem.status).headers({ ...problemHeaders(problem), "content-length": Buffer.byteLength(json) });
-  reply.send(request.raw.complete ? json : Readable.from(beforeTheRest(json, request.raw), { objectMode: false }));
+  reply.send(request.raw.complete ? json : Readable.from(answerWhileReceiving(json, request.raw), { objectMode: false }));
 }
 
 /**
  * Sends a response to a client that is still sending its request. The connection closes only when the client has finished:
  * otherwise TCP resets it, and the client sees a connection error instead of the response.
  */
-async function* beforeTheRest(answer: string, request: IncomingMessage): AsyncGenerator<Buffer> {
+async function* answerWhileReceiving(answer: string, request: IncomingMessage): AsyncGenerator<Buffer> {
   yield Buffer.from(answer);
   if (request.complete || request.destroyed) return;
   const { promise, resolve } = Promise.withResolvers<void>();
@@ -40,12 +40,12 @@ async function* beforeTheRest(answer: string, request: IncomingMessage): AsyncGe
 }
 
 /** Returns the error for an unknown path. */
-export function nothingHere(): GatewayError {
+export function unknownPathError(): GatewayError {
   return new GatewayError("NOT_FOUND", "There is no resource at this path.");
 }
 
 /** Translates Fastify's errors to those of the spec. */
-export function translate(error: FastifyError | GatewayError, { routeOptions }: FastifyRequest): Error {
+export function translateFastifyError(error: FastifyError | GatewayError, { routeOptions }: FastifyRequest): Error {
   if (error instanceof GatewayError) return error;
   switch (error.code) {
     case "FST_ERR_CTP_BODY_TOO_LARGE":
@@ -60,7 +60,7 @@ export function translate(error: FastifyError | GatewayError, { routeOptions }: 
     case "FST_ERR_BAD_URL":
     case "FST_ERR_MAX_PARAM_LENGTH":
     case "FST_ERR_ASYNC_CONSTRAINT":
-      return nothingHere();
+      return unknownPathError();
     default:
       return error;
   }

@@ -10,14 +10,14 @@ import { endWithProblem } from "./end-with-problem.ts";
 import { maxHeaderSize } from "./node-http.ts";
 import { problemHeaders, toProblem } from "./problem.ts";
 import { requestIdOf } from "./request-id.ts";
-import { nothingHere } from "./send-problem.ts";
+import { unknownPathError } from "./send-problem.ts";
 
 /** Responds to a request that could not be parsed, unless a response is already being sent. */
 export function rejectUnreadable(error: { code?: string; rawPacket?: unknown }, socket: Socket, cors: CorsPolicy): void {
   // A response was sent already.
   if (socket.writableEnded) return;
   if (error.code === "ECONNRESET" || !socket.writable || isBeingAnswered(socket)) socket.destroy();
-  else endWithProblem(socket, problemOf(error.code), cors.headersFor(originOfUnread(socket, error.rawPacket)));
+  else endWithProblem(socket, unreadableProblem(error.code), cors.headersFor(originOfUnread(socket, error.rawPacket)));
 }
 
 /** Rejects a request before it is routed. */
@@ -35,7 +35,7 @@ export function rejectSocket(request: IncomingMessage, socket: Duplex, error: Ga
 
 /** Rejects `CONNECT` requests: the gateway is not a proxy. */
 export function rejectTunnel(request: IncomingMessage, socket: Duplex): void {
-  rejectSocket(request, socket, nothingHere());
+  rejectSocket(request, socket, unknownPathError());
 }
 
 /** Rejects an unsupported `Expect` header (RFC 9110 section 10.1.1). */
@@ -54,7 +54,7 @@ function isBeingAnswered(socket: Socket & { _httpMessage?: ServerResponse | null
   return socket._httpMessage?.headersSent ?? false;
 }
 
-function problemOf(code: string | undefined): ProblemDetails {
+function unreadableProblem(code: string | undefined): ProblemDetails {
   switch (code) {
     case "HPE_HEADER_OVERFLOW":
       return problem(new GatewayError("MESSAGE_TOO_LARGE", `Headers exceed the maximum size of ${maxHeaderSize} bytes.`), 431);

@@ -60,7 +60,7 @@ function toMessage(frame: Buffer, value: unknown): DecodedMessage | Undecodable 
 
 /** Parses JSON. Returns the error instead of throwing it. */
 export function parseJson(bytes: Buffer, maxValues: number = LIMITS.jsonValues): unknown {
-  const text = textOf(bytes);
+  const text = decodeUtf8(bytes);
   if (text instanceof GatewayError) return text;
   const exceeded = exceededBound(text, maxValues, LIMITS.jsonDepth);
   const value = exceeded === null ? parsedJson(text) : undefined;
@@ -76,7 +76,7 @@ export async function parseJsonInSlices(bytes: Buffer, maxValues: number = LIMIT
   return "problem" in result ? invalidJson(result.problem, maxValues) : checkUnicode(text, result.value);
 }
 
-function textOf(bytes: Buffer): string | GatewayError {
+function decodeUtf8(bytes: Buffer): string | GatewayError {
   // A byte order mark stays in place: JSON.parse rejects it, as RFC 8259 section 8.1 forbids it.
   return isUtf8(bytes) ? bytes.toString(isAscii(bytes) ? "latin1" : "utf8") : invalidUtf8();
 }

@@ -32,7 +32,7 @@ export function forwardUpgrade(request: IncomingMessage, socket: Duplex, grant: 
     const outgoing = begin(request, server, { ...requestHeaders(request.headers, grant), ...UPGRADE }, () => resolve(false));
     outgoing.once("response", () => resolve(false));
     outgoing.once("upgrade", ({ headers }, _server, head) => {
-      socket.write(headOf("101 Switching Protocols", { ...responseHeaders(headers, grant), ...UPGRADE }), "latin1");
+      socket.write(responseHead("101 Switching Protocols", { ...responseHeaders(headers, grant), ...UPGRADE }), "latin1");
       socket.write(head);
       joinStreams(socket, server);
       resolve(true);
@@ -42,7 +42,7 @@ export function forwardUpgrade(request: IncomingMessage, socket: Duplex, grant: 
 }
 
 /** Returns the status line and the headers of a response, for a connection that the HTTP server has handed over. */
-export function headOf(status: string, headers: OutgoingHttpHeaders): string {
+export function responseHead(status: string, headers: OutgoingHttpHeaders): string {
   const lines = Object.entries(headers).flatMap(([name, values]) => [values].flat().map((value) => `${name}: ${value}\r\n`));
   return `HTTP/1.1 ${status}\r\n${lines.join("")}\r\n`;
 }

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { memberWithout } from "../../core/request/testing/access-checks.ts";
 import type { PreviewGrant } from "../../sessions/previews/preview-grants.ts";
-import { cookieHeader, isForeign, requestHeaders, responseHeaders, secretsOf } from "./preview-headers.ts";
+import { cookieHeader, cookieSecrets, isForeign, requestHeaders, responseHeaders } from "./preview-headers.ts";
 import { noticePage } from "./preview-pages.ts";
 
 const OWN = "https://a.previews.example";
@@ -15,8 +15,8 @@ const headersNamed = (names: readonly string[]) => Object.fromEntries(names.map(
 test("the cookie lasts as long as the access, and is told from the cookies of the page", () => {
   const attributes = `Path=/; Max-Age=${LIMITS.previewAccess / 1000}; HttpOnly; Secure; SameSite=None; Partitioned`;
   expect(cookieHeader("a")).toBe(`__Host-preview=a; ${attributes}`);
-  expect(secretsOf({ cookie: "__Host-preview=a ; __Host-preview2=b; x=__Host-preview=c; __Host-preview=d" })).toEqual(["a", "d"]);
-  expect(secretsOf({})).toEqual([]);
+  expect(cookieSecrets({ cookie: "__Host-preview=a ; __Host-preview2=b; x=__Host-preview=c; __Host-preview=d" })).toEqual(["a", "d"]);
+  expect(cookieSecrets({})).toEqual([]);
 });
 
 test.each<[IncomingHttpHeaders, boolean]>([

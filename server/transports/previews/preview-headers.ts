@@ -18,7 +18,7 @@ export function cookieHeader(secret: string): string {
 }
 
 /** Returns the secrets in a request. A browser can have one for frames and one for tabs. */
-export function secretsOf({ cookie = "" }: IncomingHttpHeaders): string[] {
+export function cookieSecrets({ cookie = "" }: IncomingHttpHeaders): string[] {
   return cookie.split(";").flatMap((pair) => (isOwnCookie(pair) ? [pair.slice(pair.indexOf("=") + 1).trim()] : []));
 }
 

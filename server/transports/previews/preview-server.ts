@@ -7,8 +7,8 @@ import type { PreviewHosts } from "../../sessions/previews/preview-hosts.ts";
 import type { PreviewTarget, PreviewTargets } from "../../sessions/previews/preview-targets.ts";
 import { LINK_PATH } from "../../sessions/previews/previews-operations.ts";
 import { toProblem } from "../http/problem.ts";
-import { forwardRequest, forwardUpgrade, headOf } from "./forward.ts";
-import { cookieHeader, isForeign, secretsOf } from "./preview-headers.ts";
+import { forwardRequest, forwardUpgrade, responseHead } from "./forward.ts";
+import { cookieHeader, cookieSecrets, isForeign } from "./preview-headers.ts";
 import { foreignPage, noticePage, notOpenPage, type PreviewPage, waitingPage } from "./preview-pages.ts";
 import { sendFile } from "./send-file.ts";
 
@@ -66,7 +66,7 @@ export class PreviewServer {
       request,
       client: socket,
       sendPage: ({ status, headers, body }) =>
-        socket.end(headOf(`${status} ${STATUS_CODES[status]}`, { ...headers, connection: "close" }) + body, () => socket.destroy()),
+        socket.end(responseHead(`${status} ${STATUS_CODES[status]}`, { ...headers, connection: "close" }) + body, () => socket.destroy()),
       forward: (grant, server) => forwardUpgrade(request, socket, grant, server),
     });
     return true;
@@ -96,7 +96,7 @@ export class PreviewServer {
   /** Returns the page to send; null if the request is answered. @throws GatewayError */
   async #serve(hostName: string, { request, client, sendFile, forward }: Exchange): Promise<PreviewPage | null> {
     const { grants, targets } = this.#options;
-    const [grant] = secretsOf(request.headers).flatMap((secret) => grants.byCookie(secret, hostName) ?? []);
+    const [grant] = cookieSecrets(request.headers).flatMap((secret) => grants.byCookie(secret, hostName) ?? []);
     if (grant === undefined) return notOpenPage();
     if (isForeign(request.headers, grant)) return foreignPage();
     if (!request.url?.startsWith("/")) throw new GatewayError("INVALID_MESSAGE", "The address is not valid.");

@@ -34,7 +34,7 @@ const TYPES = new Map(Object.entries(EXTENSIONS).flatMap(([type, names]) => name
 /** Answers a request with a file of the workspace. @throws GatewayError before anything is sent */
 export async function sendFile(request: IncomingMessage, response: ServerResponse, grant: PreviewGrant, target: PreviewTarget) {
   if (request.method !== "GET" && request.method !== "HEAD") return void response.writeHead(405, { allow: "GET, HEAD" }).end();
-  const path = pathOf(request.url ?? "/");
+  const path = requestedPath(request.url ?? "/");
   const { size, bytes } = await target.openFile(path);
   const headers = {
     "content-type": TYPES.get(extname(path).slice(1).toLowerCase()) ?? "application/octet-stream",
@@ -47,7 +47,7 @@ export async function sendFile(request: IncomingMessage, response: ServerRespons
   await pipeline(request.method === "HEAD" ? [] : bytes, response).catch(() => undefined);
 }
 
-function pathOf(url: string): string {
+function requestedPath(url: string): string {
   const [path = ""] = url.split("?");
   try {
     return decodeURIComponent(path.endsWith("/") ? `${path}index.html` : path).slice(1);

@@ -3,9 +3,9 @@ import { includesEtag } from "../../core/request/etag.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { HttpReply } from "./http-reply.ts";
 
-const READS: ReadonlySet<string> = new Set(["GET", "HEAD"]);
+const READ_METHODS: ReadonlySet<string> = new Set(["GET", "HEAD"]);
 /** Statuses of complete and partial contents. */
-const FOUND: ReadonlySet<number> = new Set([200, 206]);
+const CONTENT_STATUSES: ReadonlySet<number> = new Set([200, 206]);
 
 /**
  * Evaluates the preconditions of a read in the order of RFC 9110 section 13.2.2: `If-Match`, then `If-None-Match`. Returns 304 if the
@@ -15,7 +15,7 @@ const FOUND: ReadonlySet<number> = new Set([200, 206]);
  */
 export function conditionalRead(method: string, headers: IncomingHttpHeaders, reply: HttpReply): HttpReply {
   const { etag, "content-type": _type, "content-length": _length, "content-range": _range, ...kept } = reply.headers;
-  if (!READS.has(method) || !FOUND.has(reply.status) || etag === undefined) return reply;
+  if (!READ_METHODS.has(method) || !CONTENT_STATUSES.has(reply.status) || etag === undefined) return reply;
   if (!includesEtag(headers["if-match"] ?? "*", etag)) {
     throw new GatewayError("VERSION_CONFLICT", "The resource changed in the meantime. Read it without If-Match.");
   }

@@ -26,7 +26,7 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
   woff2: "font/woff2",
 };
 /** Start of the addresses within the page. */
-const ADDRESS = /(?<=\s[\w-]+=")\/(?!\/)/g;
+const PAGE_ADDRESS = /(?<=\s[\w-]+=")\/(?!\/)/g;
 /** Length of the version in addresses, in hexadecimal digits. */
 const VERSION_LENGTH = 16;
 
@@ -70,7 +70,7 @@ export class ConsoleFiles {
 
   /** Returns a page. @param root prefix of links to the gateway's own paths; ends with a slash */
   page(name: PageName, root: string): string {
-    return this.#pages[name].replaceAll(ADDRESS, root).replaceAll(`="${root}assets/`, `="${root}assets/${this.#version}/`);
+    return this.#pages[name].replaceAll(PAGE_ADDRESS, root).replaceAll(`="${root}assets/`, `="${root}assets/${this.#version}/`);
   }
 
   /** Returns an asset by its address below `/assets/`; undefined if there is none, or only one of another version. */
@@ -81,7 +81,7 @@ export class ConsoleFiles {
 }
 
 /** Returns the content of an asset in the best encoding that a client accepts. */
-export async function encoded(asset: ConsoleAsset, accepted: string): Promise<{ encoding: Encoding | null; content: Buffer }> {
+export async function encodeAsset(asset: ConsoleAsset, accepted: string): Promise<{ encoding: Encoding | null; content: Buffer }> {
   const encoding = (["br", "gzip"] as const).find((name) =>
     new RegExp(`\\b${name}\\b(?!\\s*;\\s*q=0(?:\\.0*)?\\s*(?:,|$))`).test(accepted),
   );

@@ -3,9 +3,9 @@ import { CONSOLE_PATHS } from "../../../generated/gateway/console-paths.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { SignIn } from "../../identity/people/auth/sign-in.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
-import { nothingHere } from "../http/send-problem.ts";
+import { unknownPathError } from "../http/send-problem.ts";
 import { BUILT_CONSOLE, warnIfOutdated } from "./built-files.ts";
-import { ConsoleFiles, encoded, type PageName } from "./console-files.ts";
+import { ConsoleFiles, encodeAsset, type PageName } from "./console-files.ts";
 import { sendWelcome } from "./welcome.ts";
 
 export interface ConsoleOptions {
@@ -66,8 +66,8 @@ export function addConsole(app: FastifyInstance, { log, proxies, signIn, identit
   app.get("/assets/*", async (request, reply) => {
     const asset = (await files()).asset((request.params as { "*": string })["*"]);
     // A page of another version reloads itself when this fails.
-    if (asset === undefined) throw nothingHere();
-    const { encoding, content } = await encoded(asset, String(request.headers["accept-encoding"] ?? ""));
+    if (asset === undefined) throw unknownPathError();
+    const { encoding, content } = await encodeAsset(asset, String(request.headers["accept-encoding"] ?? ""));
     if (encoding !== null) reply.header("content-encoding", encoding);
     return reply
       .headers({

@@ -14,7 +14,7 @@ const MARKDOWN = "text/markdown; charset=utf-8";
 const JSON_TYPE = "application/json; charset=utf-8";
 
 /** Maps paths below `/docs` to files that are sent as they are. */
-const PLACES = [
+const STATIC_FILES = [
   { path: /^$/, file: "server/dist/docs/reference/index.html", contentType: HTML },
   { path: /^reference\/style\.css$/, file: "server/dist/docs/reference/style.css", contentType: "text/css; charset=utf-8" },
   { path: /^reference\/search\.js$/, file: "server/dist/docs/reference/search.js", contentType: "text/javascript; charset=utf-8" },
@@ -31,13 +31,13 @@ const PLACES = [
 ] as const;
 
 /** The HTML of the manual's pages by path. Anybody can request them, so each is rendered only once. */
-const rendered = new Map<string, string>();
+const renderedPages = new Map<string, string>();
 
 /** Reads the page or document at a path below `/docs`; null if there is none. */
 export async function readDocsFile(path: string): Promise<DocsFile | null> {
-  const place = PLACES.find((candidate) => candidate.path.test(path));
+  const place = STATIC_FILES.find((candidate) => candidate.path.test(path));
   if (place === undefined) return path === "llms.txt" ? readIndex() : readManualPage(path);
-  const content = await read(path.replace(place.path, place.file));
+  const content = await readProjectFile(path.replace(place.path, place.file));
   return content === null ? null : { contentType: place.contentType, content };
 }
 
@@ -48,12 +48,12 @@ async function readIndex(): Promise<DocsFile> {
 
 async function readManualPage(path: string): Promise<DocsFile | null> {
   const file = fileOfPage(path.replace(/\.md$/, ""));
-  const markdown = file === null ? undefined : (await read(file))?.toString();
+  const markdown = file === null ? undefined : (await readProjectFile(file))?.toString();
   if (file === null || markdown === undefined) return null;
   if (path.endsWith(".md")) return { contentType: MARKDOWN, content: withServedLinks(markdown, file) };
   const [{ manualHtml }, contents] = await Promise.all([import("./manual-pages.ts"), readContents()]);
-  const content = rendered.get(path) ?? manualHtml(path, file, markdown, contents);
-  rendered.set(path, content);
+  const content = renderedPages.get(path) ?? manualHtml(path, file, markdown, contents);
+  renderedPages.set(path, content);
   return { contentType: HTML, content };
 }
 
@@ -61,7 +61,7 @@ function readContents(): Promise<string> {
   return readFile(new URL(CONTENTS_FILE, ROOT), "utf8");
 }
 
-function read(file: string): Promise<Buffer | null> {
+function readProjectFile(file: string): Promise<Buffer | null> {
   return readFile(new URL(file, ROOT)).catch((error: NodeJS.ErrnoException) => {
     if (error.code === "ENOENT" || error.code === "ENAMETOOLONG") return null;
     throw error;

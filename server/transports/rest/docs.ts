@@ -4,7 +4,7 @@ import type { Logger } from "../../core/observability/logger.ts";
 import type { GatewayError } from "../../core/request/gateway-error.ts";
 import { requestIdOf } from "../http/request-id.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
-import { nothingHere } from "../http/send-problem.ts";
+import { unknownPathError } from "../http/send-problem.ts";
 import { BUILT_DOCS, warnIfOutdated } from "./built-files.ts";
 import { readDocsFile } from "./docs-files.ts";
 
@@ -93,7 +93,7 @@ interface RestReply {
 /** @throws GatewayError NOT_FOUND */
 async function sendFile(address: string, { raw }: FastifyRequest, reply: FastifyReply, proxies: ReverseProxies): Promise<FastifyReply> {
   const file = await readDocsFile(address);
-  if (file === null) throw nothingHere();
+  if (file === null) throw unknownPathError();
   const { contentType, content } = file;
   reply.headers({ "content-type": contentType, "content-security-policy": REFERENCE_POLICY, "x-content-type-options": "nosniff" });
   if (!/^text\/(?:html|markdown|plain)/.test(contentType)) return reply.send(content);
@@ -108,7 +108,7 @@ async function createRestPage(reject: Reject): Promise<FastifyInstance> {
   const [{ default: Fastify }, { default: reference }] = await Promise.all([import("fastify"), import("@scalar/fastify-api-reference")]);
   const page = Fastify({ logger: false, genReqId: (request) => requestIdOf(request), frameworkErrors: reject });
   page.setErrorHandler((error, request, reply) => reject(error as FastifyError, request, reply));
-  page.setNotFoundHandler((request, reply) => reject(nothingHere(), request, reply));
+  page.setNotFoundHandler((request, reply) => reject(unknownPathError(), request, reply));
   page.addHook("onSend", async (_request, reply, payload) => {
     const isPage = typeof payload === "string" && String(reply.getHeader("content-type")).startsWith("text/html");
     return isPage ? payload.replace("<body>", `<body>\n${REST_HEADER}`) : payload;

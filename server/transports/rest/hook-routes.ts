@@ -4,7 +4,7 @@ import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import type { WebhookReceiver } from "../../features/automations/triggers/webhook-receiver.ts";
 import type { Integration } from "../../features/integrations/integration.ts";
 import type { IntegrationsService } from "../../features/integrations/integrations-service.ts";
-import { nothingHere } from "../http/send-problem.ts";
+import { unknownPathError } from "../http/send-problem.ts";
 
 /** Maximum size of a body in bytes. The signature is checked only once it is complete. */
 const BODY_BYTES = 1_048_576;
@@ -39,6 +39,6 @@ export function addHookRoutes(app: FastifyInstance, { integrations, automationWe
 
 /** @throws GatewayError NOT_FOUND */
 function receiverOf(integrations: HookReceivers["integrations"], name: string): NonNullable<Integration["receive"]> {
-  if (integrations.find(name).receive === undefined) throw nothingHere();
+  if (integrations.find(name).receive === undefined) throw unknownPathError();
   return (tenantId, request) => integrations.receive(name, tenantId, request);
 }

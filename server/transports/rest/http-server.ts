@@ -24,7 +24,7 @@ import { CorsPolicy } from "../http/cors.ts";
 import type { OriginPolicy } from "../http/origin-policy.ts";
 import { requestIdOf } from "../http/request-id.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
-import { nothingHere, sendProblem } from "../http/send-problem.ts";
+import { sendProblem, unknownPathError } from "../http/send-problem.ts";
 import { rejectExpectation, rejectRequest, rejectSocket, rejectTunnel, rejectUnreadable } from "../http/unroutable.ts";
 import { parseJsonInSlices } from "../pipeline/decode.ts";
 import type { PreviewServer } from "../previews/preview-server.ts";
@@ -144,7 +144,7 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
     parseJsonInSlices(body as Buffer).then((value) => (value instanceof GatewayError ? done(value) : done(null, value)), done);
   });
   app.setErrorHandler((error, request, reply) => reject(error as FastifyError, request, reply));
-  app.setNotFoundHandler((request, reply) => reject(nothingHere(), request, reply));
+  app.setNotFoundHandler((request, reply) => reject(unknownPathError(), request, reply));
   for (const row of ROUTES.filter(({ authenticated }) => !authenticated)) addRoute(app, row, states, options);
   const routeUpgrade = addWebSocketRoutes(app, options.webSockets, options.log);
   addConsole(app, options);

@@ -5,7 +5,7 @@ import type { IdentityAddress } from "../../identity/builtin/builtin-identity.ts
 import { LOGOUT_PATH } from "../../identity/provider/directory-protocol.ts";
 import { ADDRESS_HEADER, AUTH_PATH, PROXY_KEY_HEADER } from "../../identity/provider/protocol.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
-import { nothingHere } from "../http/send-problem.ts";
+import { unknownPathError } from "../http/send-problem.ts";
 
 export interface IdentityRoutesOptions {
   readonly proxies: ReverseProxies;
@@ -68,7 +68,7 @@ async function forward(request: FastifyRequest, reply: FastifyReply, { proxies, 
   const { method, headers, body } = request;
   const target = new URL(`${url}${request.url}`);
   // A URL resolves dots and backslashes in a parameter, which would lead to an endpoint that is not forwarded.
-  if (target.pathname !== request.url.split("?", 1)[0]) throw nothingHere();
+  if (target.pathname !== request.url.split("?", 1)[0]) throw unknownPathError();
   const { promise, resolve, reject } = Promise.withResolvers<import("node:http").IncomingMessage>();
   const upstream = send(target, {
     method,

@@ -24,7 +24,7 @@ interface RoutedTool {
 type Arguments = Readonly<Record<string, unknown>>;
 
 /** The part of a path in the details of an error that says where a REST request has the value. */
-const PLACE = /^\/(path|query|headers|body)/;
+const ERROR_LOCATION = /^\/(path|query|headers|body)/;
 /** Time after which an endpoint that waits has to answer, in seconds. Clients of MCP give up after a minute. */
 const WAIT_SECONDS = 45;
 
@@ -47,19 +47,19 @@ export async function callTool(
     // The message that carries the call has been counted as a read.
     const counted = row.requestClass === "read" ? null : await limits.count(row.requestClass, call.membership);
     if (counted?.rejection) throw counted.rejection;
-    const { reply, replied } = await pipeline().handle(row, requestOf(tool, given, call), call.membership, log);
+    const { reply, replied } = await pipeline().handle(row, toolRequest(tool, given, call), call.membership, log);
     replied();
     if (reply.stream !== undefined) throw new Error(`${operation} has answered a tool call with a stream.`);
     return end(reply.status, reply.body);
   } catch (error) {
     const problem = toProblem(toGatewayError(error, log), call.actor.correlationId ?? "");
-    const details = problem.details?.map(({ path, message }) => ({ path: path.replace(PLACE, ""), message }));
+    const details = problem.details?.map(({ path, message }) => ({ path: path.replace(ERROR_LOCATION, ""), message }));
     return end(problem.status, JSON.stringify({ ...problem, details }));
   }
 }
 
 /** Distributes the arguments of a tool over path, query and body. @throws GatewayError INVALID_MESSAGE */
-function requestOf({ row, definition }: RoutedTool, given: Arguments, { http, actor }: SessionCall): HttpRequest {
+function toolRequest({ row, definition }: RoutedTool, given: Arguments, { http, actor }: SessionCall): HttpRequest {
   const headers = { accept: "application/json", prefer: `wait=${WAIT_SECONDS}` };
   const places = { path: {}, query: {}, header: headers, body: {} };
   const { properties } = definition.inputSchema;

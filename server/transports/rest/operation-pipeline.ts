@@ -71,7 +71,7 @@ export interface OperationPipelineOptions extends Pick<ModuleContext, "gate"> {
 }
 
 /** Beginning of the path in the details of an error, by location of the parameter. */
-const PLACES = { path: "/path", query: "/query", header: "/headers" } as const;
+const ERROR_LOCATIONS = { path: "/path", query: "/query", header: "/headers" } as const;
 const JSON_TYPE = "application/json; charset=utf-8";
 
 /**
@@ -138,7 +138,7 @@ export class OperationPipeline {
     const idempotent = membership === null || key === undefined ? null : idempotency.request(membership, key);
     const replay: Record<string, string> = {};
     const once = async (keyed: IdempotentRequest, run: () => Promise<OperationResult>) => {
-      const content = contentOf(row, request, input);
+      const content = idempotentContent(row, request, input);
       const { answer, replayed } = await idempotency.once(keyed, content, async () => completeReply(row, await run()));
       if (replayed) replay["idempotency-replayed"] = "true";
       return answer;
@@ -190,13 +190,13 @@ export class OperationPipeline {
       // Requests without a caller change no configuration.
       return await (row.authenticated ? currentActor.run(call.actor, handle) : handle());
     } catch (error) {
-      throw placed(row, error);
+      throw withRequestLocations(row, error);
     }
   }
 }
 
 /** Returns what must be the same in each request with an `Idempotency-Key`. */
-function contentOf(row: RouteRow, request: HttpRequest, input: Record<string, unknown>): string {
+function idempotentContent(row: RouteRow, request: HttpRequest, input: Record<string, unknown>): string {
   const files = row.takesFiles ? (input["body"] as readonly ReceivedFile[]).map(({ path: _, ...file }) => file) : undefined;
   return `${request.method} ${request.url}\n${JSON.stringify(files ?? request.body ?? requestHeaders(row, input))}`;
 }
@@ -208,11 +208,11 @@ function requestHeaders({ parameters }: RouteRow, input: Record<string, unknown>
 }
 
 /** Maps the paths in an error's details from fields of the input to locations in the request. */
-function placed({ parameters }: RouteRow, error: unknown): unknown {
+function withRequestLocations({ parameters }: RouteRow, error: unknown): unknown {
   if (!(error instanceof GatewayError) || error.data.details === undefined) return error;
   const details = error.data.details.map(({ path, message }) => {
     const parameter = parameters.find(({ name }) => path === `/${name}`);
-    return { path: parameter === undefined ? `/body${path}` : `${PLACES[parameter.in]}/${parameter.wireName}`, message };
+    return { path: parameter === undefined ? `/body${path}` : `${ERROR_LOCATIONS[parameter.in]}/${parameter.wireName}`, message };
   });
   return new GatewayError(error.code, error.message, { ...error.data, details });
 }
@@ -227,7 +227,7 @@ function decodeInput(row: RouteRow, { params, query, headers, body }: HttpReques
   };
   // Some clients send an empty Last-Event-ID until they have received an event with an id.
   if (places.header["last-event-id"] === "") delete places.header["last-event-id"];
-  for (const place of ["path", "query", "header"] as const) check(row.validators[place], places[place], PLACES[place]);
+  for (const place of ["path", "query", "header"] as const) check(row.validators[place], places[place], ERROR_LOCATIONS[place]);
   const input: Record<string, unknown> = {};
   for (const { name, wireName, in: place } of row.parameters) {
     const value = places[place][wireName];

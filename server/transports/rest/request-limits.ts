@@ -69,13 +69,13 @@ export class RequestLimits {
     const count = (this.#counts.get(key) ?? 0) + 1;
     this.#counts.set(key, count);
     const own = { count, leftMs: this.#windowEnd - now };
-    if (!this.#gateways.isCluster) return judge(requestClass, limit, own);
+    if (!this.#gateways.isCluster) return toRequestCount(requestClass, limit, own);
     const shared = this.#gateways.count({ key: `requests ${key}`, windowMs: WINDOW_MS });
-    return shared.then((counted) => judge(requestClass, limit, counted ?? own));
+    return shared.then((counted) => toRequestCount(requestClass, limit, counted ?? own));
   }
 }
 
-function judge(requestClass: string, limit: number, { count, leftMs: retryAfterMs }: WindowCount): RequestCount {
+function toRequestCount(requestClass: string, limit: number, { count, leftMs: retryAfterMs }: WindowCount): RequestCount {
   const headers = {
     "ratelimit-policy": `"${requestClass}";q=${limit};w=${WINDOW_MS / 1000}`,
     ratelimit: `"${requestClass}";r=${Math.max(limit - count, 0)};t=${Math.ceil(retryAfterMs / 1000)}`,

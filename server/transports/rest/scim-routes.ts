@@ -16,7 +16,7 @@ import type { ScimCall, ScimResources } from "../../identity/people/directory/sc
 import { Selection } from "../../identity/people/directory/scim/selection.ts";
 import { problemHeaders, toProblem } from "../http/problem.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
-import { nothingHere, translate } from "../http/send-problem.ts";
+import { translateFastifyError, unknownPathError } from "../http/send-problem.ts";
 import { parseJsonInSlices } from "../pipeline/decode.ts";
 import type { RequestLimits } from "./request-limits.ts";
 
@@ -67,7 +67,7 @@ export function addScimRoutes(app: FastifyInstance, { scim, limits, proxies, log
   addResources(add, scim, "Groups", scim.groups);
   addDiscovery(add);
   for (const path of UNSUPPORTED) add(["GET", ...WRITES], path, rejecting(501, `The gateway does not support ${path}.`));
-  add(["GET", ...WRITES], "*", () => Promise.reject(nothingHere()));
+  add(["GET", ...WRITES], "*", () => Promise.reject(unknownPathError()));
 }
 
 function addDiscovery(add: AddRoute): void {
@@ -79,7 +79,7 @@ function addDiscovery(add: AddRoute): void {
   for (const [path, describe] of Object.entries({ ResourceTypes: resourceTypes, Schemas: schemas })) {
     addReadOnly(path, async ({ baseUrl }) => listMessage(describe(baseUrl)));
     addReadOnly(`${path}/:id`, async ({ baseUrl }, request) => {
-      const description = describe(baseUrl).find(({ id }) => id === idOf(request));
+      const description = describe(baseUrl).find(({ id }) => id === resourceId(request));
       return found(description, "resource");
     });
   }
@@ -105,29 +105,29 @@ function addResources(add: AddRoute, { directories }: Scim, path: string, resour
     return listMessage(shown, page.total, startIndex);
   });
   add("POST", path, async (call, request, reply) => {
-    const attributes = storedAttributes(await bodyOf(request));
+    const attributes = storedAttributes(await parseBody(request));
     const id = await change(call, (current) => resources.create(current, attributes));
     reply.code(201).header("location", `${call.baseUrl}/${path}/${id}`);
     return read(call, id);
   });
-  add("GET", `${path}/:id`, (call, request) => read(call, idOf(request)));
+  add("GET", `${path}/:id`, (call, request) => read(call, resourceId(request)));
   add(["PUT", "PATCH"], `${path}/:id`, async (call, request) => {
-    const [body, isPatch] = [await bodyOf(request), request.method === "PATCH"];
+    const [body, isPatch] = [await parseBody(request), request.method === "PATCH"];
     const changed = (attributes: Attributes) => storedAttributes(isPatch ? applyPatch(attributes, body) : body);
-    await change(call, (current) => resources.update(current, idOf(request), changed));
+    await change(call, (current) => resources.update(current, resourceId(request), changed));
     // A group may have many members, and a directory changes them one by one.
-    return isPatch && path === "Groups" && !parameter(request, "attributes") ? undefined : read(call, idOf(request));
+    return isPatch && path === "Groups" && !parameter(request, "attributes") ? undefined : read(call, resourceId(request));
   });
   add("DELETE", `${path}/:id`, (call, request) =>
-    change(call, (current) => resources.delete(current, idOf(request))).then(() => undefined),
+    change(call, (current) => resources.delete(current, resourceId(request))).then(() => undefined),
   );
 }
 
-function idOf({ params }: FastifyRequest): string {
+function resourceId({ params }: FastifyRequest): string {
   return (params as { id: string }).id;
 }
 
-async function bodyOf({ body }: FastifyRequest): Promise<unknown> {
+async function parseBody({ body }: FastifyRequest): Promise<unknown> {
   const value = await parseJsonInSlices(Buffer.isBuffer(body) ? body : Buffer.alloc(0), LIMITS.bulkJsonValues);
   if (value instanceof GatewayError) throw new ScimError("invalidSyntax", value.message);
   checkAttributeCount(value);
@@ -153,7 +153,7 @@ function sendError(error: FastifyError | ScimError, request: FastifyRequest, rep
       .type(MEDIA_TYPE)
       .send(JSON.stringify(errorMessage(error.status, error.message, error.scimType)));
   }
-  const shown = toGatewayError(translate(error, request), () => log.child({ requestId: request.id, operation: "scim" }));
+  const shown = toGatewayError(translateFastifyError(error, request), () => log.child({ requestId: request.id, operation: "scim" }));
   const problem = toProblem(shown, request.id);
   reply.code(problem.status).headers(problemHeaders(problem)).type(MEDIA_TYPE);
   return reply.send(JSON.stringify(errorMessage(problem.status, problem.detail)));

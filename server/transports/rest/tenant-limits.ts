@@ -3,8 +3,8 @@ import { RATE_LIMITS, readSetting } from "../../features/settings/values/known-s
 import type { Limits } from "./request-limits.ts";
 
 /** Time after which the settings of a tenant are read again, in ms. */
-const REFRESH_MS = 10_000;
-const NONE: Limits = { read: null, write: null, expensive: null };
+const TENANT_REFRESH_MS = 10_000;
+const NO_LIMITS: Limits = { read: null, write: null, expensive: null };
 
 /** Limits that tenants set for their own callers. They are read in the background, so that no request waits for the configuration store. */
 export class TenantLimits {
@@ -22,9 +22,9 @@ export class TenantLimits {
   /** Returns the limits that were read last; none before the first time. */
   of(tenantId: string): Limits {
     const now = this.#now();
-    const known = this.#known.get(tenantId) ?? { limits: NONE, until: now };
+    const known = this.#known.get(tenantId) ?? { limits: NO_LIMITS, until: now };
     if (now >= known.until) {
-      known.until = now + REFRESH_MS;
+      known.until = now + TENANT_REFRESH_MS;
       this.#known.set(tenantId, known);
       this.#read(tenantId).then(
         (limits) => {
@@ -38,7 +38,7 @@ export class TenantLimits {
   }
 
   async #read(tenantId: string): Promise<Limits> {
-    if (!(await this.#store.mayHaveEntries())) return NONE;
+    if (!(await this.#store.mayHaveEntries())) return NO_LIMITS;
     const tenant = await this.#store.tenant(tenantId);
     const [read, write, expensive] = await Promise.all([
       readSetting(tenant, tenantId, RATE_LIMITS.read),

@@ -28,7 +28,7 @@ code { font: 0.875rem/1.5 ui-monospace, monospace; }
 /** Content security policy: the page loads nothing, and its style sheet is allowed by its hash. */
 export const WELCOME_POLICY = policyOf(STYLE, ["img-src 'self'", "form-action 'none'"]);
 
-const PLACES = [
+const WELCOME_LINKS = [
   { path: "docs/manual", name: "Manual", about: "Guides for users, developers and operators" },
   { path: "docs", name: "Reference", about: "Every message, event and endpoint, with examples" },
   { path: "docs/rest", name: "Try REST", about: "Send requests from this browser" },
@@ -38,13 +38,13 @@ const PLACES = [
 
 /** Returns the name of the gateway, and the addresses of its documents by name. Pure. */
 export function welcomeDocument({ root, url }: WelcomePageOptions): Record<string, unknown> {
-  const links = PLACES.map(({ path, name }) => [name, url === null ? `${root}${path}` : `${url}/${path}`]);
+  const links = WELCOME_LINKS.map(({ path, name }) => [name, url === null ? `${root}${path}` : `${url}/${path}`]);
   return { name: "Diminuendo", links: Object.fromEntries(links) };
 }
 
 /** Returns the HTML of the welcome page. Pure. */
 export function welcomePage({ root, url }: WelcomePageOptions): string {
-  const places = PLACES.map(
+  const places = WELCOME_LINKS.map(
     ({ path, name, about }) => `<li><a href="${escapedHtml(root)}${path}"><strong>${name}</strong>${about}</a></li>`,
   );
   const main = `<svg viewBox="0 0 32 16" fill="none" stroke="currentColor" stroke-width="1.75" stroke-linecap="round" aria-hidden="true"><path d="M2 2L30 8L2 14"/></svg>

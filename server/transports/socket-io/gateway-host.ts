@@ -79,7 +79,7 @@ async function admit(socket: Socket, options: GatewayHostOptions): Promise<Admis
   const { auth } = socket.handshake;
   lifecycle.check();
   const address = addressOf(request);
-  const token = textOf(auth["token"]);
+  const token = optionalString(auth["token"]);
   const caller = await guard.authenticate(request, token?.replace(/^Bearer /i, "") ?? null, address);
   if (caller === null) throw new GatewayError("UNAUTHENTICATED", "Pass an access token or an API key as auth.token.");
   const { membership } = caller;
@@ -87,7 +87,7 @@ async function admit(socket: Socket, options: GatewayHostOptions): Promise<Admis
   if (!membership.may("room:write")) requirePermission(membership, "room:read");
   const here = () => options.rooms.of(membership.tenantId);
   const { rooms } = await (peers === null ? here() : peers.atOwner(socket, address, here));
-  const claimed = devMode && membership.key === null ? (textOf(auth["userId"]) ?? token) : undefined;
+  const claimed = devMode && membership.key === null ? (optionalString(auth["userId"]) ?? token) : undefined;
   return new AdmittedCaller(rooms, claimed === undefined ? membership.userId : guestId(claimed), caller, address, options);
 }
 
@@ -187,6 +187,6 @@ function guestId(claimed: string): string {
   return `${GUEST}${createHash("sha256").update(claimed).digest("hex").slice(0, 12)}`;
 }
 
-function textOf(value: unknown): string | undefined {
+function optionalString(value: unknown): string | undefined {
   return typeof value === "string" && value !== "" ? value : undefined;
 }

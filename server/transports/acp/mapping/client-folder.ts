@@ -5,7 +5,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 const WINDOWS_ROOT = /^(?:[A-Za-z]:[\\/]|\\\\)/;
 
 /** Returns the path rules of the client's operating system, derived from its folder. */
-function rulesOf(cwd: string): PlatformPath {
+function pathRules(cwd: string): PlatformPath {
   return WINDOWS_ROOT.test(cwd) ? win32 : posix;
 }
 
@@ -22,13 +22,13 @@ export function isAbsoluteFolder(cwd: string): boolean {
  * @param path relative to the workspace; an absolute path is outside and stays unchanged
  */
 export function pathBelow(cwd: string, path: string): string {
-  const { isAbsolute, join } = rulesOf(cwd);
+  const { isAbsolute, join } = pathRules(cwd);
   return isAbsolute(path) ? path : join(cwd, path);
 }
 
 /** Converts a path in the workspace to a URI in the client's folder, see `pathBelow`. */
 export function fileUriBelow(cwd: string, path: string): string {
-  return pathToFileURL(pathBelow(cwd, path), { windows: rulesOf(cwd) === win32 }).href;
+  return pathToFileURL(pathBelow(cwd, path), { windows: pathRules(cwd) === win32 }).href;
 }
 
 /**
@@ -39,7 +39,7 @@ export function fileUriBelow(cwd: string, path: string): string {
  *   system: on Windows, `\\` separates folders, and `:` denotes drives and streams
  */
 export function hostedPath(cwd: string, path: string): string | null {
-  const { isAbsolute, join, relative, sep } = rulesOf(cwd);
+  const { isAbsolute, join, relative, sep } = pathRules(cwd);
   if (isAbsolute(path) || path.startsWith("/") || path.includes("\0")) return null;
   if (sep === "\\" && /[\\:]/.test(path)) return null;
   const found = join(cwd, path);
@@ -57,7 +57,7 @@ export function hostedPath(cwd: string, path: string): string | null {
 export function workspacePathOf(cwd: string, uri: string): string | null {
   if (!/^file:/i.test(uri) || !URL.canParse(uri)) return null;
   const url = new URL(uri);
-  const rules = rulesOf(cwd);
+  const rules = pathRules(cwd);
   const path = filePathOf(url, rules);
   const found = path === null ? null : rules.relative(cwd, path);
   if (found === null || rules.isAbsolute(found) || found === ".." || found.startsWith(`..${rules.sep}`)) return null;

@@ -32,11 +32,11 @@ export function formOfFields(fields: Schema): ElicitationSchema | null {
   if (fields["type"] !== undefined && fields["type"] !== "object") return null;
   const properties: Record<string, ElicitationPropertySchema> = Object.create(null);
   for (const [name, property] of Object.entries(isRecord(fields["properties"]) ? fields["properties"] : {})) {
-    const shown = isRecord(property) ? propertyOf(property) : null;
+    const shown = isRecord(property) ? formProperty(property) : null;
     if (shown === null) return null;
     properties[name] = shown;
   }
-  const required = textsOf(fields["required"])?.filter((name) => name in properties) ?? [];
+  const required = stringList(fields["required"])?.filter((name) => name in properties) ?? [];
   return { type: "object", ...described(fields), properties, ...(required.length === 0 ? {} : { required }) };
 }
 
@@ -55,7 +55,7 @@ export function formOfText(): ElicitationSchema {
   return { type: "object", properties: { [TEXT_FIELD]: { type: "string", minLength: 1 } }, required: [TEXT_FIELD] };
 }
 
-function propertyOf(schema: Schema): ElicitationPropertySchema | null {
+function formProperty(schema: Schema): ElicitationPropertySchema | null {
   const isChoice = schema["enum"] !== undefined || schema["oneOf"] !== undefined;
   switch (schema["type"] ?? (isChoice ? "string" : undefined)) {
     case "string":
@@ -77,7 +77,7 @@ function textProperty(schema: Schema): ElicitationPropertySchema | null {
   const property: StringPropertySchema & { type: "string" } = { type: "string", ...described(schema) };
   const { enum: values, oneOf, pattern, format } = schema;
   if (values !== undefined) {
-    const texts = textsOf(values);
+    const texts = stringList(values);
     if (texts === null) return null;
     property.enum = texts;
   }
@@ -95,9 +95,9 @@ function textProperty(schema: Schema): ElicitationPropertySchema | null {
 }
 
 function listProperty(schema: Schema): ElicitationPropertySchema | null {
-  const items = isRecord(schema["items"]) ? itemsOf(schema["items"]) : null;
+  const items = isRecord(schema["items"]) ? multiSelectItems(schema["items"]) : null;
   if (items === null) return null;
-  const chosen = textsOf(schema["default"]);
+  const chosen = stringList(schema["default"]);
   return {
     type: "array",
     ...described(schema),
@@ -108,10 +108,10 @@ function listProperty(schema: Schema): ElicitationPropertySchema | null {
   };
 }
 
-function itemsOf(schema: Schema): MultiSelectItems | null {
+function multiSelectItems(schema: Schema): MultiSelectItems | null {
   const options = titledOptions(schema["anyOf"] ?? schema["oneOf"]);
   if (options !== null) return { anyOf: options };
-  const values = textsOf(schema["enum"]);
+  const values = stringList(schema["enum"]);
   return values === null ? null : { type: "string", enum: values };
 }
 
@@ -147,6 +147,6 @@ function isLength(value: unknown): value is number {
 }
 
 /** Returns a list of strings, or null if the value is anything else. */
-function textsOf(list: unknown): string[] | null {
+function stringList(list: unknown): string[] | null {
   return Array.isArray(list) && list.every((item) => typeof item === "string") ? list : null;
 }

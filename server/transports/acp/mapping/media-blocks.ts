@@ -3,7 +3,7 @@ import type { Media } from "../../../../generated/gateway/types.ts";
 import { fileUriBelow } from "./client-folder.ts";
 
 /** URI of embedded files without one. */
-const NO_PLACE = "attachment:///file";
+const DEFAULT_FILE_URI = "attachment:///file";
 
 /**
  * Converts a text of the log to a content block. If the text describes media, the block contains the media.
@@ -13,14 +13,14 @@ const NO_PLACE = "attachment:///file";
 export function contentBlock(text: string, media: Media | undefined, cwd: string): ContentBlock {
   if (media === undefined) return { type: "text", text };
   const place = media.path === undefined ? media.url : fileUriBelow(cwd, media.path);
-  return media.data === undefined ? (linkTo(media, place) ?? { type: "text", text }) : embedded({ ...media, data: media.data }, place);
+  return media.data === undefined ? (linkTo(media, place) ?? { type: "text", text }) : embeddedBlock({ ...media, data: media.data }, place);
 }
 
-function embedded({ mimeType, data }: Media & { data: string }, uri: string | undefined): ContentBlock {
+function embeddedBlock({ mimeType, data }: Media & { data: string }, uri: string | undefined): ContentBlock {
   if (/^image\//i.test(mimeType)) return { type: "image", mimeType, data, ...(uri === undefined ? {} : { uri }) };
   if (/^audio\//i.test(mimeType)) return { type: "audio", mimeType, data };
-  const text = textOf(data);
-  const head = { uri: uri ?? NO_PLACE, mimeType };
+  const text = decodeText(data);
+  const head = { uri: uri ?? DEFAULT_FILE_URI, mimeType };
   return { type: "resource", resource: text === null ? { ...head, blob: data } : { ...head, text } };
 }
 
@@ -36,7 +36,7 @@ function lastPart(uri: string): string {
 }
 
 /** Decodes text. Returns null if the data is binary. */
-function textOf(base64: string): string | null {
+function decodeText(base64: string): string | null {
   const bytes = Buffer.from(base64, "base64");
   if (bytes.includes(0)) return null;
   try {

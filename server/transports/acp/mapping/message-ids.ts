@@ -1,7 +1,7 @@
 import type { DurableEvent } from "../../../../generated/gateway/types.ts";
 
 /** Events that are not shown in the conversation. They do not end a message. */
-const UNSEEN: ReadonlySet<DurableEvent["type"]> = new Set<DurableEvent["type"]>([
+const UNSEEN_EVENTS: ReadonlySet<DurableEvent["type"]> = new Set<DurableEvent["type"]>([
   "tool_call_delta",
   "terminal.stream",
   "terminal.complete",
@@ -13,7 +13,7 @@ const UNSEEN: ReadonlySet<DurableEvent["type"]> = new Set<DurableEvent["type"]>(
 ]);
 
 /** Events whose texts form one message if they follow each other. */
-const CONTINUED: ReadonlySet<DurableEvent["type"]> = new Set<DurableEvent["type"]>([
+const CONTINUED_EVENTS: ReadonlySet<DurableEvent["type"]> = new Set<DurableEvent["type"]>([
   "text_delta",
   "thinking.progress",
   "subagent.text",
@@ -32,11 +32,11 @@ export class MessageIds {
 
   /** Returns the ID of the message that an event belongs to or would start. */
   take(event: DurableEvent): string {
-    if (!("turnId" in event) || UNSEEN.has(event.type)) return this.#id;
-    const messageId = sourceOf(event);
+    if (!("turnId" in event) || UNSEEN_EVENTS.has(event.type)) return this.#id;
+    const messageId = agentMessageId(event);
     const isSame = messageId === this.#messageId;
     this.#messageId = messageId;
-    const continues = isSame && event.type === this.#type && CONTINUED.has(event.type);
+    const continues = isSame && event.type === this.#type && CONTINUED_EVENTS.has(event.type);
     if (!continues) {
       this.#type = event.type;
       this.#id = `${event.turnId}:${event.seq}`;
@@ -46,7 +46,7 @@ export class MessageIds {
 }
 
 /** Returns the agent's ID of the message that an event belongs to. The texts of each sub-agent form their own messages. */
-function sourceOf(event: DurableEvent): string | undefined {
+function agentMessageId(event: DurableEvent): string | undefined {
   if (event.type === "subagent.text") return `${event.kind} ${event.parentToolCallId}`;
   return event.type === "text_delta" ? event.messageId : undefined;
 }

@@ -19,7 +19,7 @@ export type NoticeEvent =
   | SandboxLimitExceeded;
 
 /** Returns the text that explains an event to the user of an editor; null if there is nothing to explain. */
-export function noticeOf(event: NoticeEvent): string | null {
+export function noticeText(event: NoticeEvent): string | null {
   switch (event.type) {
     case "agent.starting":
       return event.output === undefined

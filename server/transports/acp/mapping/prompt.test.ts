@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { RunTurn } from "../../../../generated/gateway/validators.js";
 import { codePoints } from "../../../../generated/runtime/validation.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { promptOf } from "./prompt.ts";
+import { toTurnPrompt } from "./prompt.ts";
 
 const CWD = "/home/ada/project";
 
@@ -17,13 +17,13 @@ const file = (uri: string, value: string, mimeType?: string): ContentBlock => ({
 const blob = (uri: string, value: string): ContentBlock => ({ type: "resource", resource: { uri, blob: value } });
 const image = (fields = {}): ContentBlock => ({ type: "image", data: "AAAA", mimeType: "image/png", ...fields });
 
-const said = (...blocks: ContentBlock[]) => promptOf(blocks, CWD).text;
-const attached = (...blocks: ContentBlock[]) => promptOf(blocks, CWD).attachments;
+const said = (...blocks: ContentBlock[]) => toTurnPrompt(blocks, CWD).text;
+const attached = (...blocks: ContentBlock[]) => toTurnPrompt(blocks, CWD).attachments;
 
 /** Returns the error of an invalid prompt. */
 function refusal(...blocks: ContentBlock[]): unknown {
   try {
-    promptOf(blocks, CWD);
+    toTurnPrompt(blocks, CWD);
   } catch (error) {
     if (error instanceof GatewayError) return [error.code, error.data.details];
     throw error;
@@ -33,7 +33,7 @@ function refusal(...blocks: ContentBlock[]): unknown {
 
 describe("text", () => {
   test("one text is the prompt as it is, a command among them", () => {
-    expect(promptOf([text("/plan  a\n")], CWD)).toEqual({ text: "/plan  a\n", attachments: [] });
+    expect(toTurnPrompt([text("/plan  a\n")], CWD)).toEqual({ text: "/plan  a\n", attachments: [] });
   });
 
   test("texts stand on lines of their own, empty ones on none", () => {
@@ -50,18 +50,18 @@ describe("links", () => {
 
   test("a link to an uploaded file attaches it", () => {
     const fileId = "3f2b8c1e-6d4a-4f0b-9a57-2c1d7e8f9a10";
-    expect(promptOf([text("Look"), link(`/api/v1/files/${fileId}`, "a.png")], CWD)).toEqual({
+    expect(toTurnPrompt([text("Look"), link(`/api/v1/files/${fileId}`, "a.png")], CWD)).toEqual({
       text: "Look",
       attachments: [{ fileId, name: "a.png" }],
     });
     expect(attached(link(`/below/a/path/api/v1/files/${fileId}/content`, ""))).toEqual([{ fileId }]);
     for (const uri of [`/api/v1/files/${fileId}/other`, `https://example.com/api/v1/files/${fileId}`, "/api/v1/files/x"]) {
-      expect(promptOf([link(uri)], CWD)).toEqual({ text: `[a](${uri})`, attachments: [] });
+      expect(toTurnPrompt([link(uri)], CWD)).toEqual({ text: `[a](${uri})`, attachments: [] });
     }
   });
 
   test("on Windows, too", () => {
-    expect(promptOf([link("file:///C:/p/src/a.ts")], "c:\\p").text).toBe("[a](src/a.ts)");
+    expect(toTurnPrompt([link("file:///C:/p/src/a.ts")], "c:\\p").text).toBe("[a](src/a.ts)");
   });
 
   test("a link stands in its sentence", () => {
@@ -90,7 +90,7 @@ describe("embedded files", () => {
     const frame = codePoints(said(file("file:///tmp/b.md", "")));
     const fits = "😀".repeat(100_000 - frame);
     expect(codePoints(said(file("file:///tmp/b.md", fits)))).toBe(100_000);
-    const { text: rest, attachments } = promptOf([file("file:///tmp/b.md", `${fits}x`, "text/markdown"), file("u:small", "x")], CWD);
+    const { text: rest, attachments } = toTurnPrompt([file("file:///tmp/b.md", `${fits}x`, "text/markdown"), file("u:small", "x")], CWD);
     expect(rest).toBe("[file:///tmp/b.md](file:///tmp/b.md) [u:small](u:small)\n\nu:small\n```\nx\n```");
     expect(attachments).toEqual([{ name: "b.md", mimeType: "text/markdown", data: Buffer.from(`${fits}x`).toString("base64") }]);
   });
@@ -108,7 +108,7 @@ describe("embedded files", () => {
 
 describe("attachments", () => {
   test("images and audio are attached, and a prompt of nothing else says so", () => {
-    expect(promptOf([image(), { type: "audio", data: "", mimeType: "audio/x-wav" }], CWD)).toEqual({
+    expect(toTurnPrompt([image(), { type: "audio", data: "", mimeType: "audio/x-wav" }], CWD)).toEqual({
       text: "See the attached files.",
       attachments: [
         { name: "image.png", mimeType: "image/png", data: "AAAA" },
@@ -206,9 +206,9 @@ const block: fc.Arbitrary<ContentBlock> = fc.oneof(
 test("whatever a prompt is made of, it is rejected by the code for that, or is a turn that the gateway takes", () => {
   fc.assert(
     fc.property(fc.array(block, { maxLength: 30 }), fc.constantFrom(CWD, "C:\\p", "/"), (blocks, cwd) => {
-      let prompt: ReturnType<typeof promptOf>;
+      let prompt: ReturnType<typeof toTurnPrompt>;
       try {
-        prompt = promptOf(blocks, cwd);
+        prompt = toTurnPrompt(blocks, cwd);
       } catch (error) {
         expect(error).toMatchObject({ name: "GatewayError", code: "INVALID_MESSAGE" });
         return;

@@ -43,7 +43,7 @@ export interface TurnPrompt {
  * @param cwd absolute path of the client's folder
  * @throws GatewayError INVALID_MESSAGE if the prompt is empty or exceeds the limits of a turn
  */
-export function promptOf(blocks: readonly ContentBlock[], cwd: string): TurnPrompt {
+export function toTurnPrompt(blocks: readonly ContentBlock[], cwd: string): TurnPrompt {
   const reader = new PromptReader(cwd);
   for (const [index, block] of blocks.entries()) reader.take(block, index);
   return reader.read();

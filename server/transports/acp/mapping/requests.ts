@@ -32,7 +32,7 @@ export function permissionRequest(event: PermissionRequested, toolCall: KnownToo
       ...(content === undefined ? {} : { content: shownContent(content, cwd, () => null) }),
     },
     options: event.options.map(({ optionId, name, kind }) => ({ optionId, name, kind })),
-    _meta: metaOf(event),
+    _meta: requestMeta(event),
   };
 }
 
@@ -49,16 +49,16 @@ export function permissionAnswer({ outcome }: RequestPermissionResponse, event: 
  * @returns null if the protocol does not support the fields; other clients may answer
  */
 export function elicitation(event: QuestionRequested): CreateElicitationRequest | null {
-  const form = formOf(event);
+  const form = questionForm(event);
   if (form === null) return null;
-  return { mode: "form", sessionId: event.sessionId, message: event.question, requestedSchema: form.schema, _meta: metaOf(event) };
+  return { mode: "form", sessionId: event.sessionId, message: event.question, requestedSchema: form.schema, _meta: requestMeta(event) };
 }
 
 /** Converts the client's response. Declining, cancelling or selecting an unknown option dismisses the question. */
 export function elicitationAnswer(response: CreateElicitationResponse, event: QuestionRequested): RequestAnswer {
   if (response.action !== "accept") return { dismissed: true };
   const content = "content" in response && isRecord(response.content) ? response.content : {};
-  if (formOf(event)?.asksFor !== "option") return { answers: content, dismissed: false };
+  if (questionForm(event)?.asksFor !== "option") return { answers: content, dismissed: false };
   const chosen = event.options?.find(({ optionId }) => optionId === content[OPTION_FIELD]);
   return chosen === undefined ? { dismissed: true } : { optionId: chosen.optionId, dismissed: false };
 }
@@ -69,7 +69,7 @@ interface QuestionForm {
   readonly schema: ElicitationSchema;
 }
 
-function formOf({ fields, options = [] }: QuestionRequested): QuestionForm | null {
+function questionForm({ fields, options = [] }: QuestionRequested): QuestionForm | null {
   const hasFields = fields?.["properties"] !== undefined;
   const ofFields = hasFields ? formOfFields(fields) : null;
   if (ofFields !== null) return { asksFor: "fields", schema: ofFields };
@@ -77,7 +77,7 @@ function formOf({ fields, options = [] }: QuestionRequested): QuestionForm | nul
   return hasFields ? null : { asksFor: "text", schema: formOfText() };
 }
 
-function metaOf({ requestId, turnId }: PermissionRequested | QuestionRequested): Record<string, unknown> {
+function requestMeta({ requestId, turnId }: PermissionRequested | QuestionRequested): Record<string, unknown> {
   const meta: AcpRequestMeta = { requestId, turnId };
   return { ...meta };
 }

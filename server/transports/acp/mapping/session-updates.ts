@@ -3,7 +3,7 @@ import type { AcpUpdateMeta, DurableEvent, SettingsUpdated } from "../../../../g
 import { commandsUpdate } from "./commands.ts";
 import { contentBlock } from "./media-blocks.ts";
 import { MessageIds } from "./message-ids.ts";
-import { type NoticeEvent, noticeOf } from "./notices.ts";
+import { type NoticeEvent, noticeText } from "./notices.ts";
 import { Paragraphs } from "./paragraphs.ts";
 import { configOptions } from "./settings.ts";
 import { type KnownToolCall, ToolCallUpdates, toolCallIdOf } from "./tool-call-updates.ts";
@@ -66,7 +66,7 @@ export class SessionUpdates {
     const updates = this.#updatesOf(event);
     this.#paragraphs.separate(event, updates);
     const last = updates.length - 1;
-    for (const [index, update] of updates.entries()) update._meta = metaOf(event, index === last);
+    for (const [index, update] of updates.entries()) update._meta = updateMeta(event, index === last);
     return updates;
   }
 
@@ -124,7 +124,7 @@ export class SessionUpdates {
 
   /** Only live, because a replayed notice would look like a part of the conversation. */
   #notice(event: NoticeEvent, messageId: string): SessionUpdate[] {
-    const notice = this.replaying ? null : noticeOf(event);
+    const notice = this.replaying ? null : noticeText(event);
     if (notice === null) return [];
     // Editors join consecutive thoughts.
     const content = { type: "text" as const, text: `${notice}\n\n` };
@@ -146,7 +146,7 @@ export class SessionUpdates {
   }
 }
 
-function metaOf(event: DurableEvent, isLast: boolean): Record<string, unknown> {
+function updateMeta(event: DurableEvent, isLast: boolean): Record<string, unknown> {
   const meta: AcpUpdateMeta = {};
   if (isLast) meta.seq = event.seq;
   if ("turnId" in event && event.turnId !== undefined) meta.turnId = event.turnId;

@@ -3,10 +3,10 @@ import { OutputTail } from "../../../agents/process/output-tail.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
 
 /** Number of bytes kept from the end of a terminal's output, in UTF-8. */
-const OUTPUT_BYTES = 64 * 1024;
+const TERMINAL_OUTPUT_BYTES = 64 * 1024;
 /** Maximum number of terminals whose output is kept. Beyond that, the oldest one is dropped. */
 const MAX_TERMINALS = 64;
-const CUT = "…\n";
+const TRUNCATION_MARK = "…\n";
 
 /** Output of a turn's terminals, for clients that cannot show the terminals themselves. */
 export class TerminalOutputs {
@@ -15,7 +15,7 @@ export class TerminalOutputs {
   take({ terminalId, data }: TerminalStream): void {
     let tail = this.#tails.get(terminalId);
     if (tail === undefined) {
-      tail = new OutputTail(OUTPUT_BYTES);
+      tail = new OutputTail(TERMINAL_OUTPUT_BYTES);
       this.#tails.set(terminalId, tail);
     }
     tail.push(data);
@@ -24,7 +24,7 @@ export class TerminalOutputs {
   /** Returns the end of a terminal's output. Empty if the terminal is unknown. */
   read(terminalId: string): string {
     const { text, truncated } = this.#tails.get(terminalId)?.read() ?? { text: "", truncated: false };
-    return truncated ? CUT + text : text;
+    return truncated ? TRUNCATION_MARK + text : text;
   }
 
   /** Drops all output at the end of the turn. */

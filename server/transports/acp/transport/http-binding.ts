@@ -97,7 +97,7 @@ export class AcpHttpBinding {
 
   /** Returns the maximum size of a request's body in bytes. It is lower for unauthenticated clients. */
   bodyLimit(headers: IncomingHttpHeaders, caller: Authenticated | null): number {
-    const connection = this.#connections.get(headerOf(headers, CONNECTION_HEADER) ?? "")?.connection;
+    const connection = this.#connections.get(headerValue(headers, CONNECTION_HEADER) ?? "")?.connection;
     const isKnown = caller !== null || (connection?.membership ?? null) !== null;
     return isKnown ? LIMITS.acpFrameBytes : LIMITS.unauthenticatedFrameBytes;
   }
@@ -140,7 +140,7 @@ export class AcpHttpBinding {
    */
   get(headers: IncomingHttpHeaders, caller: Authenticated | null, response: StreamResponse): AsyncGenerator<Buffer> {
     const { channel } = this.#find(headers, caller);
-    const stream = channel.open(headerOf(headers, SESSION_HEADER) ?? null, response);
+    const stream = channel.open(headerValue(headers, SESSION_HEADER) ?? null, response);
     // The token of the stream may be of another session than that of the connection. It may expire before the connection does.
     if (caller !== null && !response.over.aborted) {
       const { access } = this.#options;
@@ -191,7 +191,7 @@ export class AcpHttpBinding {
 
   /** Finds the connection of a request. Connections of other users are treated as unknown. */
   #find(headers: IncomingHttpHeaders, caller: Authenticated | null): HttpConnection {
-    const id = headerOf(headers, CONNECTION_HEADER);
+    const id = headerValue(headers, CONNECTION_HEADER);
     if (id === undefined) throw misplaced(CONNECTION_HEADER, "is required");
     const found = this.#connections.get(id);
     if (found === undefined || !found.channel.isOpen || !belongsTo(found, caller)) throw unknownConnection();
@@ -212,14 +212,14 @@ function belongsTo({ connection, openedBy }: HttpConnection, caller: Authenticat
 function checkSession(message: RpcMessage, headers: IncomingHttpHeaders): void {
   if (message.kind !== "request" && message.kind !== "notification") return;
   const { sessionId } = message.params;
-  const given = headerOf(headers, SESSION_HEADER);
+  const given = headerValue(headers, SESSION_HEADER);
   if (given === undefined && SESSION_METHODS.has(message.method)) throw misplaced(SESSION_HEADER, "is required");
   if (given !== undefined && typeof sessionId === "string" && given.toLowerCase() !== sessionId.toLowerCase()) {
     throw misplaced(SESSION_HEADER, "must match the sessionId of the message");
   }
 }
 
-function headerOf(headers: IncomingHttpHeaders, name: string): string | undefined {
+function headerValue(headers: IncomingHttpHeaders, name: string): string | undefined {
   const value = headers[name];
   return typeof value === "string" && value !== "" ? value : undefined;
 }

@@ -54,7 +54,7 @@ export function addAcp(app: FastifyInstance, { binding, reject, metrics }: AcpRo
       metrics.recordRequest({ operation: `Acp.${request.method.toLowerCase()}`, status: statusCode, durationMs: elapsedTime });
     });
     acp.post(SOCKETS.acp, async (request, reply) => {
-      const posted = { headers: request.headers, body: bodyOf(request), address: binding.addressOf(request.raw) };
+      const posted = { headers: request.headers, body: requestBody(request), address: binding.addressOf(request.raw) };
       const answer = await binding.post(posted, callerOf(request));
       reply.code(answer.status);
       if (answer.status === 202) return reply.send();
@@ -88,7 +88,7 @@ function isJson({ headers }: FastifyRequest): boolean {
 }
 
 /** Returns the body of a request. Empty if there is none. */
-function bodyOf({ body }: FastifyRequest): Buffer {
+function requestBody({ body }: FastifyRequest): Buffer {
   return Buffer.isBuffer(body) ? body : Buffer.alloc(0);
 }
 
