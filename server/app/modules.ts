@@ -39,7 +39,7 @@ import type { SessionCall } from "../sessions/session-call.ts";
 import type { SessionHooks } from "../sessions/session-hooks.ts";
 import { createSessionParts } from "../sessions/session-parts.ts";
 import { sessionsModule } from "../sessions/sessions-module.ts";
-import type { ClientCall } from "../transports/websocket/client-call.ts";
+import type { ClientCall } from "../transports/websocket/client-connection.ts";
 import type { OperatorRequest } from "./commands/operator/operator-command.ts";
 import type { Core } from "./core.ts";
 import { healthModule } from "./health-module.ts";

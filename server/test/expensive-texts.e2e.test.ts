@@ -8,7 +8,7 @@ import { digestOf } from "../features/search/text/output-digest.ts";
 import { rangeOf } from "../files/uploads/byte-range.ts";
 import { removeOverwritten, START } from "../sessions/agent/printed-lines.ts";
 import { titleOf } from "../sessions/session-title.ts";
-import { parseForwarded } from "../transports/http/forwarded.ts";
+import { parseForwarded } from "../transports/http/reverse-proxies.ts";
 import { decode } from "../transports/pipeline/decode.ts";
 
 const long = (unit: string) => unit.repeat(100_000 / unit.length);

@@ -14,12 +14,11 @@ import { toGatewayError } from "../../core/request/report-error.ts";
 import type { Denials } from "../../features/audit/denials.ts";
 import type { ConfigCaller } from "../../features/settings/config-caller.ts";
 import type { Lifecycle } from "../pipeline/lifecycle.ts";
-import type { AcpCaller } from "./acp-caller.ts";
-import type { AcpConnection } from "./acp-connection.ts";
+import type { AcpCaller, AcpConnection } from "./acp-connection.ts";
 import type { AgentMethods } from "./agent-methods.ts";
 import type { Params, RpcMessage, RpcRequest } from "./json-rpc.ts";
+import { rejectionFrame } from "./json-rpc.ts";
 import type { PromptMethods } from "./prompt-methods.ts";
-import { rejectionFrame } from "./rpc-error.ts";
 import { announcedCommands, type SessionMethods } from "./session-methods.ts";
 
 export interface AcpCallsOptions extends Pick<ModuleContext, "metrics" | "log"> {

@@ -204,3 +204,9 @@ export class AcpConnection implements AcpClient, Subscriber, AccessHolder {
     return { notify: (update) => this.channel.send(update, UPDATE_ROUTE) };
   }
 }
+
+/** The caller of a method. Stays the same during a call, even if the connection is closed or authenticates as another user. */
+export interface AcpCaller {
+  readonly client: AcpConnection;
+  readonly member: Membership;
+}

@@ -8,8 +8,7 @@ import type { Membership } from "../../core/request/membership.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
 import type { AcpClient } from "./acp-client.ts";
 import { ClientRequestError } from "./client-requests.ts";
-import { choiceAnswer, choiceRequest } from "./mapping/choice.ts";
-import { elicitation, elicitationAnswer, permissionAnswer } from "./mapping/requests.ts";
+import { choiceAnswer, choiceRequest, elicitation, elicitationAnswer, permissionAnswer } from "./mapping/requests.ts";
 
 /** A question or permission request of an agent. */
 export type UserRequest = PermissionRequested | QuestionRequested;

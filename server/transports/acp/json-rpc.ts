@@ -1,4 +1,6 @@
-import type { CallId } from "../../../generated/runtime/rpc.ts";
+import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
+import type { AcpErrorData } from "../../../generated/gateway/types.ts";
+import { type CallId, errorFrame } from "../../../generated/runtime/rpc.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 import { isLegible, parseJson, parseJsonInSlices, salvage } from "../pipeline/decode.ts";
@@ -76,4 +78,10 @@ function rejected(id: CallId, message: string): RpcMessage {
 function isCallId(id: unknown): id is CallId {
   if (typeof id === "string") return id.length <= ID_LENGTH;
   return id === null || Number.isSafeInteger(id);
+}
+
+/** Serializes an error response. */
+export function rejectionFrame(id: CallId, { code, message, data }: GatewayError): string {
+  const errorData: AcpErrorData = { code, ...data };
+  return errorFrame(id, JSON.stringify({ code: ERROR_CODES[code].rpcCode, message, data: errorData }));
 }

@@ -33,11 +33,10 @@ import type { SessionCall } from "../../sessions/session-call.ts";
 import { sessionNotFound } from "../../sessions/session-not-found.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
 import type { SessionsService } from "../../sessions/sessions-service.ts";
-import type { AcpCaller } from "./acp-caller.ts";
+import type { AcpCaller } from "./acp-connection.ts";
 import { AcpSession, type OpenOptions, type OpenResult } from "./acp-session.ts";
 import { isAbsoluteFolder } from "./mapping/client-folder.ts";
-import { commandsUpdate } from "./mapping/commands.ts";
-import { configOptions, modeState } from "./mapping/settings.ts";
+import { commandsUpdate, configOptions, modeState } from "./mapping/settings.ts";
 import { newSessionMeta, resumeMeta } from "./meta.ts";
 import { toSessionInfo } from "./session-info.ts";
 

@@ -6,10 +6,9 @@ import type { ProblemDetails } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { originOfUnread } from "./connection-origins.ts";
 import type { CorsPolicy } from "./cors.ts";
-import { endWithProblem } from "./end-with-problem.ts";
+import { requestIdOf } from "./headers.ts";
 import { maxHeaderSize } from "./node-http.ts";
-import { problemHeaders, toProblem } from "./problem.ts";
-import { requestIdOf } from "./request-id.ts";
+import { endWithProblem, problemHeaders, toProblem } from "./problem.ts";
 import { unknownPathError } from "./send-problem.ts";
 
 /** Responds to a request that could not be parsed, unless a response is already being sent. */

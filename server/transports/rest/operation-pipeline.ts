@@ -21,10 +21,10 @@ import type { Subscriber } from "../../sessions/log/broadcaster.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { unlessDeleted } from "../../sessions/session-not-found.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
-import { STREAM_HEADERS } from "../http/stream-headers.ts";
+import { STREAM_HEADERS } from "../http/headers.ts";
 import type { Lifecycle } from "../pipeline/lifecycle.ts";
-import { conditionalRead } from "./conditional-read.ts";
 import type { Answer, HttpReply } from "./http-reply.ts";
+import { conditionalRead } from "./http-reply.ts";
 import type { Idempotency, IdempotentRequest } from "./idempotency.ts";
 import { replaceAddresses } from "./named-members.ts";
 

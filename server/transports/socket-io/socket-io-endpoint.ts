@@ -2,9 +2,9 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { SocketIoBinding } from "../../../packages/rooms/src/socket-io/binding.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
+import { requestIdOf } from "../http/headers.ts";
 import { problemHeaders, toProblem } from "../http/problem.ts";
-import { requestIdOf } from "../http/request-id.ts";
-import { rejectUpgrade } from "../websocket/reject-upgrade.ts";
+import { rejectUpgrade } from "../websocket/upgrade-guard.ts";
 import type { GatewayHostOptions } from "./gateway-host.ts";
 
 export type SocketIoEndpointOptions = Omit<GatewayHostOptions, "addressOf">;

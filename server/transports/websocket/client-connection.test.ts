@@ -11,7 +11,7 @@ import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { payloads, textFrames } from "../../../packages/event-log/text-frame.ts";
 import { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import { SessionLog } from "../../sessions/log/session-log.ts";
-import type { ClientCall } from "./client-call.ts";
+import type { ClientCall } from "./client-connection.ts";
 import { ClientConnection } from "./client-connection.ts";
 import { ConnectionService, type ConnectionServiceOptions } from "./connection-service.ts";
 

@@ -7,11 +7,13 @@ import { startTimeout } from "../../../packages/async/timeout.ts";
 import type { Committed } from "../../../packages/event-log/event-log.ts";
 import { type EventSource, Replay } from "../../../packages/event-log/replay.ts";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
+import type { Call } from "../../core/request/call.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { RoomConnection, RoomSeat } from "../../features/rooms/rooms-service.ts";
 import type { AccessEnd, AccessHolder } from "../../identity/people/access/open-access.ts";
 import type { Subscriber } from "../../sessions/log/broadcaster.ts";
 import type { SessionLog } from "../../sessions/log/session-log.ts";
+import type { SessionRuntime } from "../../sessions/session-runtime.ts";
 import { MessageRate, type RateLimitResult } from "../pipeline/message-rate.ts";
 import type { WatchedConnection } from "./heartbeat.ts";
 
@@ -271,3 +273,6 @@ export class ClientConnection implements Subscriber, WatchedConnection, AccessHo
     for (const resolve of this.#drained?.splice(0) ?? []) resolve();
   }
 }
+
+/** Context of a message on `/ws`. */
+export type ClientCall = Call<SessionRuntime, ClientConnection>;

@@ -16,8 +16,7 @@ import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import { replayFailure } from "../../sessions/log/replay-failure.ts";
 import { visibleTo } from "../../sessions/session-not-found.ts";
 import type { Admission } from "./admission.ts";
-import type { ClientCall } from "./client-call.ts";
-import type { ClientConnection } from "./client-connection.ts";
+import type { ClientCall, ClientConnection } from "./client-connection.ts";
 
 export interface ConnectionServiceOptions extends Pick<ModuleContext, "now"> {
   authenticator: Authenticator;

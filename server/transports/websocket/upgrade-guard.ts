@@ -1,8 +1,13 @@
 import type { IncomingMessage } from "node:http";
+import type { Socket } from "node:net";
+import { SUPPORTED_VERSIONS } from "../../../generated/gateway/versions.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Authenticated } from "../../identity/people/access/open-access.ts";
 import type { Authenticator } from "../../identity/people/auth/authenticator.ts";
+import { requestIdOf } from "../http/headers.ts";
 import type { OriginPolicy } from "../http/origin-policy.ts";
+import { endWithProblem, toProblem } from "../http/problem.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
 import type { Lifecycle } from "../pipeline/lifecycle.ts";
 
@@ -51,4 +56,23 @@ export class UpgradeGuard {
     if (this.#options.gateways.isCluster) await this.#options.gateways.sync();
     return this.#options.authenticator.authenticate(bearer ?? "", address);
   }
+}
+
+/** Responds to an upgrade with an HTTP error and closes the connection. */
+export function rejectUpgrade(request: IncomingMessage, socket: Socket, rejection: GatewayError, requestId = requestIdOf(request)): void {
+  const problem = toProblem(rejection, requestId);
+  const isOfOtherVersion = rejection.code === "PROTOCOL_VERSION_MISMATCH";
+  endWithProblem(socket, isOfOtherVersion ? { ...problem, supportedVersions: SUPPORTED_VERSIONS } : problem);
+}
+
+/**
+ * Responds to an upgrade whose headers violate RFC 6455.
+ *
+ * @param reason the invalid header
+ */
+export function rejectHandshake(request: IncomingMessage, socket: Socket, reason: string): void {
+  socket.on("error", () => socket.destroy());
+  const problem = toProblem(new GatewayError("INVALID_MESSAGE", `The WebSocket handshake is invalid: ${reason}.`), requestIdOf(request));
+  // Section 4.4: name the supported version if the requested one is not supported.
+  endWithProblem(socket, problem, { "sec-websocket-version": "13" });
 }

@@ -10,7 +10,7 @@ import { toGatewayError } from "../../core/request/report-error.ts";
 import { rejectSocket } from "../http/unroutable.ts";
 import { COMMON_SOCKET_OPTIONS } from "./gateway-socket.ts";
 import { negotiate } from "./negotiation.ts";
-import { rejectHandshake, rejectUpgrade } from "./reject-upgrade.ts";
+import { rejectHandshake, rejectUpgrade } from "./upgrade-guard.ts";
 
 /** A protocol that is served over WebSockets. */
 export interface WebSocketEndpoint {

@@ -20,11 +20,10 @@ import type { Authenticated } from "../../identity/people/access/open-access.ts"
 import type { MessagePipeline } from "../pipeline/message-pipeline.ts";
 import type { Admission } from "./admission.ts";
 import { ClientConnection } from "./client-connection.ts";
-import { type GatewaySocket, isLost, SOCKET_OPTIONS, type SocketOwner } from "./gateway-socket.ts";
+import { type GatewaySocket, isLost, limitPayload, SOCKET_OPTIONS, type SocketOwner } from "./gateway-socket.ts";
 import type { Heartbeat } from "./heartbeat.ts";
 import { MessageQueue } from "./message-queue.ts";
 import { mustNameSubprotocol, type Negotiated, negotiate, offeredSubprotocols } from "./negotiation.ts";
-import { limitPayload } from "./payload-limit.ts";
 import type { UpgradeGuard } from "./upgrade-guard.ts";
 import type { AcceptedUpgrade, WebSocketEndpoint } from "./websocket-routes.ts";
 

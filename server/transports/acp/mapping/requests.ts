@@ -8,9 +8,9 @@ import type {
 import type { AcpRequestMeta, PermissionRequested, QuestionRequested } from "../../../../generated/gateway/types.ts";
 import type { RequestAnswer } from "../../../agents/runtime/turn-outcome.ts";
 import { isRecord } from "../../../core/util/is-record.ts";
+import { shownContent } from "./content-blocks.ts";
 import { formOfFields, formOfOptions, formOfText, OPTION_FIELD } from "./elicitation-form.ts";
 import { askedToolCallId, type KnownToolCall, locationsBelow } from "./tool-call-updates.ts";
-import { shownContent } from "./tool-content.ts";
 
 /**
  * Creates the ACP request for a permission. Must be sent after the updates of the event.
@@ -80,4 +80,32 @@ function questionForm({ fields, options = [] }: QuestionRequested): QuestionForm
 function requestMeta({ requestId, turnId }: PermissionRequested | QuestionRequested): Record<string, unknown> {
   const meta: AcpRequestMeta = { requestId, turnId };
   return { ...meta };
+}
+
+/**
+ * Converts a question with options to a permission request, which clients without support for forms can show as well.
+ * Returns null if the question has no options.
+ */
+export function choiceRequest({
+  sessionId,
+  requestId,
+  turnId,
+  question,
+  options = [],
+}: QuestionRequested): RequestPermissionRequest | null {
+  if (options.length === 0) return null;
+  const meta: AcpRequestMeta = { requestId, turnId };
+  return {
+    sessionId,
+    toolCall: { toolCallId: `${turnId}:${requestId}`, title: question },
+    options: options.map(({ optionId, name }) => ({ optionId, name, kind: "allow_once" })),
+    _meta: { ...meta },
+  };
+}
+
+/** Converts the client's response. Returns null if no option was selected. */
+export function choiceAnswer({ outcome }: RequestPermissionResponse, { options = [] }: QuestionRequested): RequestAnswer | null {
+  if (outcome.outcome !== "selected" || !("optionId" in outcome)) return null;
+  const chosen = options.find(({ optionId }) => optionId === outcome.optionId);
+  return chosen === undefined ? null : { optionId: chosen.optionId, dismissed: false };
 }

@@ -1,11 +1,9 @@
 import type { SessionUpdate } from "@agentclientprotocol/sdk";
 import type { AcpUpdateMeta, DurableEvent, SettingsUpdated } from "../../../../generated/gateway/types.ts";
-import { commandsUpdate } from "./commands.ts";
-import { contentBlock } from "./media-blocks.ts";
-import { MessageIds } from "./message-ids.ts";
+import { contentBlock } from "./content-blocks.ts";
+import { MessageIds, Paragraphs } from "./message-boundaries.ts";
 import { type NoticeEvent, noticeText } from "./notices.ts";
-import { Paragraphs } from "./paragraphs.ts";
-import { configOptions } from "./settings.ts";
+import { commandsUpdate, configOptions } from "./settings.ts";
 import { type KnownToolCall, ToolCallUpdates, toolCallIdOf } from "./tool-call-updates.ts";
 
 export interface SessionUpdatesOptions {

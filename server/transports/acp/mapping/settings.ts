@@ -1,5 +1,12 @@
-import type { SessionConfigOption, SessionConfigSelectGroup, SessionConfigSelectOption, SessionModeState } from "@agentclientprotocol/sdk";
-import type { SessionOption, SessionOptionChoice } from "../../../../generated/gateway/types.ts";
+import type {
+  AvailableCommand,
+  SessionConfigOption,
+  SessionConfigSelectGroup,
+  SessionConfigSelectOption,
+  SessionModeState,
+  SessionUpdate,
+} from "@agentclientprotocol/sdk";
+import type { AgentCommand, SessionOption, SessionOptionChoice } from "../../../../generated/gateway/types.ts";
 import type { AgentSettings } from "../../../agents/runtime/agent-settings.ts";
 
 /** Group of choices without one if other choices have a group. The protocol does not allow both in a list. */
@@ -51,4 +58,13 @@ function selectOption({ value, name, description }: SessionOptionChoice): Sessio
 
 function described(description: string | undefined): { description?: string } {
   return description === undefined ? {} : { description };
+}
+
+/** Converts the complete list of an agent's commands. */
+export function commandsUpdate(commands: readonly AgentCommand[]): SessionUpdate {
+  return { sessionUpdate: "available_commands_update", availableCommands: commands.map(availableCommand) };
+}
+
+function availableCommand({ name, description, hint }: AgentCommand): AvailableCommand {
+  return { name, description, ...(hint === undefined ? {} : { input: { hint } }) };
 }

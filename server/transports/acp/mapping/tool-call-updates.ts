@@ -13,16 +13,23 @@ import type {
   ToolLocation,
   ToolResult,
 } from "../../../../generated/gateway/types.ts";
+import { OutputTail } from "../../../agents/process/output-tail.ts";
 import { hostTerminalId } from "../../../agents/runtime/turn-host.ts";
+import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import { pathBelow } from "./client-folder.ts";
-import { TerminalOutputs } from "./terminal-outputs.ts";
-import { shownContent, textContent } from "./tool-content.ts";
+import { shownContent, textContent } from "./content-blocks.ts";
 
 /** Largest line number that the protocol can express. */
 const MAX_LINE = 2 ** 32 - 1;
 
 /** Minimum interval between updates with the output of a terminal in a tool call. */
 const PRINTING_INTERVAL_MS = 1_000;
+
+/** Number of bytes kept from the end of a terminal's output, in UTF-8. */
+const TERMINAL_OUTPUT_BYTES = 64 * 1024;
+/** Maximum number of terminals whose output is kept. Beyond that, the oldest one is dropped. */
+const MAX_TERMINALS = 64;
+const TRUNCATION_MARK = "…\n";
 
 /** Events that affect tool calls. */
 export type ToolCallEvent =
@@ -241,5 +248,30 @@ export class ToolCallUpdates {
       const printed = this.#terminals.read(terminalId);
       return printed === "" ? null : textContent(printed);
     });
+  }
+}
+
+/** Output of a turn's terminals, for clients that cannot show the terminals themselves. */
+class TerminalOutputs {
+  readonly #tails = new BoundedMap<string, OutputTail>(MAX_TERMINALS);
+
+  take({ terminalId, data }: TerminalStream): void {
+    let tail = this.#tails.get(terminalId);
+    if (tail === undefined) {
+      tail = new OutputTail(TERMINAL_OUTPUT_BYTES);
+      this.#tails.set(terminalId, tail);
+    }
+    tail.push(data);
+  }
+
+  /** Returns the end of a terminal's output. Empty if the terminal is unknown. */
+  read(terminalId: string): string {
+    const { text, truncated } = this.#tails.get(terminalId)?.read() ?? { text: "", truncated: false };
+    return truncated ? TRUNCATION_MARK + text : text;
+  }
+
+  /** Drops all output at the end of the turn. */
+  clear(): void {
+    this.#tails.clear();
   }
 }

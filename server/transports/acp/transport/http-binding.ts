@@ -9,8 +9,7 @@ import type { AccessHolder, Authenticated, OpenAccess } from "../../../identity/
 import type { UpgradeGuard } from "../../websocket/upgrade-guard.ts";
 import type { AcpConnection } from "../acp-connection.ts";
 import type { AcpGateway } from "../acp-gateway.ts";
-import { type RpcMessage, readRpcMessageInSlices } from "../json-rpc.ts";
-import { rejectionFrame } from "../rpc-error.ts";
+import { type RpcMessage, readRpcMessageInSlices, rejectionFrame } from "../json-rpc.ts";
 import { HttpChannel, type StreamResponse } from "./http-channel.ts";
 
 /** Header with the ID of the connection that a request belongs to. */

@@ -6,9 +6,9 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Authenticated } from "../../../identity/people/access/open-access.ts";
 import { SSE_TYPE } from "../../../sessions/event-streams.ts";
+import { STREAM_HEADERS } from "../../http/headers.ts";
 import { toProblem } from "../../http/problem.ts";
 import { sendProblemDetails } from "../../http/send-problem.ts";
-import { STREAM_HEADERS } from "../../http/stream-headers.ts";
 import { type AcpHttpBinding, CONNECTION_HEADER } from "./http-binding.ts";
 
 const JSON_TYPE = "application/json";
