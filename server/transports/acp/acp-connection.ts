@@ -16,7 +16,7 @@ import type { AcpClient } from "./acp-client.ts";
 import type { AcpRouting } from "./acp-routing.ts";
 import type { AcpSession } from "./acp-session.ts";
 import { ClientRequests } from "./client-requests.ts";
-import { toSessionInfoUpdate } from "./session-info.ts";
+import { toSessionInfoUpdate } from "./mapping/session-info.ts";
 
 /** Maximum time to wait for open calls before a connection is closed, in ms. */
 const ANSWER_MS = 500;

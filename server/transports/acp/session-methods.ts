@@ -36,9 +36,9 @@ import type { SessionsService } from "../../sessions/sessions-service.ts";
 import type { AcpCaller } from "./acp-connection.ts";
 import { AcpSession, type OpenOptions, type OpenResult } from "./acp-session.ts";
 import { isAbsoluteFolder } from "./mapping/client-folder.ts";
+import { toSessionInfo } from "./mapping/session-info.ts";
 import { commandsUpdate, configOptions, modeState } from "./mapping/settings.ts";
 import { newSessionMeta, resumeMeta } from "./meta.ts";
-import { toSessionInfo } from "./session-info.ts";
 
 /** Number of sessions per page of `session/list`. */
 const PAGE = 50;

@@ -31,14 +31,14 @@ import type { PreviewServer } from "../previews/preview-server.ts";
 import type { SocketIoEndpoint } from "../socket-io/socket-io-endpoint.ts";
 import { addWebSocketRoutes, UPGRADE_CONSTRAINT, type WebSocketEndpoint } from "../websocket/websocket-routes.ts";
 import { addAnswerRoutes } from "./answer-routes.ts";
-import { addConsole } from "./console.ts";
-import { addDocs } from "./docs.ts";
 import { addHookRoutes, type HookReceivers } from "./hook-routes.ts";
 import { addMcpRules } from "./mcp-routes.ts";
 import { OpenResponse } from "./open-response.ts";
 import type { OperationPipeline } from "./operation-pipeline.ts";
+import { addConsole } from "./pages/console.ts";
+import { addDocs } from "./pages/docs.ts";
+import { addFavicon } from "./pages/welcome.ts";
 import type { RequestLimits } from "./request-limits.ts";
-import { addFavicon } from "./welcome.ts";
 
 export interface HttpServerOptions extends Pick<ModuleContext, "gateways" | "metrics" | "tracing" | "log"> {
   /** Accepts the connections. */

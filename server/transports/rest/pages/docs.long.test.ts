@@ -1,10 +1,10 @@
 import { readdirSync } from "node:fs";
 import { basename } from "node:path";
 import { expect, test } from "vitest";
-import { PACKAGE_PAGES } from "../../../packages/docs-page/manual-files.ts";
-import { useGateway } from "../../test/fixtures/shared-gateway.ts";
+import { PACKAGE_PAGES } from "../../../../packages/docs-page/manual-files.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 
-const GENERATED = new URL("../../../generated/", import.meta.url);
+const GENERATED = new URL("../../../../generated/", import.meta.url);
 const PAGES = filesIn("../server/dist/docs/reference/").flatMap((file) => (file.endsWith(".html") ? [addressOf(file)] : []));
 const MANUAL = [
   "/docs/manual",

@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { escapedHtml } from "../../core/util/escaped-html.ts";
-import { htmlPage, policyOf } from "../../core/util/html-page.ts";
-import type { ReverseProxies } from "../http/reverse-proxies.ts";
+import { escapedHtml } from "../../../core/util/escaped-html.ts";
+import { htmlPage, policyOf } from "../../../core/util/html-page.ts";
+import type { ReverseProxies } from "../../http/reverse-proxies.ts";
 
 const STYLE = `
 :root { color-scheme: light dark; --text: light-dark(#1d2329, #dfe4e8); --quiet: light-dark(#56616b, #9aa6b1); --ground: light-dark(#f3f5f7, #14181c); --raised: light-dark(#fff, #1d2329); --line: light-dark(#d5dbe0, #343d46); --link: light-dark(#0b5cad, #7ab8f5); }

@@ -1,8 +1,8 @@
 import { request } from "node:http";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { useGateway } from "../../test/fixtures/shared-gateway.ts";
-import type { TestGateway } from "../../test/fixtures/test-gateway.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
+import type { TestGateway } from "../../../test/fixtures/test-gateway.ts";
 
 const BROWSER = { accept: "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8" };
 const PAGES = [

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { useGateway } from "../../test/fixtures/shared-gateway.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 
 test("the manual is served with its images, and its examples keep their addresses", async () => {
   const gateway = await useGateway({ withTokens: true });

@@ -1,5 +1,5 @@
 import { dirname, join } from "node:path/posix";
-import { PACKAGE_PAGES } from "../../../packages/docs-page/manual-files.ts";
+import { PACKAGE_PAGES } from "../../../../packages/docs-page/manual-files.ts";
 
 /*
  * Maps the files of the manual to their addresses below `/docs`, and back. Pure.

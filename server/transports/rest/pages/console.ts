@@ -3,11 +3,11 @@ import { readdir, readFile } from "node:fs/promises";
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzip } from "node:zlib";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { CONSOLE_PATHS } from "../../../generated/gateway/console-paths.ts";
-import type { Logger } from "../../core/observability/logger.ts";
-import type { SignIn } from "../../identity/people/auth/sign-in.ts";
-import type { ReverseProxies } from "../http/reverse-proxies.ts";
-import { unknownPathError } from "../http/send-problem.ts";
+import { CONSOLE_PATHS } from "../../../../generated/gateway/console-paths.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
+import type { SignIn } from "../../../identity/people/auth/sign-in.ts";
+import type { ReverseProxies } from "../../http/reverse-proxies.ts";
+import { unknownPathError } from "../../http/send-problem.ts";
 import { BUILT_CONSOLE, warnIfOutdated } from "./built-files.ts";
 import { sendWelcome } from "./welcome.ts";
 

@@ -1,4 +1,4 @@
-import { contentsHtml, DOCS, markdownHtml, type NavigationGroup, pageHtml } from "../../../packages/docs-page/docs-page.ts";
+import { contentsHtml, DOCS, markdownHtml, type NavigationGroup, pageHtml } from "../../../../packages/docs-page/docs-page.ts";
 import { addressOfLink, CONTENTS_FILE, withServedLinks } from "./manual-links.ts";
 
 /*

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
-import { useGateway } from "../../test/fixtures/shared-gateway.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 
 test("the gateway's own address says what it is and where to go, and its page may load nothing but its icon", async () => {
   const gateway = await useGateway({ withTokens: true });

@@ -1,11 +1,11 @@
 import { readFile } from "node:fs/promises";
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { ICON } from "../../../packages/docs-page/icon.ts";
-import type { Logger } from "../../core/observability/logger.ts";
-import type { GatewayError } from "../../core/request/gateway-error.ts";
-import { requestIdOf } from "../http/headers.ts";
-import type { ReverseProxies } from "../http/reverse-proxies.ts";
-import { unknownPathError } from "../http/send-problem.ts";
+import { ICON } from "../../../../packages/docs-page/icon.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
+import type { GatewayError } from "../../../core/request/gateway-error.ts";
+import { requestIdOf } from "../../http/headers.ts";
+import type { ReverseProxies } from "../../http/reverse-proxies.ts";
+import { unknownPathError } from "../../http/send-problem.ts";
 import { BUILT_DOCS, warnIfOutdated } from "./built-files.ts";
 import { CONTENTS_FILE, fileOfPage, withServedLinks } from "./manual-links.ts";
 
@@ -46,7 +46,7 @@ const REST_HEADER = `<style>
 <header id="start"><a href="../../docs">Diminuendo: all documentation</a></header>`;
 
 /** The checkout, or `dist` of a package. */
-const ROOT = new URL("../../../", import.meta.url);
+const ROOT = new URL("../../../../", import.meta.url);
 const HTML = "text/html; charset=utf-8";
 const MARKDOWN = "text/markdown; charset=utf-8";
 const JSON_TYPE = "application/json; charset=utf-8";
