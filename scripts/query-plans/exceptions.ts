@@ -48,7 +48,7 @@ export const SINGLE_KEYS: ReadonlySet<string> = new Set([
 export const SQLITE_EXCEPTIONS: readonly Exception[] = [
   {
     reason: "Stops at the first grant.",
-    statements: ["server/billing/reservation.ts: SELECT 1 WHERE EXISTS"],
+    statements: ["server/billing/credit-ledger.ts: SELECT 1 WHERE EXISTS"],
   },
   {
     reason: "Ends with its page, and skips only the comparisons of other people's private sessions.",

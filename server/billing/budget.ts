@@ -43,15 +43,15 @@ function applied(limits: SpendingLimits | undefined, userId: string, now: number
     const { soft, hard } = limits?.[period] ?? {};
     if (soft === undefined && hard === undefined) return [];
     const name = new Date(now).toISOString().slice(0, NAME_LENGTH[period]);
-    return { period, name, userId, soft: microsOf(soft), hard: microsOf(hard), endsAt: endOf(period, now) };
+    return { period, name, userId, soft: optionalMicros(soft), hard: optionalMicros(hard), endsAt: periodEnd(period, now) };
   });
 }
 
-function microsOf(amount: string | undefined): number | null {
+function optionalMicros(amount: string | undefined): number | null {
   return amount === undefined ? null : toMicros(amount);
 }
 
-function endOf(period: Period, now: number): number {
+function periodEnd(period: Period, now: number): number {
   const date = new Date(now);
   const [year, month, day] = [date.getUTCFullYear(), date.getUTCMonth(), date.getUTCDate()];
   return period === "day" ? Date.UTC(year, month, day + 1) : Date.UTC(year, month + 1, 1);

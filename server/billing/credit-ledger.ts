@@ -7,16 +7,21 @@ import type { Storage } from "../core/storage/storage.ts";
 import { type AppliedLimit, limitsFor } from "./budget.ts";
 import type { BudgetStore } from "./budget-store.ts";
 import { fromMicros, toMicros, turnCost } from "./credits.ts";
-import {
-  LACKS_BALANCE,
-  type Reservation,
-  type ReservationState,
-  reservationState,
-  reserveCharged,
-  reserveUncharged,
-  SPENT,
-} from "./reservation.ts";
-import type { ReservedCredits, TurnCredits } from "./turn-charges.ts";
+import type { ChargedTurn, ReservedCredits, TurnCredits } from "./turn-charges.ts";
+
+const FIRST_RESERVATION = "SELECT turn_time FROM credit_ledger WHERE turn_id = ? AND kind = 'reservation' LIMIT 1";
+const IS_SETTLED = "EXISTS (SELECT 1 FROM credit_ledger WHERE turn_id = ? AND kind IN ('release', 'spending'))";
+const FROM_UNCHARGED = "FROM uncharged_turns WHERE session_id = ? AND turn_id = ?";
+const BALANCE = "coalesce((SELECT amount FROM credit_sums WHERE period = '' AND user_id = ''), 0)";
+
+/** Whether a turn is charged. It is not if it was accepted before the first grant. Parameters: session and turn. */
+const IS_CHARGED = `(EXISTS (SELECT 1 FROM credit_ledger WHERE kind = 'grant') AND NOT EXISTS (SELECT 1 ${FROM_UNCHARGED}))`;
+
+/** Credits that turns have spent or reserved. Parameters: the name of a day or month, and a user or `''`. */
+const SPENT = "coalesce((SELECT amount FROM credit_sums WHERE period = ? AND user_id = ?), 0)";
+
+/** Finds a row if the tenant is charged, and its balance is below an amount. */
+const LACKS_BALANCE = `SELECT 1 WHERE EXISTS (SELECT 1 FROM credit_ledger WHERE kind = 'grant') AND ${BALANCE} < ?`;
 
 type Payer = Pick<Reservation, "tenantId" | "sessionId" | "userId">;
 
@@ -223,4 +228,74 @@ function reportExceeded({ period, name, userId, soft }: AppliedLimit): Statement
 
 function registryOf(tenantId: string): { kind: "registry"; tenantId: string } {
   return { kind: "registry", tenantId };
+}
+
+/* Statements that reserve credits. Each has its conditions in it, so that turns which reserve at once cannot exceed a limit together. */
+
+const RESERVED = "(SELECT coalesce(-sum(amount), 0) FROM credit_ledger WHERE turn_id = ? AND kind IN ('reservation', 'release'))";
+
+/** A turn that reserves credits until they reach a total, in millionths of a credit. */
+interface Reservation extends ChargedTurn {
+  readonly tenantId: string;
+  readonly sessionId: string;
+  readonly total: number;
+  /** Total that balance and limits have to cover. */
+  readonly least: number;
+}
+
+/** Row of `reservationState`. */
+interface ReservationState {
+  isCharged: 0 | 1;
+  /** Whether credits were reserved for the turn at any time. */
+  isKnown: 0 | 1;
+  /** Credits that are reserved now, in millionths. */
+  reserved: number;
+}
+
+/** Returns the query for the `ReservationState` of a turn. */
+function reservationState({ sessionId, turnId }: Reservation): Statement {
+  return {
+    sql: `SELECT ${IS_CHARGED} AS "isCharged", coalesce((SELECT amount * is_open ${FROM_UNCHARGED}), ${RESERVED}) AS reserved,
+      EXISTS (SELECT 1 ${FROM_UNCHARGED}) OR EXISTS (${FIRST_RESERVATION}) AS "isKnown"`,
+    params: [sessionId, turnId, sessionId, turnId, turnId, sessionId, turnId, turnId],
+  };
+}
+
+/** Returns the statement that reserves in the ledger what a turn lacks, if it is charged and if balance and limits allow it. */
+function reserveCharged({ sessionId, turnId, userId, total, least }: Reservation, limits: readonly AppliedLimit[], now: number): Statement {
+  const within = withinLimits(limits);
+  return {
+    sql: `INSERT INTO credit_ledger (kind, amount, session_id, turn_id, user_id, turn_time, created_at)
+      SELECT 'reservation', -needed, ?, ?, ?, coalesce((${FIRST_RESERVATION}), ?), ?
+      FROM (SELECT ? - held AS needed, ? - held AS least FROM (SELECT ${RESERVED} AS held) AS turn) AS lacking
+      WHERE ${IS_CHARGED} AND (needed > 0 OR (needed = 0 AND NOT EXISTS (${FIRST_RESERVATION}))) AND NOT ${IS_SETTLED}
+        AND ${BALANCE} >= least ${within.sql}`,
+    params: [sessionId, turnId, userId, turnId, now, now, total, least, turnId, sessionId, turnId, turnId, turnId, ...within.params],
+  };
+}
+
+/** Returns the statement that reserves of the budget what a turn lacks, if it is not charged and if the limits allow it. */
+function reserveUncharged(
+  { sessionId, turnId, userId, total, least }: Reservation,
+  limits: readonly AppliedLimit[],
+  now: number,
+): Statement {
+  const within = withinLimits(limits);
+  return {
+    sql: `INSERT INTO uncharged_turns (session_id, turn_id, user_id, turn_time, amount)
+      SELECT ?, ?, ?, ?, ? FROM (SELECT ? - coalesce((SELECT amount ${FROM_UNCHARGED}), 0) AS least) AS lacking
+      WHERE NOT ${IS_CHARGED} ${within.sql}
+      ON CONFLICT (session_id, turn_id) DO UPDATE SET amount = excluded.amount
+      WHERE uncharged_turns.is_open = 1 AND uncharged_turns.amount < excluded.amount`,
+    params: [sessionId, turnId, userId, now, total, least, sessionId, turnId, sessionId, turnId, ...within.params],
+  };
+}
+
+/** Returns the conditions that the hard limits cover the column `least`. */
+function withinLimits(limits: readonly AppliedLimit[]): Statement {
+  const hard = limits.filter((limit) => limit.hard !== null);
+  return {
+    sql: hard.map(() => `AND ${SPENT} + least <= ?`).join(" "),
+    params: hard.flatMap((limit) => [limit.name, limit.userId, limit.hard]),
+  };
 }

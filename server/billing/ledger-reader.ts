@@ -67,7 +67,7 @@ export class LedgerReader {
       const entries = await this.#read(tenantId, filter, "id > ?", after, `ORDER BY id LIMIT ${EXPORT_PAGE}`);
       const last = entries.at(-1);
       if (last === undefined) return;
-      yield entries.map((entry) => `${COLUMNS.map((column) => cellOf(column, entry)).join(",")}\r\n`).join("");
+      yield entries.map((entry) => `${COLUMNS.map((column) => ledgerCell(column, entry)).join(",")}\r\n`).join("");
       after = last.id;
     }
   }
@@ -93,7 +93,7 @@ export class LedgerReader {
 }
 
 /** Amounts are numbers, so the sign of a negative one begins no formula. */
-function cellOf(column: (typeof COLUMNS)[number], entry: LedgerEntry): string {
+function ledgerCell(column: (typeof COLUMNS)[number], entry: LedgerEntry): string {
   const text = String(entry[column] ?? "");
   return column === "amount" ? text : csvCell(text);
 }
