@@ -6,7 +6,7 @@ import { TransferClient } from "../features/import-export/testing/transfer-clien
 import { AccessTenant } from "../test/fixtures/access-tenant.ts";
 import { temporaryFolder } from "../test/fixtures/temporary-folder.ts";
 import { fileReader } from "./uploads/file-privacy.ts";
-import { projectOf } from "./workspace/project-folder.ts";
+import { projectFolder } from "./workspace/project-folder.ts";
 
 test("deleting, listing and restoring the deleted files of others needs file:manage", async () => {
   const tenant = await AccessTenant.open();
@@ -29,7 +29,8 @@ test("a project folder is not used after it has left the roots, or through a lin
   const top = await realpath(await temporaryFolder());
   await mkdir(join(top, "real"));
   await symlink(join(top, "real"), join(top, "link"));
-  const use = (path: string, isProjectDenied = false) => outcomeOf(() => projectOf({ inPlaceFolder: join(top, path), isProjectDenied }));
+  const use = (path: string, isProjectDenied = false) =>
+    outcomeOf(() => projectFolder({ inPlaceFolder: join(top, path), isProjectDenied }));
   expect([await use("real"), await use("real/missing")]).toEqual(["passed", "passed"]);
   expect(await use("real", true)).toMatch(/^FORBIDDEN: .*REPOSITORY_ROOTS/);
   for (const path of ["link", "link/missing"]) expect(await use(path)).toMatch(/^FORBIDDEN: .*has a link/);

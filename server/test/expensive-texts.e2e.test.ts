@@ -5,7 +5,7 @@ import { csvCell } from "../core/util/csv-cell.ts";
 import { parsedRecord } from "../core/util/parsed-json.ts";
 import { hasNothingToReport } from "../features/automations/answer.ts";
 import { digestOf } from "../features/search/text/output-digest.ts";
-import { rangeOf } from "../files/uploads/byte-range.ts";
+import { requestedRange } from "../files/uploads/byte-range.ts";
 import { removeOverwritten, START } from "../sessions/agent/printed-lines.ts";
 import { titleOf } from "../sessions/session-title.ts";
 import { parseForwarded } from "../transports/http/reverse-proxies.ts";
@@ -20,7 +20,7 @@ test.each<[string, () => unknown]>([
   ["a title of brackets", () => titleOf(long(`${"[".repeat(6000)}\n`))],
   ["a cell of spaces", () => csvCell(`a${long(" ")}=`)],
   ["an answer of underscores", () => hasNothingToReport(`a${long("_")}a`)],
-  ["a range of spaces", () => rangeOf(`bytes=${long(" ")}a`, 1)],
+  ["a range of spaces", () => requestedRange(`bytes=${long(" ")}a`, 1)],
   ["a Forwarded header of spaces", () => parseForwarded({ forwarded: `for=a${long(" ")}a` })],
   ["output of line separators", () => describeRunning(long("\u2028"), 100)],
   ["output of unfinished terminal titles", () => describeRunning(long("\u001b]0;"), 100)],

@@ -7,7 +7,7 @@ import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { maySee } from "../../core/request/session-access.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import { projectOf } from "../../files/workspace/project-folder.ts";
+import { projectFolder } from "../../files/workspace/project-folder.ts";
 import { readServerNames } from "../../sessions/mcp/mcp-server-store.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import { completeSessions, hiddenSessionIds, readSessions } from "../../sessions/session-store.ts";
@@ -155,7 +155,7 @@ async function isProjectDenied(
 ) {
   if (record.inPlaceFolder === null) return false;
   try {
-    projectOf((await directory.find(tenantId, record.id)).record);
+    projectFolder((await directory.find(tenantId, record.id)).record);
     return false;
   } catch (error) {
     if (!(error instanceof GatewayError)) throw error;

@@ -1,4 +1,4 @@
-/** Number of bytes that `containerOf` needs. */
+/** Number of bytes that `detectContainer` needs. */
 export const SIGNATURE_BYTES = 1024;
 
 const SIGNATURES = [
@@ -13,7 +13,7 @@ const SIGNATURES = [
 export type Container = (typeof SIGNATURES)[number][0];
 
 /** Detects a container by the start of a file, because names and media types are often wrong. Returns null for other files. Pure. */
-export function containerOf(bytes: Buffer): Container | null {
+export function detectContainer(bytes: Buffer): Container | null {
   const start = bytes.toString("latin1", 0, SIGNATURE_BYTES);
   return SIGNATURES.find(([, signature]) => signature.test(start))?.[0] ?? null;
 }

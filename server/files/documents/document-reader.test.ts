@@ -2,11 +2,11 @@ import fc from "fast-check";
 import iconv from "iconv-lite";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { DocumentReader, sourceOf } from "./document-reader.ts";
+import { bufferSource, DocumentReader } from "./document-reader.ts";
 import { docxOf, pdfOf, run, xlsxOf } from "./testing/documents.ts";
 
 const reader = new DocumentReader("acme");
-const extract = (bytes: Buffer, maxLength?: number) => reader.extract(sourceOf(bytes), maxLength);
+const extract = (bytes: Buffer, maxLength?: number) => reader.extract(bufferSource(bytes), maxLength);
 const linesOf = async (bytes: Buffer) => (await extract(bytes))?.text.split(/ *\n+/);
 
 test.each([
@@ -91,7 +91,7 @@ test("content that cannot be read is reported, and the rest is kept", async () =
   expect(await extract(await docxOf(`<w:p>${run("Start")}</w:tbl>`))).toMatchObject(failed("Start", "damaged"));
   expect(await extract(Buffer.from("d0cf11e0a1b11ae1", "hex"))).toMatchObject(failed("", "password"));
   expect(await extract(Buffer.concat([Buffer.from("Grüße"), Buffer.from([0xff])]))).toMatchObject(failed("Grüße\ufffd", "not valid"));
-  const ofSize = (size: number) => reader.extract({ ...sourceOf(pdfOf("One")), size });
+  const ofSize = (size: number) => reader.extract({ ...bufferSource(pdfOf("One")), size });
   expect(await ofSize(LIMITS.documentBytes)).toMatchObject({ text: "One" });
   expect(await ofSize(LIMITS.documentBytes + 1)).toMatchObject(failed("", "maximum size"));
 });

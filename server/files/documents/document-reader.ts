@@ -2,7 +2,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { TaskLimitError } from "../../core/threads/task-limit-error.ts";
 import { TaskPool } from "../../core/threads/task-pool.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
-import { containerOf } from "./container.ts";
+import { detectContainer } from "./container.ts";
 import type { DocumentTasks } from "./documents.worker.ts";
 import { cutTo, type ExtractedText, unreadable } from "./extracted-text.ts";
 import { decodeUnicode, isBinary, MARK, type TextDocument, withoutLastCharacter } from "./text-document.ts";
@@ -27,7 +27,7 @@ const threads = new TaskPool<DocumentTasks>(new URL("./documents.worker.ts", imp
 /** A tenant's documents are loaded one at a time, so that those that wait for a thread need no memory. */
 const loading = new SerialQueue();
 
-export function sourceOf(bytes: Buffer): DocumentSource {
+export function bufferSource(bytes: Buffer): DocumentSource {
   return { size: bytes.length, read: async (length) => bytes.subarray(0, length) };
 }
 
@@ -50,7 +50,7 @@ export class DocumentReader {
     const maxLength = Math.min(wantedLength, LIMITS.documentTextLength);
     const head = await source.read(Math.min(source.size, maxLength * BYTES_PER_UNIT + EXTRA_BYTES));
     const isWhole = head.length >= source.size;
-    const container = containerOf(head);
+    const container = detectContainer(head);
     if (container === null) {
       const extracted = await this.#plainText(isWhole ? head : withoutLastCharacter(head), maxLength);
       return extracted && { ...extracted, isCut: extracted.isCut || !isWhole };
@@ -62,7 +62,7 @@ export class DocumentReader {
     }
     if (source.size > LIMITS.documentBytes)
       return unreadable(`The file exceeds the maximum size of ${LIMITS.documentBytes} bytes for documents.`);
-    return this.#inThread(container, isWhole ? sourceOf(head) : source, maxLength);
+    return this.#inThread(container, isWhole ? bufferSource(head) : source, maxLength);
   }
 
   /** Decodes a text file for an edit: `encode` restores every byte. Returns null for a binary file. */
@@ -80,7 +80,7 @@ export class DocumentReader {
   async #plainText(bytes: Buffer, maxLength: number): Promise<ExtractedText | null> {
     const unicode = decodeUnicode(bytes);
     if (unicode !== null) return cutTo({ text: unicode.text, isCut: false, problems: [] }, maxLength);
-    return isBinary(bytes) ? null : this.#inThread("text", sourceOf(bytes), maxLength);
+    return isBinary(bytes) ? null : this.#inThread("text", bufferSource(bytes), maxLength);
   }
 
   async #inThread(task: "pdf" | "zip" | "text", source: DocumentSource, maxLength: number): Promise<ExtractedText | null> {

@@ -1,5 +1,5 @@
-import { DocxNumbering, type Values } from "./docx-numbering.ts";
-import { type Attributes, type OfficePackage, type Relationship, targetOf, type XmlVisitor } from "./office-package.ts";
+import { DocxNumbering, type ElementValues } from "./docx-numbering.ts";
+import { type Attributes, type OfficePackage, type Relationship, relationshipTarget, type XmlVisitor } from "./office-package.ts";
 import type { TextCollector } from "./text-collector.ts";
 
 /** Parts that follow the body, in this order. */
@@ -30,12 +30,13 @@ const NOTE = /^(footnote|endnote|comment)(Reference)?$/;
 export async function readDocx(office: OfficePackage, main: string, collector: TextCollector): Promise<void> {
   const related = await office.relationships(main);
   const numbering = new DocxNumbering();
-  for (const type of ["styles", "numbering"]) await office.readOptional(targetOf(related, type), numbering);
+  for (const type of ["styles", "numbering"]) await office.readOptional(relationshipTarget(related, type), numbering);
   await office.read(main, new PartWriter(collector, numbering, related));
   for (const { target } of FURTHER_PARTS.flatMap((part) => related.filter(({ type }) => type === part))) {
     await office.readOptional(target, new PartWriter(collector, numbering, await office.relationships(target)));
   }
-  if (targetOf(related, "aFChunk") !== undefined) collector.problems.add("Content that is embedded in another format was not read.");
+  if (relationshipTarget(related, "aFChunk") !== undefined)
+    collector.problems.add("Content that is embedded in another format was not read.");
 }
 
 class PartWriter implements XmlVisitor {
@@ -50,9 +51,9 @@ class PartWriter implements XmlVisitor {
   #written = 0;
   /** Number of columns of each open table cell. */
   readonly #cells: number[] = [];
-  #paragraph: Values = {};
+  #paragraph: ElementValues = {};
   /** Entries and state of the open check box or drop-down list. */
-  #field = { entries: [] as string[], values: {} as Values };
+  #field = { entries: [] as string[], values: {} as ElementValues };
 
   constructor(collector: TextCollector, numbering: DocxNumbering, related: readonly Relationship[]) {
     this.#collector = collector;
@@ -71,7 +72,7 @@ class PartWriter implements XmlVisitor {
     else if (parent === "checkBox" || parent === "ddList") this.#field.values[name] = val ?? "1";
     else if (name === "tc") this.#cells.push(1);
     else if (name === "gridSpan" && /^\d\d?$/.test(val ?? "")) this.#cells.splice(-1, 1, Number(val));
-    else this.#write(contentOf(name, attributes));
+    else this.#write(emptyElementText(name, attributes));
   }
 
   text(text: string, element: string | undefined): void {
@@ -111,7 +112,7 @@ class PartWriter implements XmlVisitor {
 }
 
 /** Returns the text that an empty element stands for. */
-function contentOf(name: string, { id, descr, val = "" }: Attributes): string {
+function emptyElementText(name: string, { id, descr, val = "" }: Attributes): string {
   if (name === "docPr") return descr ? `[Image: ${descr}]` : "[Image]";
   if (name === "chr") return val;
   const [, note, reference] = NOTE.exec(name) ?? [];

@@ -1,14 +1,25 @@
 import { analyse } from "chardet";
 import iconv from "iconv-lite";
 
-const DEFAULT = "windows-1252";
-const SAMPLE_BYTES = 16_384;
+const DEFAULT_ENCODING = "windows-1252";
+const GUESS_SAMPLE_BYTES = 16_384;
 /** Encodings that chardet reports, and those that contain them. */
-const SUPERSETS: Readonly<Record<string, string>> = { "iso-8859-1": DEFAULT, "iso-8859-9": "windows-1254", "koi8-r": "koi8-u" };
+const SUPERSETS: Readonly<Record<string, string>> = { "iso-8859-1": DEFAULT_ENCODING, "iso-8859-9": "windows-1254", "koi8-r": "koi8-u" };
 
 /** Letters beyond ASCII of the languages that use each encoding, in lower case. The order decides between equal candidates. */
-const LATIN: Readonly<Record<string, readonly string[]>> = {
-  [DEFAULT]: ["äöüßé", "àâçéèêëîïôùûœ", "áéíóúñüªº", "áàâãçéêíóôõúªº", "àèéìòù", "åäöé", "æøåé", "áðéíóúýþæö", "àçèéíïòóúü", "äöõüšž"],
+const LATIN_ALPHABETS: Readonly<Record<string, readonly string[]>> = {
+  [DEFAULT_ENCODING]: [
+    "äöüßé",
+    "àâçéèêëîïôùûœ",
+    "áéíóúñüªº",
+    "áàâãçéêíóôõúªº",
+    "àèéìòù",
+    "åäöé",
+    "æøåé",
+    "áðéíóúýþæö",
+    "àçèéíïòóúü",
+    "äöõüšž",
+  ],
   "windows-1250": ["ąćęłńóśźż", "áčďéěíňóřšťúůýž", "áäčďéíĺľňóôŕšťúýž", "áéíóöőúüű", "ăâîşţ", "čćđšž"],
   "iso-8859-2": ["ąćęłńóśźż", "áčďéěíňóřšťúůýž", "áäčďéíĺľňóôŕšťúýž", "čćđšž"],
   "windows-1254": ["çğıİöşüâî"],
@@ -21,7 +32,7 @@ const CYRILLIC = /[оеаинтсрвлкмдпуі]/g;
 const ARABIC = /[اليمونرتبعدسف]|ة(?!\p{L})/gu;
 const GREEK = /[αάοόιίεέτσνηυρπκμ]|ς(?!\p{L})/gu;
 /** Frequent characters of the other encodings. They make up about three quarters of a text. */
-const FREQUENT: Readonly<Record<string, RegExp>> = {
+const FREQUENT_CHARACTERS: Readonly<Record<string, RegExp>> = {
   "windows-1251": CYRILLIC,
   "koi8-u": CYRILLIC,
   ibm866: CYRILLIC,
@@ -35,7 +46,7 @@ const FREQUENT: Readonly<Record<string, RegExp>> = {
 };
 
 /** Bytes of the punctuation and the common characters (level 1) of multi-byte encodings. Smaller sets come first. */
-const COMMON: Readonly<Record<string, RegExp>> = {
+const COMMON_MULTI_BYTE: Readonly<Record<string, RegExp>> = {
   shift_jis: /^[\x81-\x83\x88-\x98]/,
   "euc-kr": /^[\xa1\xa3\xb0-\xc8][\xa1-\xfe]/,
   gb18030: /^[\xa1\xa3\xb0-\xd7][\xa1-\xfe]/,
@@ -52,27 +63,27 @@ const PUNCTUATION = /[\p{ASCII}\u00a0‘’‚“”„–—…•€™®°§]
  * they are combined with a check of each candidate's characters. Pure.
  */
 export function guessEncoding(bytes: Buffer): string {
-  const sample = sampleOf(bytes);
+  const sample = nonAsciiSample(bytes);
   const confidences = new Map(
     analyse(sample)
       .reverse()
       .map(({ name, confidence }) => [SUPERSETS[name.toLowerCase()] ?? name.toLowerCase(), confidence / 100]),
   );
-  const scores = Object.keys({ ...LATIN, ...FREQUENT, ...COMMON }).map((encoding) => {
+  const scores = Object.keys({ ...LATIN_ALPHABETS, ...FREQUENT_CHARACTERS, ...COMMON_MULTI_BYTE }).map((encoding) => {
     const confidence = confidences.get(encoding) ?? 0;
     // Between Latin encodings, chardet mostly judges the ASCII letters.
-    const bonus = encoding in LATIN ? (encoding === DEFAULT ? 0.14 : 0.1) + confidence * 0.02 : confidence * 0.5;
+    const bonus = encoding in LATIN_ALPHABETS ? (encoding === DEFAULT_ENCODING ? 0.14 : 0.1) + confidence * 0.02 : confidence * 0.5;
     return { encoding, score: plausibility(iconv.decode(sample, encoding), encoding) + bonus };
   });
   return scores.reduce((best, next) => (next.score > best.score ? next : best)).encoding;
 }
 
 /** Returns the first words that have bytes beyond ASCII. */
-function sampleOf(bytes: Buffer): Buffer {
+function nonAsciiSample(bytes: Buffer): Buffer {
   let sample = " ";
   for (const [word] of bytes.toString("latin1").matchAll(/[0-9@-\xff]{1,4096}/g)) {
     if (/[\x80-\xff]/.test(word)) sample += `${word} `;
-    if (sample.length > SAMPLE_BYTES) break;
+    if (sample.length > GUESS_SAMPLE_BYTES) break;
   }
   return Buffer.from(sample, "latin1");
 }
@@ -84,7 +95,7 @@ function plausibility(text: string, encoding: string): number {
   const share = (isExpected: (character: string) => boolean) => characters.filter(isExpected).length / characters.length;
   const rate = (pattern: RegExp, within = text) => (within.match(pattern)?.length ?? 0) / characters.length;
   const penalty = 2 * rate(IMPLAUSIBLE);
-  const [alphabets = [], frequent, common] = [LATIN[encoding], FREQUENT[encoding], COMMON[encoding]];
+  const [alphabets = [], frequent, common] = [LATIN_ALPHABETS[encoding], FREQUENT_CHARACTERS[encoding], COMMON_MULTI_BYTE[encoding]];
   if (common !== undefined) {
     // Many encodings look like half-width katakana in Shift JIS, so these count less.
     const katakana = 0.8 * rate(/[ｦ-ﾝ]|(?<=[ｳｶ-ﾄﾊ-ﾎ])[ﾞﾟ]/gu);

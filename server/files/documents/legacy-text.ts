@@ -5,7 +5,7 @@ import { MARK, type TextDocument, toDocument, unicodeEncodingOf } from "./text-d
 
 const INVALID = "\ufffd";
 /** Number of bytes by which damaged UTF-8 is distinguished from legacy encodings. */
-const SAMPLE_BYTES = 65_536;
+const UTF8_SAMPLE_BYTES = 65_536;
 
 /** Decodes a text that is not valid Unicode. Returns null for a binary file. Pure. */
 export function legacyText(bytes: Buffer): ExtractedText | null {
@@ -39,6 +39,6 @@ function decode(bytes: Buffer): TextDocument {
 /** Multi-byte encodings form some valid sequences of UTF-8 by chance, but more invalid ones. */
 function isMostlyUtf8(bytes: Buffer): boolean {
   const start = bytes.findIndex((byte) => byte >= 0x80);
-  const beyondAscii = bytes.toString("utf8", start, start + SAMPLE_BYTES).replace(/\p{ASCII}+/gu, "");
+  const beyondAscii = bytes.toString("utf8", start, start + UTF8_SAMPLE_BYTES).replace(/\p{ASCII}+/gu, "");
   return beyondAscii.replaceAll(INVALID, "").length * 3 >= beyondAscii.length * 2;
 }

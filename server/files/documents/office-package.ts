@@ -80,7 +80,7 @@ export class OfficePackage {
 }
 
 /** Returns the target of the first relationship of a type. */
-export function targetOf(relationships: readonly Relationship[], type: string): string | undefined {
+export function relationshipTarget(relationships: readonly Relationship[], type: string): string | undefined {
   return relationships.find((relationship) => relationship.type === type)?.target;
 }
 

@@ -1,6 +1,6 @@
 import { readDocx } from "./docx-text.ts";
 import type { ExtractedText } from "./extracted-text.ts";
-import { OfficePackage, targetOf } from "./office-package.ts";
+import { OfficePackage, relationshipTarget } from "./office-package.ts";
 import type { TextCollector } from "./text-collector.ts";
 import { readXlsx } from "./xlsx-text.ts";
 
@@ -9,7 +9,7 @@ export async function officeText(bytes: Buffer, collector: TextCollector): Promi
   try {
     const office = await OfficePackage.open(bytes, collector);
     const main =
-      targetOf(await office.relationships(""), "officeDocument") ??
+      relationshipTarget(await office.relationships(""), "officeDocument") ??
       ["word/document.xml", "xl/workbook.xml"].find((path) => office.has(path));
     if (main === undefined) return null;
     if (/workbook\d*\.xml$/i.test(main)) await readXlsx(office, main, collector);

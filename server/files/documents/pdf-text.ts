@@ -43,7 +43,7 @@ function readPages(pdfium: Pdfium, document: number, collector: TextCollector): 
   const withoutText: number[] = [];
   for (let number = 1; number <= pages && collector.continues(); number++) {
     const page = api.FPDF_LoadPage(document, number - 1);
-    const text = page === 0 ? "" : cleaned([pageText(pdfium, page, collector), ...annotationsOf(pdfium, form, page)].join("\n"));
+    const text = page === 0 ? "" : cleaned([pageText(pdfium, page, collector), ...annotationLines(pdfium, form, page)].join("\n"));
     if (text !== "") collector.add(pages === 1 ? text : `[Page ${number}]\n${text}\n\n`);
     else if (page === 0 || api.FPDFPage_CountObjects(page) > 0) withoutText.push(number);
     api.FPDF_ClosePage(page);
@@ -68,7 +68,7 @@ function pageText(pdfium: Pdfium, page: number, collector: TextCollector): strin
   return text;
 }
 
-function annotationsOf(pdfium: Pdfium, form: number, page: number): Set<string> {
+function annotationLines(pdfium: Pdfium, form: number, page: number): Set<string> {
   const { api } = pdfium;
   const lines = new Set<string>();
   for (let index = 0; index < api.FPDFPage_GetAnnotCount(page); index++) {

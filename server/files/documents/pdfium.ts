@@ -1,7 +1,7 @@
 import { init, type WrappedPdfiumModule } from "@embedpdf/pdfium";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 
-const PAGE_BYTES = 65_536;
+const WASM_PAGE_BYTES = 65_536;
 
 /** An instance of PDFium in WebAssembly, with limited memory. It has no access to files or the network, and runs no scripts. */
 export class Pdfium {
@@ -16,7 +16,7 @@ export class Pdfium {
     const grow = memory.grow.bind(memory);
     // The heap limit of a thread does not apply to WebAssembly.
     memory.grow = (pages) => {
-      this.isOutOfMemory = memory.buffer.byteLength + pages * PAGE_BYTES > LIMITS.documentMemory;
+      this.isOutOfMemory = memory.buffer.byteLength + pages * WASM_PAGE_BYTES > LIMITS.documentMemory;
       if (this.isOutOfMemory) throw new RangeError("The memory limit is reached.");
       return grow(pages);
     };

@@ -3,15 +3,15 @@ import { toCpuMs } from "../../core/threads/messages.ts";
 import { cutTo, type ExtractedText } from "./extracted-text.ts";
 
 /** Readers stop before the deadline of their thread, so that a slow document still yields its beginning. */
-const TIME_MS = LIMITS.documentTime * 0.7;
+const MAX_CPU_MS = LIMITS.documentTime * 0.7;
 /** The same for elapsed time, which ends first on a busy machine. */
-const ELAPSED_MS = 55_000;
+const MAX_ELAPSED_MS = 55_000;
 
 /** Collects the text of a document, up to a length and a time. */
 export class TextCollector {
   readonly problems = new Set<string>();
   readonly #maxLength: number;
-  readonly #deadline = cpuMs() + TIME_MS;
+  readonly #deadline = cpuMs() + MAX_CPU_MS;
   readonly #startedAt = performance.now();
   #text = "";
   #isCut = false;
@@ -26,7 +26,7 @@ export class TextCollector {
 
   /** Returns whether to read the next part of the document. If not, the text counts as cut. */
   continues(): boolean {
-    this.#isCut ||= this.#text.length > this.#maxLength || cpuMs() > this.#deadline || performance.now() - this.#startedAt > ELAPSED_MS;
+    this.#isCut ||= this.#text.length > this.#maxLength || cpuMs() > this.#deadline || performance.now() - this.#startedAt > MAX_ELAPSED_MS;
     return !this.#isCut;
   }
 

@@ -1,4 +1,4 @@
-import { type Attributes, type OfficePackage, targetOf, type XmlVisitor } from "./office-package.ts";
+import { type Attributes, type OfficePackage, relationshipTarget, type XmlVisitor } from "./office-package.ts";
 import type { TextCollector } from "./text-collector.ts";
 import { type NumberWriter, numberWriter, plainNumber } from "./xlsx-numbers.ts";
 
@@ -22,8 +22,8 @@ export async function readXlsx(office: OfficePackage, main: string, collector: T
       is1904 ||= name === "workbookPr" && ["1", "true"].includes(attributes["date1904"] ?? "");
     },
   });
-  const styles = await readStyles(office, targetOf(related, "styles"), is1904);
-  const strings = await readStrings(office, targetOf(related, "sharedStrings") ?? "xl/sharedStrings.xml");
+  const styles = await readStyles(office, relationshipTarget(related, "styles"), is1904);
+  const strings = await readStrings(office, relationshipTarget(related, "sharedStrings") ?? "xl/sharedStrings.xml");
   for (const { id, name, state = "visible" } of sheets) {
     if (!collector.continues()) return;
     collector.add(`\n# ${name}${state === "visible" ? "" : " (hidden)"}\n`);
@@ -32,8 +32,8 @@ export async function readXlsx(office: OfficePackage, main: string, collector: T
     if (path === undefined) continue;
     await office.read(path, new SheetWriter(collector, { strings, styles }));
     const attached = await office.relationships(path);
-    if (targetOf(attached, "drawing") !== undefined) collector.add("[Charts, shapes or images]\n");
-    await office.readOptional(targetOf(attached, "comments"), {
+    if (relationshipTarget(attached, "drawing") !== undefined) collector.add("[Charts, shapes or images]\n");
+    await office.readOptional(relationshipTarget(attached, "comments"), {
       skipped: SKIPPED,
       open: (element, { ref }) => collector.add(element === "comment" ? `[Comment on ${ref}: ` : ""),
       text: (text, element) => collector.add(element === "t" ? oneLine(text) : ""),
@@ -86,7 +86,7 @@ class SheetWriter implements XmlVisitor {
   open(name: string, { r: address, t: type = "n", s: style }: Attributes): void {
     if (name === "row") [this.#row, this.#column, this.#lastColumn] = [Number(address ?? this.#row + 1), 0, null];
     if (name !== "c") return;
-    this.#column = address === undefined ? this.#column + 1 : columnOf(address);
+    this.#column = address === undefined ? this.#column + 1 : columnNumber(address);
     this.#cell = { type, style: Number(style ?? 0), value: "", inline: "", formula: "" };
   }
 
@@ -124,7 +124,7 @@ function oneLine(text: string): string {
     .replace(/[\t\r\n]+/g, " ");
 }
 
-function columnOf(address: string): number {
+function columnNumber(address: string): number {
   return [...(/[A-Z]{1,3}/i.exec(address)?.[0] ?? "")].reduce((column, letter) => column * 26 + Number.parseInt(letter, 36) - 9, 0);
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { rangeOf } from "./byte-range.ts";
+import { requestedRange } from "./byte-range.ts";
 
 test.each([
   ["bytes=0-0", { first: 0, last: 0 }],
@@ -21,10 +21,10 @@ test.each([
   ["lines=1-2", "whole"],
   [undefined, "whole"],
 ])("of ten bytes, %j returns %j", (header, expected) => {
-  expect(rangeOf(header, 10)).toEqual(expected);
+  expect(requestedRange(header, 10)).toEqual(expected);
 });
 
 test("an empty file has no ranges", () => {
-  expect(rangeOf("bytes=0-", 0)).toBe("none");
-  expect(rangeOf("bytes=-1", 0)).toBe("none");
+  expect(requestedRange("bytes=0-", 0)).toBe("none");
+  expect(requestedRange("bytes=-1", 0)).toBe("none");
 });

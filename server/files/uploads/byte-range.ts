@@ -6,7 +6,7 @@ import type { ByteRange } from "./objects/object-store.ts";
  * @param size size of the whole content
  * @returns `whole` if there is no valid range, or several; `none` if no requested byte exists
  */
-export function rangeOf(header: string | undefined, size: number): ByteRange | "whole" | "none" {
+export function requestedRange(header: string | undefined, size: number): ByteRange | "whole" | "none" {
   const [, list] = /^\s*bytes\s*=(.*)$/i.exec(header ?? "") ?? [];
   if (list === undefined) return "whole";
   const items = list.split(",").filter((item) => item.trim() !== "");

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import type { FileHandle } from "node:fs/promises";
-import { HEAD_BYTES, mediaTypeOf } from "./media-type.ts";
+import { detectMediaType, HEAD_BYTES } from "./media-type.ts";
 
 /** Properties of a file that follow from its content. */
 export interface ContentFacts {
@@ -39,6 +39,6 @@ export class ContentSummary {
 
   /** @param declared media type named by the client */
   facts(declared: string | undefined): ContentFacts {
-    return { mimeType: mediaTypeOf(this.#head, declared), size: this.size, hash: this.#hash.copy().digest("hex") };
+    return { mimeType: detectMediaType(this.#head, declared), size: this.size, hash: this.#hash.copy().digest("hex") };
   }
 }

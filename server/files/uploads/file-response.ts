@@ -3,7 +3,7 @@ import type { UploadedFile } from "../../../generated/gateway/types.ts";
 import { contentDisposition } from "../../core/request/file-name.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { SAFE_FILE_HEADERS } from "../../core/security/file-headers.ts";
-import { rangeOf } from "./byte-range.ts";
+import { requestedRange } from "./byte-range.ts";
 import { isShown } from "./media-type.ts";
 import type { ByteRange } from "./objects/object-store.ts";
 
@@ -19,7 +19,7 @@ export async function fileResponse(
   open: (range?: ByteRange) => Promise<AsyncIterable<Uint8Array>>,
 ): Promise<rest.FilesContentResult> {
   const etag = `"${hash}"`;
-  const part = rangeOf(ifRange === undefined || ifRange.trim() === etag ? range : undefined, size);
+  const part = requestedRange(ifRange === undefined || ifRange.trim() === etag ? range : undefined, size);
   if (part === "none") throw new GatewayError("RANGE_NOT_SATISFIABLE", `The file has only ${size} bytes.`, { size });
   const headers = {
     ...SAFE_FILE_HEADERS,

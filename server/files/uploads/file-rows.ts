@@ -116,13 +116,13 @@ export function purge(actor: Actor, row: FileRow, now: number, [condition, ...pa
 }
 
 /** Returns the version of a file. Only its expiry can change, and only once. */
-export function versionOf({ used_at, created_at }: NewFileRow): number {
+export function fileVersion({ used_at, created_at }: NewFileRow): number {
   return used_at === null || used_at === created_at ? 1 : 2;
 }
 
 export function toUploadedFile(row: NewFileRow): UploadedFile {
   const { id, name, mime_type: mimeType, size, hash, created_by: createdBy, created_at, deleted_at } = row;
-  const expiresAt = expiryOf(row);
+  const expiresAt = expiryTime(row);
   return {
     ...{ id, name, mimeType, size, hash, createdBy, createdAt: new Date(created_at).toISOString() },
     ...(Number.isFinite(expiresAt) && { expiresAt: new Date(expiresAt).toISOString() }),
@@ -131,7 +131,7 @@ export function toUploadedFile(row: NewFileRow): UploadedFile {
 }
 
 /** Returns the time at which a file is deleted or removed; infinity if it stays. */
-function expiryOf({ created_at, used_at, deleted_at, expires_at }: NewFileRow): number {
+function expiryTime({ created_at, used_at, deleted_at, expires_at }: NewFileRow): number {
   const fixed = expires_at ?? Number.POSITIVE_INFINITY;
   if (deleted_at !== null) return Math.min(fixed, deleted_at + LIMITS.deletedFileTime);
   return used_at === null ? created_at + LIMITS.unusedUploadTime : fixed;

@@ -10,7 +10,7 @@ import { fileVisibleTo } from "../../core/storage/session-visibility.ts";
 import type { FileLinks } from "./file-links.ts";
 import { fileReader } from "./file-privacy.ts";
 import { fileResponse } from "./file-response.ts";
-import { allOf, type Condition, type FileRow, isVisibleTo, toUploadedFile, versionOf } from "./file-rows.ts";
+import { allOf, type Condition, type FileRow, fileVersion, isVisibleTo, toUploadedFile } from "./file-rows.ts";
 import { fileNotFound, type Uploads } from "./uploads.ts";
 
 /** REST operations of `/api/v1/files`. */
@@ -55,7 +55,7 @@ export class FilesOperations implements rest.FilesOperations<Call> {
   async delete({ fileId, permanent, ...preconditions }: rest.FilesDeleteInput, call: Call) {
     const { membership, actor } = call;
     const row = await this.#findOwn(fileId, call, permanent);
-    checkPreconditions(preconditions, versionOf(row), "file");
+    checkPreconditions(preconditions, fileVersion(row), "file");
     const isDeleted = await this.#uploads[permanent ? "purge" : "delete"](membership.tenantId, actor, row);
     if (!isDeleted) throw fileNotFound();
     return { status: 204 } as const;
@@ -116,7 +116,7 @@ function isListedFor(membership: Membership): Condition {
 }
 
 function respondWith(row: FileRow) {
-  return versioned(versionOf(row), toUploadedFile(row));
+  return versioned(fileVersion(row), toUploadedFile(row));
 }
 
 function respondCreated(items: UploadedFile[]) {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { HEAD_BYTES, isShown, mediaTypeOf } from "./media-type.ts";
+import { detectMediaType, HEAD_BYTES, isShown } from "./media-type.ts";
 
 const PNG = Buffer.from("89504e470d0a1a0a0000", "hex");
 
@@ -15,13 +15,13 @@ test.each([
   ["a drawing", Buffer.from("<svg/>"), "image/svg+xml", "image/svg+xml"],
   ["an archive", Buffer.from("PK\u0003\u0004\0"), "application/zip", "application/zip"],
 ])("%s has its type", (_, head, declared, type) => {
-  expect(mediaTypeOf(head, declared)).toBe(type);
+  expect(detectMediaType(head, declared)).toBe(type);
 });
 
 test("text is recognized even if a character is cut off at the end", () => {
   for (let start = 0; start < 4; start++) {
     const head = Buffer.from("a".repeat(start) + "📷".repeat(HEAD_BYTES)).subarray(0, HEAD_BYTES);
-    expect(mediaTypeOf(head, undefined)).toBe("text/plain");
+    expect(detectMediaType(head, undefined)).toBe("text/plain");
   }
 });
 

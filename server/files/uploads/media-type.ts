@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
 
-/** Number of bytes that `mediaTypeOf` needs from the start of a file. */
+/** Number of bytes that `detectMediaType` needs from the start of a file. */
 export const HEAD_BYTES = 4096;
 
 const TEXT = "text/plain";
@@ -25,7 +25,7 @@ const SHOWN: ReadonlySet<string> = new Set(["image/png", "image/jpeg", "image/gi
  * @param head start of the content, at most `HEAD_BYTES`
  * @param declared type named by the client; undefined if it named none
  */
-export function mediaTypeOf(head: Buffer, declared: string | undefined): string {
+export function detectMediaType(head: Buffer, declared: string | undefined): string {
   const start = head.toString("latin1", 0, 32);
   const found = SIGNATURES.find(([, signature]) => signature.test(start));
   if (found !== undefined) return found[0];

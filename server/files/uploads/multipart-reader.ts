@@ -92,11 +92,11 @@ function decodeHeaders(raw: RawHeaders): Map<string, string> {
   if (Object.entries(raw).flat(2).join("").length > HEADER_BYTES) {
     throw malformed(`must have at most ${HEADER_BYTES} bytes of headers in a part`);
   }
-  return new Map(Object.entries(raw).map(([name, values]) => [name.trim(), textOf(Buffer.from(values.at(-1) ?? "", "latin1")).trim()]));
+  return new Map(Object.entries(raw).map(([name, values]) => [name.trim(), headerText(Buffer.from(values.at(-1) ?? "", "latin1")).trim()]));
 }
 
 /** Decodes headers: UTF-8, or the code page of old programs. */
-function textOf(bytes: Buffer): string {
+function headerText(bytes: Buffer): string {
   return new TextDecoder(isUtf8(bytes) ? "utf-8" : "windows-1252", { ignoreBOM: true }).decode(bytes);
 }
 

@@ -52,7 +52,7 @@ export class PartialFiles {
         if (start + summary.size + piece.length > size) {
           this.#summaries.delete(path);
           await file.truncate(before);
-          throw tooLong(size);
+          throw uploadTooLong(size);
         }
         await summary.write(file, piece, start);
       }
@@ -84,6 +84,6 @@ export class PartialFiles {
 }
 
 /** Returns the error for bytes beyond the end of an upload. */
-export function tooLong(size: number): GatewayError {
+export function uploadTooLong(size: number): GatewayError {
   return new GatewayError("FILE_TOO_LARGE", `The body goes beyond the ${size} bytes of Upload-Length. None of it was stored.`);
 }

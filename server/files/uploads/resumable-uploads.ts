@@ -13,7 +13,7 @@ import { namesIn } from "../../core/util/missing-files.ts";
 import type { Queue } from "../../core/util/serial-queue.ts";
 import type { Condition } from "./file-rows.ts";
 import { PAUSE_MS } from "./form-receiver.ts";
-import { PartialFiles, tooLong } from "./partial-files.ts";
+import { PartialFiles, uploadTooLong } from "./partial-files.ts";
 import type { UploadMetadata, UploadPurpose } from "./tus-protocol.ts";
 import type { LocalFile, Uploads } from "./uploads.ts";
 
@@ -47,9 +47,9 @@ export class ResumableUploads {
   readonly #now: () => number;
   readonly #gateways: Gateways;
   readonly #partial: PartialFiles;
-  /** Changes, by `keyOf`. */
+  /** Changes, by `uploadKey`. */
   readonly #changes: Queue;
-  /** Interrupts the latest request of an upload at this gateway, by `keyOf`. */
+  /** Interrupts the latest request of an upload at this gateway, by `uploadKey`. */
   readonly #receiving = new Map<string, AbortController>();
 
   /** @param now returns Unix milliseconds */
@@ -155,8 +155,8 @@ export class ResumableUploads {
     for (const id of await namesIn(this.#storage.layout.uploads(tenantId))) {
       const isUnfinished = async () => (await this.#query(tenantId, ["id = ? AND is_finished = 0", id], 1)).length > 0;
       // A request may take long, also at another gateway.
-      if (this.#receiving.has(keyOf(tenantId, id)) || (await isUnfinished())) continue;
-      await this.#changes.run(keyOf(tenantId, id), async () => {
+      if (this.#receiving.has(uploadKey(tenantId, id)) || (await isUnfinished())) continue;
+      await this.#changes.run(uploadKey(tenantId, id), async () => {
         if (!(await isUnfinished())) await this.#partial.remove(this.#pathOf(tenantId, id));
       });
     }
@@ -189,7 +189,7 @@ export class ResumableUploads {
   /** Runs a change of an upload after interrupting the earlier ones. */
   async #change<T>(tenantId: string, uploadId: string, change: (path: string, interrupted: AbortSignal) => Promise<T>): Promise<T> {
     const path = this.#pathOf(tenantId, uploadId);
-    const key = keyOf(tenantId, uploadId);
+    const key = uploadKey(tenantId, uploadId);
     const latest = new AbortController();
     this.#interrupt(key);
     this.#receiving.set(key, latest);
@@ -232,7 +232,7 @@ export class ResumableUploads {
   }
 }
 
-function keyOf(tenantId: string, uploadId: string): string {
+function uploadKey(tenantId: string, uploadId: string): string {
   return `${tenantId}/${uploadId}`;
 }
 
@@ -241,7 +241,7 @@ async function discard(bytes: AsyncIterable<Uint8Array>, most: number, size: num
   let room = most;
   for await (const { length } of bytes) {
     room -= length;
-    if (room < 0) throw tooLong(size);
+    if (room < 0) throw uploadTooLong(size);
   }
 }
 

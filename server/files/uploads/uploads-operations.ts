@@ -28,7 +28,7 @@ export class UploadsOperations implements rest.UploadsOperations<Call> {
     checkVersion(tusResumable);
     const { upload, metadata } = await this.#uploads.read(call, uploadId);
     const headers = {
-      ...progressOf(upload),
+      ...progressHeaders(upload),
       "upload-length": String(upload.size),
       ...(metadata !== "" && { "upload-metadata": metadata }),
     };
@@ -40,7 +40,7 @@ export class UploadsOperations implements rest.UploadsOperations<Call> {
     // Only the owner may interrupt a running request.
     await this.#uploads.read(call, uploadId);
     checkContentType(body.contentType);
-    return { status: 204, headers: progressOf(await this.#uploads.append(call, uploadId, uploadOffset, body.bytes)) } as const;
+    return { status: 204, headers: progressHeaders(await this.#uploads.append(call, uploadId, uploadOffset, body.bytes)) } as const;
   }
 
   async delete({ uploadId, tusResumable }: rest.UploadsDeleteInput, call: Call) {
@@ -51,9 +51,9 @@ export class UploadsOperations implements rest.UploadsOperations<Call> {
 }
 
 function created(upload: ResumableUpload) {
-  return { status: 201, headers: { location: `${UPLOADS_PATH}/${upload.id}`, ...progressOf(upload) }, body: upload } as const;
+  return { status: 201, headers: { location: `${UPLOADS_PATH}/${upload.id}`, ...progressHeaders(upload) }, body: upload } as const;
 }
 
-function progressOf({ offset, expiresAt }: ResumableUpload) {
+function progressHeaders({ offset, expiresAt }: ResumableUpload) {
   return { "upload-offset": String(offset), "upload-expires": new Date(expiresAt).toUTCString() };
 }

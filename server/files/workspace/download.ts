@@ -3,7 +3,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { hashVersion } from "../../core/request/etag.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { OpenFile } from "./open-file.ts";
-import { hashOf } from "./version-blobs.ts";
+import { hashContent } from "./version-blobs.ts";
 import { normalizePath, openInside } from "./workspace-path.ts";
 
 /** The content of a workspace file, for a response. */
@@ -20,7 +20,7 @@ export interface Download {
 
 /** Returns the version in the ETag of an open file, and closes the file. */
 export async function versionOfFile(file: OpenFile): Promise<string> {
-  if (file.size <= LIMITS.fileBytes) return hashOf(file);
+  if (file.size <= LIMITS.fileBytes) return hashContent(file);
   await file.close();
   return hashVersion(file.stamp);
 }

@@ -11,10 +11,10 @@ import { IgnoredFolders } from "./ignored-folders.ts";
 import { forget, isNewest, isUnreported, type KnownFile, nextUnreported, restoredVersion, toPackEntry } from "./known-file.ts";
 import { readPlacedSkills } from "./placed-skills.ts";
 import { listPresentFiles, type PresentFile, type PresentFiles, presentFile, unlistedReason } from "./present-files.ts";
-import { type ProjectRef, projectOf } from "./project-folder.ts";
-import { type FileSave, findTarget, openSource, resultOf, type SaveResult, writeTarget } from "./save-file.ts";
+import { type ProjectRef, projectFolder } from "./project-folder.ts";
+import { type FileSave, findTarget, openSource, type SaveResult, saveResult, writeTarget } from "./save-file.ts";
 import { type RestoreOptions, type RestoreTarget, StagedRestore } from "./staged-restore.ts";
-import { hashOf, openVersion, openVersions, VersionBlobs } from "./version-blobs.ts";
+import { hashContent, openVersion, openVersions, VersionBlobs } from "./version-blobs.ts";
 import { fileContents, statWorkspaceEntry } from "./workspace.ts";
 import { normalizePath, nullIfMissing, resolveInside, withEntry } from "./workspace-path.ts";
 
@@ -189,14 +189,14 @@ export class FileVersions {
       // Neither is a link from before links had versions.
       const isOldLink = (path: string, file: PresentFile) => file.mode === "link" && !known.has(path) && earlier?.isUntouched(file);
       const uncovered = changed.filter(([path, file]) => isUsers(file) || isOldLink(path, file) || earlier?.isUncovered(path, file));
-      const recorded = await this.#addToBaseline(uncovered, [], stop).catch((error: NodeJS.ErrnoException) => void reasonOf(error));
+      const recorded = await this.#addToBaseline(uncovered, [], stop).catch((error: NodeJS.ErrnoException) => void skipReason(error));
       changed = changed.filter(([path, file]) => !recorded?.has(path) && !isUsers(file));
       let bytes = 0;
       for (let at = 0; at < changed.length; at += CONCURRENCY) {
         if (stop.aborted) skipped.add("stopped", changed.length - at);
         else if (bytes > LIMITS.turnVersionBytes) skipped.add("bytes", changed.length - at);
         if (stop.aborted || bytes > LIMITS.turnVersionBytes) break;
-        const captures = changed.slice(at, at + CONCURRENCY).map(([path, file]) => this.#capture(path, file, earlier).catch(reasonOf));
+        const captures = changed.slice(at, at + CONCURRENCY).map(([path, file]) => this.#capture(path, file, earlier).catch(skipReason));
         for (const outcome of await Promise.all(captures)) {
           if (typeof outcome === "string") skipped.add(outcome);
           else if (outcome !== null) report.changed(outcome);
@@ -233,7 +233,7 @@ export class FileVersions {
         // Only files with the size of their version are read: a command can create terabytes of holes or hard links.
         const hasSameSize = known.get(path)?.size === file.size;
         if (!hasSameSize) await file.close();
-        if (!hasSameSize || !isNewest(known.get(path), { hash: await hashOf(file), mode: file.mode })) paths.push(path);
+        if (!hasSameSize || !isNewest(known.get(path), { hash: await hashContent(file), mode: file.mode })) paths.push(path);
       }
       for (const [path, file] of known) if (!file.deleted && (await this.#isDeleted(path, listing))) paths.push(path);
       return paths;
@@ -307,7 +307,7 @@ export class FileVersions {
       const iteration = (baseline ? nextUnreported(last) : (last?.iteration ?? 0)) + 1;
       known.set(path, { ...version, iteration, deleted: false, stamp: null });
       report.saved({ path, iteration, ...version, change: baseline || last?.deleted === false ? "modified" : "created", ...reported });
-      return resultOf(this.#workspace, target, save);
+      return saveResult(this.#workspace, target, save);
     });
   }
 
@@ -329,7 +329,7 @@ export class FileVersions {
   #serialize<T>(run: () => Promise<T>): Promise<T> {
     const result = this.#queue.then(() => {
       // Throws if the folder may no longer be used.
-      projectOf(this.#project);
+      projectFolder(this.#project);
       return run();
     });
     this.#queue = result.catch(() => undefined);
@@ -486,7 +486,7 @@ class SkippedCount {
 }
 
 /** Returns the reason why a file version could not be stored. Rethrows errors that do not come from the file system. */
-function reasonOf(error: NodeJS.ErrnoException): "unreadable" | "storage" {
+function skipReason(error: NodeJS.ErrnoException): "unreadable" | "storage" {
   if (error.syscall === undefined && error.errno === undefined) throw error;
   return error.code === "EACCES" || error.code === "EPERM" ? "unreadable" : "storage";
 }

@@ -16,7 +16,7 @@ import { readVersion } from "./file-versions.ts";
 import { readKeptFile } from "./kept-files.ts";
 import { listPaths } from "./list-paths.ts";
 import { PathSearch } from "./path-search.ts";
-import { projectOf } from "./project-folder.ts";
+import { projectFolder } from "./project-folder.ts";
 import { listFolder, readWorkspaceFile } from "./workspace.ts";
 import { normalizePath, openInside, resolveInside } from "./workspace-path.ts";
 
@@ -142,7 +142,7 @@ export class FilesService implements FilesHandlers<Call> {
   }
 
   #workspace(session: SessionRef): string {
-    return projectOf(session.record) ?? this.#storage.layout.workspace(session.record.id);
+    return projectFolder(session.record) ?? this.#storage.layout.workspace(session.record.id);
   }
 }
 

@@ -13,7 +13,7 @@ export function excludeSkills(workspace: string, folders: readonly string[]): Pr
     const begin = lines.indexOf(BEGIN);
     const end = lines.indexOf(END, begin);
     const rest = (begin < 0 || end < 0 ? lines : [...lines.slice(0, begin), ...lines.slice(end + 1)]).join("\n");
-    return folders.length === 0 ? rest : withLines(rest, [BEGIN, ...folders.map((folder) => `${patternOf(folder)}/`), END]);
+    return folders.length === 0 ? rest : withLines(rest, [BEGIN, ...folders.map((folder) => `${exactPattern(folder)}/`), END]);
   });
 }
 
@@ -21,7 +21,7 @@ export function excludeSkills(workspace: string, folders: readonly string[]): Pr
 export function excludeFiles(workspace: string, paths: readonly string[]): Promise<void> {
   return changeExclusions(workspace, (text) => {
     const present = new Set(text.split("\n"));
-    const added = paths.map(patternOf).filter((pattern) => !present.has(pattern));
+    const added = paths.map(exactPattern).filter((pattern) => !present.has(pattern));
     return added.length === 0 ? text : withLines(text, added);
   });
 }
@@ -49,7 +49,7 @@ async function changeExclusions(workspace: string, change: (text: string) => str
 }
 
 /** Returns the pattern that matches one path. A pattern cannot contain a line break, so it has a wildcard there. */
-function patternOf(path: string): string {
+function exactPattern(path: string): string {
   const pattern = `/${path.replace(/[\\*?[\] ]/g, "\\$&").replace(/[\r\n]/g, "?")}`;
   return Buffer.from(pattern).toString("latin1");
 }

@@ -18,7 +18,7 @@ export interface IgnorePattern {
 }
 
 /** Maximum length of a path on Linux, and so of a useful pattern. */
-const MAX_LENGTH = 4096;
+const MAX_PATTERN_LENGTH = 4096;
 /** A run of stars, a set in brackets, or a byte that may be escaped. The end of a set is optional, so that nothing backtracks. */
 const TOKEN = /\*+|\[([!^]?)(\]?(?:\[:[a-z]+:\]|\\.|[^\]])*)(\]?)|\\?./gs;
 const SET_ITEM = /\[:([a-z]+):\]|\\?(.)(?:-\\?(.))?/gs;
@@ -39,15 +39,15 @@ const CLASSES: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Splits a path into names, with one character for each byte. */
-export function namesOf(path: string): string[] {
-  return bytesOf(path).split("/");
+export function byteNames(path: string): string[] {
+  return byteString(path).split("/");
 }
 
 /** Parses a line. Returns null for a comment, and for a pattern that matches nothing. */
 export function parsePattern(line: string): IgnorePattern | null {
-  if (line.startsWith("#") || line.length > MAX_LENGTH) return null;
+  if (line.startsWith("#") || line.length > MAX_PATTERN_LENGTH) return null;
   const isNegated = line.startsWith("!");
-  const tokens = [...bytesOf(isNegated ? line.slice(1) : line).matchAll(TOKEN)];
+  const tokens = [...byteString(isNegated ? line.slice(1) : line).matchAll(TOKEN)];
   while (tokens.at(-1)?.[0] === " ") tokens.pop();
   const isForFolders = tokens.at(-1)?.[0] === "/";
   if (isForFolders) tokens.pop();
@@ -60,31 +60,31 @@ export function parsePattern(line: string): IgnorePattern | null {
     else groups.at(-1)?.push(token);
   }
   const names = groups.map((group): NamePattern | typeof ANY =>
-    group.length === 1 && group[0]?.[0].startsWith("**") ? ANY : group.map(partOf),
+    group.length === 1 && group[0]?.[0].startsWith("**") ? ANY : group.map(tokenPart),
   );
   // A final `**` matches what is in a folder, but not the folder.
   if (names.at(-1) === ANY) names.push([ANY]);
   return { isNegated, isForFolders, isAnchored, names };
 }
 
-/** Whether a pattern matches a path itself, regardless of its folders. @param names see `namesOf` */
+/** Whether a pattern matches a path itself, regardless of its folders. @param names see `byteNames` */
 export function matchesPattern(pattern: IgnorePattern, names: readonly string[], isFolder: boolean): boolean {
   return (isFolder || !pattern.isForFolders) && matches(pattern.names, names, pattern.isAnchored ? 0 : names.length - 1, matchesName);
 }
 
-function bytesOf(text: string): string {
+function byteString(text: string): string {
   return Buffer.from(text).toString("latin1");
 }
 
-function partOf([text, negation, set]: RegExpExecArray): NamePattern[number] {
+function tokenPart([text, negation, set]: RegExpExecArray): NamePattern[number] {
   if (set === undefined) return text.startsWith("*") ? ANY : text === "?" ? null : text.slice(-1);
-  const members = membersOf(set);
+  const members = expandSet(set);
   return negation === "" ? members : [...BYTES].filter((byte) => !members.includes(byte)).join("");
 }
 
-function membersOf(set: string): string {
+function expandSet(set: string): string {
   return set.replace(SET_ITEM, (_item, name: string | undefined, first: string, last: string = first) =>
-    name === undefined ? first + BYTES.slice(first.charCodeAt(0) + 1, last.charCodeAt(0) + 1) : membersOf(CLASSES.get(name) ?? ""),
+    name === undefined ? first + BYTES.slice(first.charCodeAt(0) + 1, last.charCodeAt(0) + 1) : expandSet(CLASSES.get(name) ?? ""),
   );
 }
 

@@ -1,5 +1,5 @@
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
-import { type IgnorePattern, matchesPattern, namesOf, parsePattern } from "./ignore-pattern.ts";
+import { byteNames, type IgnorePattern, matchesPattern, parsePattern } from "./ignore-pattern.ts";
 
 /** Number of patterns, times the length of the path, that are matched without reading the clock. */
 const BATCH_WORK = 2048;
@@ -25,7 +25,7 @@ export class IgnoreRules {
 
   /** Whether a path is ignored, provided that its folders are not; null if no pattern matches it. */
   async test(path: string, isFolder: boolean): Promise<boolean | null> {
-    const names = namesOf(path);
+    const names = byteNames(path);
     const batch = Math.ceil(BATCH_WORK / path.length);
     for (let from = 0; from < this.#patterns.length; from += batch) {
       await yieldIfBusy();

@@ -6,7 +6,7 @@ import { IgnoredFolders } from "./ignored-folders.ts";
 import { isWithin, nullIfMissing, withFolder } from "./workspace-path.ts";
 
 /** Number of folders that are read concurrently. */
-const CONCURRENCY = 16;
+const CONCURRENT_FOLDERS = 16;
 
 /**
  * Lists the paths in a workspace, shallow ones first, without ignored folders. Paths of folders end with `/`. Reads no metadata, follows no
@@ -38,7 +38,7 @@ export async function listPaths(workspace: string): Promise<string[]> {
     };
     await addEntries(root, "");
     while (folders.length > 0 && paths.length <= LIMITS.searchedPaths) {
-      await Promise.all(folders.splice(0, CONCURRENCY).map((path) => addFolder(path).catch(nullIfMissing)));
+      await Promise.all(folders.splice(0, CONCURRENT_FOLDERS).map((path) => addFolder(path).catch(nullIfMissing)));
     }
   });
   return paths;

@@ -7,7 +7,7 @@ import { nullIfOutside, resolveInside, withEntry } from "./workspace-path.ts";
  *
  * @param deletions paths of the files that do not stay
  */
-export async function obstaclesOf(workspace: string, path: string, deletions: ReadonlySet<string>): Promise<string[] | null> {
+export async function findObstacles(workspace: string, path: string, deletions: ReadonlySet<string>): Promise<string[] | null> {
   // Find the innermost entry on the way whose own folders are real.
   for (let at = path; at !== ""; at = at.slice(0, Math.max(at.lastIndexOf("/"), 0))) {
     const entry = await withEntry(workspace, at, { follows: "none" }, async ({ facts }) => ({ facts })).catch(nullIfOutside);

@@ -2,7 +2,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { PathMatches } from "../../../generated/gateway/types.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 
-interface Entry {
+interface IndexedPath {
   readonly path: string;
   /** The path as it is compared. */
   readonly key: string;
@@ -15,24 +15,24 @@ interface Entry {
 /** Distance between the scores of two ranks; larger than any `order`. */
 const RANK_STEP = 10_000;
 /** Number of paths that are handled without reading the clock. */
-const BATCH = 256;
+const BATCH_PATHS = 256;
 
 /** Paths of files, and of the folders that contain them, for a search by parts of a path. Lets other work run meanwhile. */
 export class PathIndex {
-  readonly #entries: readonly Entry[];
+  readonly #entries: readonly IndexedPath[];
 
-  private constructor(entries: readonly Entry[]) {
+  private constructor(entries: readonly IndexedPath[]) {
     this.#entries = entries;
   }
 
   /** @param paths relative paths; those of folders end with `/`. Only the first `searchedPaths` count, with their folders */
   static async of(paths: readonly string[]): Promise<PathIndex> {
-    const entries: Entry[] = [];
+    const entries: IndexedPath[] = [];
     const known = new Set<string>();
     for (const listed of paths) {
       if (known.size > LIMITS.searchedPaths) break;
       for (let path = listed; path !== "" && !known.has(path); path = path.slice(0, nameIndex(path))) {
-        if (known.size % BATCH === 0) await yieldIfBusy();
+        if (known.size % BATCH_PATHS === 0) await yieldIfBusy();
         known.add(path);
         const key = fold(path);
         const nameAt = nameIndex(key);
@@ -50,11 +50,11 @@ export class PathIndex {
 
   async find(query: string): Promise<PathMatches> {
     const wanted = fold(query).replace(/^\.?\//, "");
-    const best: { readonly score: number; readonly entry: Entry }[] = [];
+    const best: { readonly score: number; readonly entry: IndexedPath }[] = [];
     let count = 0;
     for (const entry of this.#entries) {
-      if (count++ % BATCH === 0) await yieldIfBusy();
-      const rank = rankOf(entry, wanted);
+      if (count++ % BATCH_PATHS === 0) await yieldIfBusy();
+      const rank = matchRank(entry, wanted);
       if (rank === null) continue;
       const score = rank * RANK_STEP + entry.order;
       let at = best.length;
@@ -70,7 +70,7 @@ export class PathIndex {
 }
 
 /** Returns how well an entry matches, 0 for the best; null if it does not. */
-function rankOf({ key, nameAt }: Entry, query: string): number | null {
+function matchRank({ key, nameAt }: IndexedPath, query: string): number | null {
   if (!hasInOrder(key, query, 0)) return null;
   if (key === query) return 0;
   if (key.startsWith(query, nameAt) || (query.includes("/") && key.startsWith(query))) {

@@ -9,11 +9,11 @@ const MAX_REUSE_MS = 10_000;
 /** Number of paths below which each search lists them again. */
 const FEW_PATHS = 500;
 /** Maximum number of indexes that are kept. */
-const MAX_KEPT = 8;
+const MAX_KEPT_INDEXES = 8;
 
 /** Searches lists of paths. Keeps the index of a long list for some seconds, because clients search again with each key. */
 export class PathSearch {
-  readonly #indexes = new BoundedMap<string, Promise<PathIndex>>(MAX_KEPT);
+  readonly #indexes = new BoundedMap<string, Promise<PathIndex>>(MAX_KEPT_INDEXES);
 
   /** @param key identifies the result of `list` */
   async find(key: string, query: string, list: () => Promise<readonly string[]>): Promise<PathMatches> {

@@ -119,9 +119,9 @@ export class PathWalk {
     const isBelowGiven = isWithin(this.#given, target);
     if (isAbsolute(target)) {
       this.#moveTo(this.#root);
-      this.#wayBack = isBelowGiven ? [] : namesOf(this.#root.path);
+      this.#wayBack = isBelowGiven ? [] : pathSegments(this.#root.path);
     }
-    const names = namesOf(isBelowGiven && isAbsolute(target) ? target.slice(this.#given.length) : target);
+    const names = pathSegments(isBelowGiven && isAbsolute(target) ? target.slice(this.#given.length) : target);
     const last = names.pop();
     if (!(await this.enter(names, true, false))) throw outside();
     const entry = last === undefined ? null : await this.entry(last, true);
@@ -135,7 +135,7 @@ export class PathWalk {
       if (this.#wayBack.length === 0) return false;
       if (name !== this.#wayBack.shift()) throw outside();
     } else if (this.#folder.path === this.#root.path) {
-      this.#wayBack = namesOf(this.#root.path).slice(-this.#wayBack.length - 1);
+      this.#wayBack = pathSegments(this.#root.path).slice(-this.#wayBack.length - 1);
     } else if (!(await this.#step(OpenFolder.openUnlessLink(this.#folder.entry(name))))) {
       throw outside();
     }
@@ -160,7 +160,7 @@ export class PathWalk {
   }
 }
 
-function namesOf(path: string): string[] {
+function pathSegments(path: string): string[] {
   return path.split(sep).filter((name) => name !== "" && name !== ".");
 }
 

@@ -11,7 +11,7 @@ export type ProjectRef = Pick<SessionRef["record"], "inPlaceFolder" | "isProject
  *
  * @throws GatewayError FORBIDDEN
  */
-export function projectOf({ inPlaceFolder = null, isProjectDenied }: ProjectRef): string | null {
+export function projectFolder({ inPlaceFolder = null, isProjectDenied }: ProjectRef): string | null {
   if (inPlaceFolder === null) return null;
   if (isProjectDenied) throw new GatewayError("FORBIDDEN", "The session's project is no longer below REPOSITORY_ROOTS.");
   if (hasLinks(inPlaceFolder))

@@ -98,7 +98,7 @@ export async function writeTarget(workspace: string, { path, stamp }: SaveTarget
 }
 
 /** Returns the result of a save that has written its file. */
-export async function resultOf(workspace: string, { path }: SaveTarget, { size, hash }: FileSave): Promise<SaveResult> {
+export async function saveResult(workspace: string, { path }: SaveTarget, { size, hash }: FileSave): Promise<SaveResult> {
   const file = size > LIMITS.fileBytes ? await openInside(workspace, path) : null;
   return { path, version: file === null ? hash : await versionOfFile(file) };
 }

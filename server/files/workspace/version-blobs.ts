@@ -80,7 +80,7 @@ export async function openContent(workspace: string, path: string, options?: Pic
 }
 
 /** Returns the hash of the content of an open file, and closes it. */
-export async function hashOf(file: OpenVersion): Promise<string> {
+export async function hashContent(file: OpenVersion): Promise<string> {
   const hash = createHash("sha256");
   for await (const chunk of file.pieces()) hash.update(chunk);
   return hash.digest("hex");

@@ -89,7 +89,7 @@ async function place(
     // `chmod` would follow a link that has taken the place of the file.
     const file = await open(source, READ_ENTRY);
     try {
-      await file.chmod(permissionsOf(facts?.isFile() ? facts : await file.stat(), mode));
+      await file.chmod(permissionBits(facts?.isFile() ? facts : await file.stat(), mode));
       if (syncs) await file.sync();
     } finally {
       await file.close();
@@ -102,7 +102,7 @@ async function place(
 }
 
 /** Returns the permissions of a file for a mode. As in git, whoever may read an executable may run it. */
-function permissionsOf(facts: Stats, mode: FileMode | undefined): number {
+function permissionBits(facts: Stats, mode: FileMode | undefined): number {
   const bits = facts.mode & PERMISSIONS;
   if (mode === undefined || mode === modeOf(facts)) return bits;
   return mode === "executable" ? bits | 0o100 | ((bits & 0o044) >> 2) : bits & ~0o111;

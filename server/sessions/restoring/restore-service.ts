@@ -5,7 +5,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type KeepAnswer, keepNothing } from "../../core/storage/kept-answer.ts";
 import { modeField } from "../../files/workspace/file-mode.ts";
 import type { FilesService } from "../../files/workspace/files-service.ts";
-import { obstaclesOf } from "../../files/workspace/obstacles.ts";
+import { findObstacles } from "../../files/workspace/obstacles.ts";
 import type { RestoreTarget } from "../../files/workspace/staged-restore.ts";
 import { normalizePath } from "../../files/workspace/workspace-path.ts";
 import type { SessionCall } from "../session-call.ts";
@@ -56,7 +56,7 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
         const versions = await this.#options.files.iterations(session, path);
         const version = versions.find((one) => one.iteration === iteration);
         if (version === undefined) throw new GatewayError("ITERATION_NOT_FOUND", `The file has no iteration ${iteration}.`);
-        const obstacles = await obstaclesOf(workspaceOf(this.#options.storage.layout, session.record), path, new Set());
+        const obstacles = await findObstacles(workspaceOf(this.#options.storage.layout, session.record), path, new Set());
         if (obstacles === null) throw new GatewayError("CONFLICT", "Another file is in the way of this one. Move or delete it first.");
         const mode = await this.#options.files.modeOf(session, path, iteration);
         newest = versions.at(-1)?.iteration ?? iteration;

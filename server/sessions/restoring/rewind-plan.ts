@@ -2,10 +2,10 @@ import { readFile, stat } from "node:fs/promises";
 import type { Layout } from "../../core/storage/layout.ts";
 import { isSameMode, modeField } from "../../files/workspace/file-mode.ts";
 import { IgnoredFolders, readRules } from "../../files/workspace/ignored-folders.ts";
-import { obstaclesOf } from "../../files/workspace/obstacles.ts";
+import { findObstacles } from "../../files/workspace/obstacles.ts";
 import { presentFile } from "../../files/workspace/present-files.ts";
 import type { RestoreTarget } from "../../files/workspace/staged-restore.ts";
-import { hashOf, openContent } from "../../files/workspace/version-blobs.ts";
+import { hashContent, openContent } from "../../files/workspace/version-blobs.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { Query } from "../history/history.ts";
@@ -58,7 +58,7 @@ export async function planRewind(layout: Layout, record: SessionRecord, query: Q
     const candidates = newest === hash ? [change] : ordinary.filter((other) => other.newest === hash && !sources.has(other.path));
     const source = await findUnchanged(workspace, candidates);
     // The only copy of a content must not depend on other deletions, which may still be dropped.
-    const obstacles = source && (await obstaclesOf(workspace, path, new Set(source.hash === null ? [source.path] : [])));
+    const obstacles = source && (await findObstacles(workspace, path, new Set(source.hash === null ? [source.path] : [])));
     if (source && obstacles) {
       targets.push({ path, size, hash, ...modeField(mode), source: source.path, obstacles });
       sources.add(source.path);
@@ -72,7 +72,7 @@ export async function planRewind(layout: Layout, record: SessionRecord, query: Q
   const remaining = ordinary.filter(({ path, newest }) => newest === null || !left.has(path));
   const deletions = new Set(remaining.flatMap(({ path, hash }) => (hash === null ? [path] : [])));
   for (const { path, size, hash, mode } of remaining) {
-    const obstacles = hash === null ? [] : await obstaclesOf(workspace, path, deletions);
+    const obstacles = hash === null ? [] : await findObstacles(workspace, path, deletions);
     if (obstacles === null) left.add(path);
     else targets.push({ path, size, hash, ...modeField(mode), obstacles });
   }
@@ -113,7 +113,7 @@ async function findUnchanged(workspace: string, candidates: readonly Change[]): 
   for (const candidate of candidates) {
     const { path, newest } = candidate;
     const file = await openContent(workspace, path, { follows: "none" });
-    if (file !== null && (await hashOf(file)) === newest) return candidate;
+    if (file !== null && (await hashContent(file)) === newest) return candidate;
   }
   return null;
 }

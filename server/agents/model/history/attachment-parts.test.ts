@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { DocumentReader, sourceOf } from "../../../files/documents/document-reader.ts";
+import { bufferSource, DocumentReader } from "../../../files/documents/document-reader.ts";
 import { pdfOf } from "../../../files/documents/testing/documents.ts";
 import { attachmentParts } from "./attachment-parts.ts";
 import { fileReader } from "./session-messages.ts";
@@ -8,7 +8,7 @@ const RECIPIENT = { documents: new DocumentReader(), contextTokens: 1000, readsP
 
 test("documents share half of a small context, and every omission is reported", async () => {
   const contents = [Buffer.from("漢".repeat(5000)), pdfOf("Short"), Buffer.from([0, 0, 1])];
-  const files = contents.map((bytes) => ({ name: "a", mimeType: "text/plain", source: sourceOf(bytes) }));
+  const files = contents.map((bytes) => ({ name: "a", mimeType: "text/plain", source: bufferSource(bytes) }));
   const parts = await attachmentParts(files, RECIPIENT);
   expect(files.map((file) => parts.get(file))).toMatchObject([
     { part: { text: expect.stringMatching(/\n漢{665}\n\n\[The text is cut/) }, problems: [expect.stringContaining("665")] },

@@ -3,7 +3,7 @@ import { stat } from "node:fs/promises";
 import { buffer } from "node:stream/consumers";
 import type { UserModelMessage } from "ai";
 import type { Media } from "../../../../generated/gateway/types.ts";
-import { type DocumentSource, sourceOf } from "../../../files/documents/document-reader.ts";
+import { bufferSource, type DocumentSource } from "../../../files/documents/document-reader.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
 import {
   AgentError,
@@ -38,7 +38,7 @@ export async function fileReader(
     const bytes = room < (media.size ?? 0) ? null : await readMedia(media, conversation);
     if (bytes === null) continue;
     room -= bytes.length;
-    files.push({ ...media, media, source: sourceOf(bytes) });
+    files.push({ ...media, media, source: bufferSource(bytes) });
   }
   const parts = new Map([...(await attachmentParts(files, recipient))].map(([{ media }, { part }]) => [media, part]));
   return (media) => parts.get(media) ?? filePart(media, null, null);
@@ -55,7 +55,7 @@ export async function storeAttachments({ attachments }: TurnInput, root: string,
   for (const attachment of attachments) {
     const { name, mimeType } = attachment;
     const source =
-      "data" in attachment ? sourceOf(Buffer.from(attachment.data, "base64")) : await localSource(attachment).catch(nullIfMissing);
+      "data" in attachment ? bufferSource(Buffer.from(attachment.data, "base64")) : await localSource(attachment).catch(nullIfMissing);
     if (source === null) throw new AgentError({ code: "FILE_NOT_FOUND", message: `The attachment "${name}" no longer exists.` });
     const { path } = await storeAttachment(attachment, root, output);
     stored.push({ name, mimeType, source, path });

@@ -1,6 +1,6 @@
 import { untilAborted } from "../../../../packages/async/timeout.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { containerOf, SIGNATURE_BYTES } from "../../../files/documents/container.ts";
+import { detectContainer, SIGNATURE_BYTES } from "../../../files/documents/container.ts";
 import { DocumentReader, type DocumentSource } from "../../../files/documents/document-reader.ts";
 import type { ExtractedText } from "../../../files/documents/extracted-text.ts";
 import { PLAIN_FORMAT, type TextDocument } from "../../../files/documents/text-document.ts";
@@ -56,7 +56,7 @@ export class WorkspaceFiles {
   /** Reads the text of a text file or a document. Otherwise like `read`. */
   async extract(path: string, signal: AbortSignal): Promise<ExtractedText | null> {
     const file = await openInside(this.root, path);
-    const isDocument = file !== null && containerOf(await file.read(SIGNATURE_BYTES)) !== null;
+    const isDocument = file !== null && detectContainer(await file.read(SIGNATURE_BYTES)) !== null;
     if (file === null || (!isDocument && this.#host()?.files.read)) {
       const document = await this.read(path, signal);
       return document && { text: document.text, isCut: false, problems: [] };

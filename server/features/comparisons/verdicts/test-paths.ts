@@ -1,5 +1,5 @@
 import { yieldIfBusy } from "../../../core/util/time-slice.ts";
-import { matchesPattern, namesOf, parsePattern } from "../../../files/workspace/ignore-pattern.ts";
+import { byteNames, matchesPattern, parsePattern } from "../../../files/workspace/ignore-pattern.ts";
 
 const DEFAULT_TEST_PATHS: readonly string[] = [
   "test/",
@@ -32,7 +32,7 @@ const DEFAULT_TEST_PATHS: readonly string[] = [
 export function testPathMatcher(testPaths: readonly string[] = []): (path: string) => boolean {
   const patterns = (testPaths.length > 0 ? testPaths : DEFAULT_TEST_PATHS).flatMap((line) => parsePattern(line) ?? []);
   return (path) => {
-    const names = namesOf(path);
+    const names = byteNames(path);
     const prefixes = names.map((_, index) => names.slice(0, index + 1));
     return (
       patterns.findLast((pattern) => prefixes.some((prefix) => matchesPattern(pattern, prefix, prefix.length < names.length)))

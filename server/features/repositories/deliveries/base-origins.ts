@@ -1,4 +1,4 @@
-import { projectOf } from "../../../files/workspace/project-folder.ts";
+import { projectFolder } from "../../../files/workspace/project-folder.ts";
 import type { BaseOrigins } from "../../../sessions/changes/branch-bases.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { folderHooksPath } from "../folders/user-git.ts";
@@ -22,7 +22,7 @@ export function baseOrigins(
       if (origin !== null) await mirrors.refresh(origin, { maxAgeMs: 0 });
     },
     async hooksPath(tenantId, record) {
-      const folder = projectOf(record) ?? (await folderOf(tenantId, record));
+      const folder = projectFolder(record) ?? (await folderOf(tenantId, record));
       return folder === undefined ? null : folderHooksPath(folder).catch(() => null);
     },
     async unpushed(tenantId, record, store, commit) {

@@ -2,7 +2,7 @@ import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { CommitReceipt } from "../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
-import { projectOf } from "../../../files/workspace/project-folder.ts";
+import { projectFolder } from "../../../files/workspace/project-folder.ts";
 import { CheckpointHistory } from "../../../sessions/changes/checkpoint-history.ts";
 import { expectCloned, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
@@ -39,7 +39,7 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
     let receipt!: CommitReceipt;
     await session.betweenTurns(false, async () => {
       // A session can commit although its folder is gone.
-      const folder = projectOf(session.record) ?? (await this.#folderOf(call).catch(() => null));
+      const folder = projectFolder(session.record) ?? (await this.#folderOf(call).catch(() => null));
       receipt = await reportingGitErrors(async () => this.#committer.commit(body, await this.#authorOf(call, folder), call));
     });
     await session.log.whenPersisted();

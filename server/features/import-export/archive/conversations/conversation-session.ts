@@ -5,7 +5,7 @@ import { SCALARS } from "../../../../../generated/gateway/scalars.ts";
 import type { Media } from "../../../../../generated/gateway/types.ts";
 import { truncate } from "../../../../core/security/error-message.ts";
 import { inOneLine } from "../../../../core/util/in-one-line.ts";
-import { HEAD_BYTES, mediaTypeOf } from "../../../../files/uploads/media-type.ts";
+import { detectMediaType, HEAD_BYTES } from "../../../../files/uploads/media-type.ts";
 import { writeKeptFile } from "../../../../files/workspace/kept-files.ts";
 import { DEFAULT_NAME } from "../../../../sessions/default-name.ts";
 import { newRecord } from "../../../../sessions/session-record.ts";
@@ -89,7 +89,7 @@ async function storeFiles(
     const asset = assets?.find(file.id);
     const bytes = asset === undefined ? file.bytes : await assets?.read(asset);
     if (bytes !== undefined) {
-      const mimeType = mediaTypeOf(bytes.subarray(0, HEAD_BYTES), file.mimeType);
+      const mimeType = detectMediaType(bytes.subarray(0, HEAD_BYTES), file.mimeType);
       const extension = extname(file.name) === "" ? extname(asset?.name ?? "").replace(".dat", "") : "";
       const url = await writeKeptFile(staging, sessionId, bytes);
       stored.set(file.id || file, { name: shownName(file.name + extension), mimeType, size: bytes.length, url });
