@@ -2,8 +2,7 @@ import { AgentsOperations, type AgentWriter } from "../agents/agents-operations.
 import { clusterStates } from "../agents/sandbox/policy/cluster-states.ts";
 import type { Module, ModuleContext } from "../core/modules/module.ts";
 import type { Membership } from "../core/request/membership.ts";
-import { FilesService } from "../files/workspace/files-service.ts";
-import { SessionFilesOperations } from "../files/workspace/session-files-operations.ts";
+import { FilesService, SessionFilesOperations } from "../files/workspace/files-service.ts";
 import { ActivityOperations } from "./activity-operations.ts";
 import { ActivityService } from "./activity-service.ts";
 import { AgentChecks } from "./agent/agent-checks.ts";

@@ -1,7 +1,6 @@
 import { asBuffer } from "../../core/threads/as-buffer.ts";
 import { serveTasks } from "../../core/threads/serve-tasks.ts";
-import { cutTo, type ExtractedText } from "./extracted-text.ts";
-import { TextCollector } from "./text-collector.ts";
+import { cutTo, type ExtractedText, TextCollector } from "./extracted-text.ts";
 import type { TextDocument } from "./text-document.ts";
 
 interface Extraction {

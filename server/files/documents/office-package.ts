@@ -2,7 +2,7 @@ import { posix } from "node:path";
 import { SAXParser } from "sax";
 import yauzl, { type Entry, type ZipFile } from "yauzl";
 import { encodingOf } from "../../../packages/text-files/decode-text.ts";
-import type { TextCollector } from "./text-collector.ts";
+import type { TextCollector } from "./extracted-text.ts";
 
 const MAX_DEPTH = 1000;
 

@@ -1,7 +1,6 @@
 import { readDocx } from "./docx-text.ts";
-import type { ExtractedText } from "./extracted-text.ts";
+import type { ExtractedText, TextCollector } from "./extracted-text.ts";
 import { OfficePackage, relationshipTarget } from "./office-package.ts";
-import type { TextCollector } from "./text-collector.ts";
 import { readXlsx } from "./xlsx-text.ts";
 
 /** Extracts the text of a Word or Excel file. Returns null for another ZIP archive. */

@@ -1,9 +1,14 @@
+import { format, getFormatFromId, getFormatInfo, isValidFormat } from "numfmt";
+import type { TextCollector } from "./extracted-text.ts";
 import { type Attributes, type OfficePackage, relationshipTarget, type XmlVisitor } from "./office-package.ts";
-import type { TextCollector } from "./text-collector.ts";
-import { type NumberWriter, numberWriter, plainNumber } from "./xlsx-numbers.ts";
 
 /** Phonetic guides, and extensions, which reuse the names of other elements. */
 const SKIPPED = ["rPh", "extLst", "AlternateContent"];
+
+/** Days between the two epochs of Excel. */
+const DAYS_TO_1904 = 1462;
+/** Significant digits that Excel shows. */
+const PRECISION = 15;
 
 /** Tables that cells refer to by index. */
 interface SharedTables {
@@ -130,4 +135,29 @@ function columnNumber(address: string): number {
 
 function columnName(column: number): string {
   return column === 0 ? "" : columnName(Math.floor((column - 1) / 26)) + String.fromCharCode(65 + ((column - 1) % 26));
+}
+
+type NumberWriter = (value: number) => string;
+
+const plainNumber: NumberWriter = (value) => String(Number.isInteger(value) ? value : Number(value.toPrecision(PRECISION)));
+
+/**
+ * Returns the function that writes the numbers of a cell format. Dates follow ISO 8601, and numbers are not rounded or grouped. Pure.
+ *
+ * @param custom pattern of the format, unless it is built in
+ */
+function numberWriter(id: number, custom: string | undefined, is1904: boolean): NumberWriter {
+  // The built-in formats of East Asian locales include those of the others.
+  const pattern = custom ?? getFormatFromId(id, "ja");
+  if (!pattern || !isValidFormat(pattern)) return plainNumber;
+  const { type, isDate, isPercent } = getFormatInfo(pattern);
+  if (isPercent) return (value) => `${plainNumber(value * 100)}%`;
+  // Postal codes and account numbers have leading zeros.
+  if (/^00[0\\ -]*$/.test(pattern)) return (value) => format(pattern, value);
+  if (!isDate) return plainNumber;
+  const isDuration = /\[(?:h+|m+|s+)\]/i.test(pattern);
+  return (value) => {
+    if (isDuration || (type === "time" && value < 1)) return format("[hh]:mm:ss", value);
+    return format(Number.isInteger(value) ? "yyyy-mm-dd" : "yyyy-mm-dd hh:mm:ss", is1904 ? value + DAYS_TO_1904 : value);
+  };
 }

@@ -1,5 +1,7 @@
 import { randomUUID } from "node:crypto";
-import { join } from "node:path";
+import { constants } from "node:fs";
+import { mkdir, open, rm, stat } from "node:fs/promises";
+import { dirname, join } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ResumableUpload } from "../../../generated/gateway/types.ts";
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
@@ -7,15 +9,20 @@ import type { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { ALONE, type Gateways } from "../../core/util/gateways.ts";
 import { withIdleTimeout } from "../../core/util/idle-timeout.ts";
-import { namesIn } from "../../core/util/missing-files.ts";
+import { namesIn, nullIfAbsent } from "../../core/util/missing-files.ts";
 import type { Queue } from "../../core/util/serial-queue.ts";
+import { syncUpTo } from "../../core/util/sync-files.ts";
+import { ContentSummary } from "./content-summary.ts";
 import type { Condition } from "./file-rows.ts";
 import { PAUSE_MS } from "./form-receiver.ts";
-import { PartialFiles, uploadTooLong } from "./partial-files.ts";
 import type { UploadMetadata, UploadPurpose } from "./tus-protocol.ts";
 import type { LocalFile, Uploads } from "./uploads.ts";
+
+/** Maximum number of uploads whose summary is kept between requests. Others are read again when they are complete. */
+const KEPT_SUMMARIES = 1000;
 
 /** A row of the table `uploads`. */
 interface UploadRow {
@@ -255,4 +262,82 @@ function present(
     ...(fingerprint !== null && { fingerprint }),
     ...{ createdBy: created_by, createdAt: new Date(created_at).toISOString(), expiresAt: new Date(expires_at).toISOString() },
   };
+}
+
+/**
+ * Files with the bytes of unfinished uploads. Bytes are only appended, and a complete file never changes: it may be an object already, by a
+ * second name. Callers use each file one after the other.
+ */
+class PartialFiles {
+  /** By path. */
+  readonly #summaries = new BoundedMap<string, ContentSummary>(KEPT_SUMMARIES);
+  readonly #isShared: boolean;
+
+  /** @param isShared whether other machines write to the files, too */
+  constructor({ isShared }: { readonly isShared: boolean }) {
+    this.#isShared = isShared;
+  }
+
+  /** Returns the number of bytes in a file. */
+  async lengthOf(path: string): Promise<number> {
+    if (!this.#isShared) return (await stat(path).catch(nullIfAbsent))?.size ?? 0;
+    // Network file systems answer from their cache, unless the file is opened.
+    const file = await open(path).catch(nullIfAbsent);
+    return file === null ? 0 : (await file.stat().finally(() => file.close())).size;
+  }
+
+  /**
+   * Appends bytes. Those that were written stay if the source fails.
+   *
+   * @param size size of the complete file
+   * @throws GatewayError FILE_TOO_LARGE if there are more bytes; none of them stays then
+   */
+  async append(path: string, bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>, size: number): Promise<void> {
+    await mkdir(dirname(path), { recursive: true });
+    // Each byte is written to its own position, so that a gateway that wakes after a takeover adds nothing twice.
+    const file = await open(path, constants.O_WRONLY | constants.O_CREAT);
+    try {
+      const { size: before } = await file.stat();
+      const summary = this.#take(path, before) ?? new ContentSummary();
+      // Without the earlier bytes, the summary only counts.
+      const start = before - summary.size;
+      if (start === 0) this.#summaries.set(path, summary);
+      for await (const piece of bytes) {
+        if (start + summary.size + piece.length > size) {
+          this.#summaries.delete(path);
+          await file.truncate(before);
+          throw uploadTooLong(size);
+        }
+        await summary.write(file, piece, start);
+      }
+    } finally {
+      // The client continues at the length of the file.
+      await file.datasync().finally(() => file.close());
+    }
+    await syncUpTo(dirname(path), dirname(dirname(path)));
+  }
+
+  /** Returns the summary of a complete file. */
+  async summaryOf(path: string, size: number): Promise<ContentSummary> {
+    const summary = this.#take(path, size) ?? (await ContentSummary.ofFile(path));
+    this.#summaries.set(path, summary);
+    return summary;
+  }
+
+  async remove(path: string): Promise<void> {
+    this.#summaries.delete(path);
+    await rm(path, { force: true });
+  }
+
+  /** Returns the kept summary of a file if it covers all of its bytes, which it does not after a failed write. */
+  #take(path: string, length: number): ContentSummary | undefined {
+    const summary = this.#summaries.get(path);
+    this.#summaries.delete(path);
+    return summary?.size === length ? summary : undefined;
+  }
+}
+
+/** Returns the error for bytes beyond the end of an upload. */
+function uploadTooLong(size: number): GatewayError {
+  return new GatewayError("FILE_TOO_LARGE", `The body goes beyond the ${size} bytes of Upload-Length. None of it was stored.`);
 }

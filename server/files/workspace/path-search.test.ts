@@ -3,9 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { listPaths } from "./list-paths.ts";
-import { PathIndex } from "./path-index.ts";
-import { PathSearch } from "./path-search.ts";
+import { listPaths, PathIndex, PathSearch } from "./path-search.ts";
 
 const numbered = (count: number) => Array.from({ length: count }, (_, index) => `file-${index}.ts`);
 

@@ -2,14 +2,15 @@ import { createWriteStream } from "node:fs";
 import { link, lstat, mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { pipeline } from "node:stream/promises";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { FileMode } from "../../../generated/gateway/types.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { parsedJson } from "../../core/util/parsed-json.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
-import { removeFromWorkspace } from "./workspace.ts";
-import { nullIfMissing, nullIfOutside, openInside, withEntry } from "./workspace-path.ts";
+import { listFolder, removeFromWorkspace } from "./workspace.ts";
+import { nullIfMissing, nullIfOutside, openInside, resolveInside, withEntry } from "./workspace-path.ts";
 import { createVersion, moveVersion } from "./write-version.ts";
 
 /** State of a file after a restore. */
@@ -166,4 +167,26 @@ export async function removeFile(workspace: string, path: string): Promise<void>
   if (((await remove("file")) || (await remove("link"))) === null) return;
   let parent = posix.dirname(path);
   while (parent !== "." && (await removeFromWorkspace(workspace, parent, "folder", "none"))) parent = posix.dirname(parent);
+}
+
+/**
+ * Returns the links and folders that are in the way of a file, innermost first. Returns null if a file that stays is in the way.
+ *
+ * @param deletions paths of the files that do not stay
+ */
+export async function findObstacles(workspace: string, path: string, deletions: ReadonlySet<string>): Promise<string[] | null> {
+  // Find the innermost entry on the way whose own folders are real.
+  for (let at = path; at !== ""; at = at.slice(0, Math.max(at.lastIndexOf("/"), 0))) {
+    const entry = await withEntry(workspace, at, { follows: "none" }, async ({ facts }) => ({ facts })).catch(nullIfOutside);
+    if (entry === null) continue;
+    const { facts } = entry;
+    if (facts?.isSymbolicLink()) return at === path ? [] : [at];
+    if (at !== path) return facts === null || facts.isDirectory() || deletions.has(at) ? [] : null;
+    if (!facts?.isDirectory()) return [];
+    const inner = await listFolder(workspace, path, Number.POSITIVE_INFINITY, LIMITS.workspaceFiles);
+    if (inner.length >= LIMITS.workspaceFiles || inner.some((one) => one.type === "file" && !deletions.has(one.path))) return null;
+    return [...inner.flatMap((one) => (one.type === "file" ? [] : [one.path])).reverse(), path];
+  }
+  // The workspace is missing, or was replaced by a link.
+  return resolveInside(workspace, "").then(() => [], nullIfOutside);
 }

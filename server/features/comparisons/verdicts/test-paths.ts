@@ -1,5 +1,5 @@
 import { yieldIfBusy } from "../../../core/util/time-slice.ts";
-import { byteNames, matchesPattern, parsePattern } from "../../../files/workspace/ignore-pattern.ts";
+import { byteNames, matchesPattern, parsePattern } from "../../../files/workspace/ignore-rules.ts";
 
 const DEFAULT_TEST_PATHS: readonly string[] = [
   "test/",
