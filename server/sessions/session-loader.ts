@@ -1,7 +1,7 @@
 import { LIVE_SESSION_STATUS } from "../../generated/gateway/state-machines.ts";
 import type { PendingRequest } from "../../generated/gateway/types.ts";
 import { BY_GATEWAY } from "../core/storage/journal-entry.ts";
-import { StagedRestore } from "../files/workspace/staged-restore.ts";
+import { StagedRestore } from "../files/workspace/versions/staged-restore.ts";
 import type { Query } from "./history/history.ts";
 import { readOpenTurn } from "./history/read-open-turn.ts";
 import { readRunningTurn } from "./hosting/read-running-turn.ts";

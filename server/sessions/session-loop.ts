@@ -1,7 +1,7 @@
 import type { TurnFailure } from "../agents/runtime/turn-outcome.ts";
 import type { TurnCharges } from "../billing/turn-charges.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
-import type { FileVersions } from "../files/workspace/file-versions.ts";
+import type { FileVersions } from "../files/workspace/versions/file-versions.ts";
 import { changesActivity } from "./activity/session-activity.ts";
 import type { LastSettings } from "./agent/last-settings.ts";
 import type { SessionLog } from "./log/session-log.ts";

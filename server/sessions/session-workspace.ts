@@ -1,8 +1,8 @@
 import { mkdir } from "node:fs/promises";
 import type { Logger } from "../core/observability/logger.ts";
 import type { AcceptedTurn } from "../core/storage/accepted-turn.ts";
-import type { CaptureReport, FileChange, FileVersions } from "../files/workspace/file-versions.ts";
 import { keepFileOfAgent } from "../files/workspace/kept-files.ts";
+import type { CaptureReport, FileChange, FileVersions } from "../files/workspace/versions/file-versions.ts";
 import type { AgentEnvironment } from "./agent/agent-driver.ts";
 import { NO_CHOICES, type WantedSetting, wantedSettings } from "./agent/chosen-settings.ts";
 import type { LastSettings } from "./agent/last-settings.ts";

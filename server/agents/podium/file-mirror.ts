@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { IgnoredFolders } from "../../files/workspace/ignored-folders.ts";
-import { listPresentFiles } from "../../files/workspace/present-files.ts";
+import { listPresentFiles } from "../../files/workspace/versions/present-files.ts";
 import { removeFromWorkspace, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { normalizePath, nullIfMissing, readInside } from "../../files/workspace/workspace-path.ts";
 import type { PodiumClient, RemoteFile } from "./podium-client.ts";

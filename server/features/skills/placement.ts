@@ -4,7 +4,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { excludeSkills } from "../../files/workspace/git-exclusions.ts";
 import { type PlacedSkill, readPlacedSkills, writePlacedSkills } from "../../files/workspace/placed-skills.ts";
-import { hashContent as hashOfFile, openContent } from "../../files/workspace/version-blobs.ts";
+import { hashContent as hashOfFile, openContent } from "../../files/workspace/versions/version-blobs.ts";
 import { removeFromWorkspace, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { resolveInside, withFolder } from "../../files/workspace/workspace-path.ts";
 import { readPacked } from "./archive.ts";

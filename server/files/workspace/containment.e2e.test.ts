@@ -13,13 +13,13 @@ import { removeTree } from "../../core/storage/remove-tree.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { visitWorkspace } from "../../features/import-export/archive/workspace-export.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { BaselinePack } from "./baseline-pack.ts";
-import { FileVersions } from "./file-versions.ts";
 import { IgnoredFolders } from "./ignored-folders.ts";
 import { OpenFile } from "./open-file.ts";
-import { listPresentFiles } from "./present-files.ts";
 import { startSwapper } from "./testing/swapper.ts";
-import { openVersions } from "./version-blobs.ts";
+import { BaselinePack } from "./versions/baseline-pack.ts";
+import { FileVersions } from "./versions/file-versions.ts";
+import { listPresentFiles } from "./versions/present-files.ts";
+import { openVersions } from "./versions/version-blobs.ts";
 import {
   copyToWorkspace,
   listFolder,

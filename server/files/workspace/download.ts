@@ -3,7 +3,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { hashVersion } from "../../core/request/etag.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { OpenFile } from "./open-file.ts";
-import { hashContent } from "./version-blobs.ts";
+import { hashContent } from "./versions/version-blobs.ts";
 import { normalizePath, openInside } from "./workspace-path.ts";
 
 /** The content of a workspace file, for a response. */

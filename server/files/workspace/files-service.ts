@@ -19,10 +19,10 @@ import { paginate } from "../../core/request/paging.ts";
 import { SAFE_FILE_HEADERS } from "../../core/security/file-headers.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { type Download, openDownload } from "./download.ts";
-import { readVersion } from "./file-versions.ts";
 import { readKeptFile } from "./kept-files.ts";
 import { listPaths, PathSearch } from "./path-search.ts";
 import { projectFolder } from "./project-folder.ts";
+import { readVersion } from "./versions/file-versions.ts";
 import { listFolder, readWorkspaceFile } from "./workspace.ts";
 import { normalizePath, openInside, resolveInside } from "./workspace-path.ts";
 

@@ -14,7 +14,7 @@ import type { CreditNeed } from "../../billing/turn-charges.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
 import type { AcceptedTurn, StoredAttachment } from "../../core/storage/accepted-turn.ts";
-import type { FileChange, FileVersions } from "../../files/workspace/file-versions.ts";
+import type { FileChange, FileVersions } from "../../files/workspace/versions/file-versions.ts";
 import type { Input } from "../state/session-machine.ts";
 import type { SessionState } from "../state/session-state.ts";
 import { failureOf } from "./agent-failure.ts";

@@ -6,7 +6,7 @@ import { pipeline } from "node:stream/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { isHash } from "../../core/storage/content-hash.ts";
 import { namesIn } from "../../core/util/missing-files.ts";
-import { openContent } from "../../files/workspace/version-blobs.ts";
+import { openContent } from "../../files/workspace/versions/version-blobs.ts";
 import { copyToWorkspace, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { type CheckpointStore, STORED_LFS_CONTENT } from "./checkpoint-store.ts";
 import { type Git, GitError } from "./git.ts";

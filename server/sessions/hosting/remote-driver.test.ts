@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { setImmediate as nextTick } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { EventLog } from "../../../packages/event-log/event-log.ts";
-import type { CaptureReport } from "../../files/workspace/file-versions.ts";
+import type { CaptureReport } from "../../files/workspace/versions/file-versions.ts";
 import { SessionLog } from "../log/session-log.ts";
 import type { FormerAgent } from "./agent-hosts.ts";
 import { RemoteDriver, type RemoteDriverOptions } from "./remote-driver.ts";

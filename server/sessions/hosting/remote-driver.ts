@@ -8,7 +8,7 @@ import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
 import type { TurnCharges } from "../../billing/turn-charges.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
-import type { CaptureReport } from "../../files/workspace/file-versions.ts";
+import type { CaptureReport } from "../../files/workspace/versions/file-versions.ts";
 import type { AgentDriver, AgentDriverOptions } from "../agent/agent-driver.ts";
 import type { SessionDriver } from "../agent/session-driver.ts";
 import type { TurnHosts } from "../agent/turn-hosts.ts";

@@ -1,5 +1,5 @@
 import type { Layout } from "../../core/storage/layout.ts";
-import { presentFile } from "../../files/workspace/present-files.ts";
+import { presentFile } from "../../files/workspace/versions/present-files.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import type { Checkpoint } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";

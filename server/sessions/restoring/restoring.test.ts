@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { Layout } from "../../core/storage/layout.ts";
-import { StagedRestore } from "../../files/workspace/staged-restore.ts";
+import { StagedRestore } from "../../files/workspace/versions/staged-restore.ts";
 import { type SharedGatewayOptions, useGateway } from "../../test/fixtures/shared-gateway.ts";
 import type { TestClient } from "../../test/fixtures/test-client.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";

@@ -7,7 +7,7 @@ import { startBySpawner } from "../../../agents/sandbox/runner/spawner.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
 import { removeTree } from "../../../core/storage/remove-tree.ts";
-import { removeFile } from "../../../files/workspace/staged-restore.ts";
+import { removeFile } from "../../../files/workspace/versions/staged-restore.ts";
 import { changedPaths, type TreeChange } from "../../../sessions/changes/tree-diff.ts";
 import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { expect } from "vitest";
 import type { RewindPreview, SessionRewound, TurnComplete } from "../../../../generated/gateway/types.ts";
 import { Layout } from "../../../core/storage/layout.ts";
-import { fileSystemTime } from "../../../files/workspace/earlier-state.ts";
 import { modeOf } from "../../../files/workspace/file-mode.ts";
 import { Work } from "../../../files/workspace/testing/work.ts";
+import { fileSystemTime } from "../../../files/workspace/versions/earlier-state.ts";
 import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 
 const ENVIRONMENT = {

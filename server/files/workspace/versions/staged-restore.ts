@@ -2,15 +2,15 @@ import { createWriteStream } from "node:fs";
 import { link, lstat, mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { pipeline } from "node:stream/promises";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { FileMode } from "../../../generated/gateway/types.ts";
-import type { Logger } from "../../core/observability/logger.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { Layout } from "../../core/storage/layout.ts";
-import { parsedJson } from "../../core/util/parsed-json.ts";
-import { whenNotHeld } from "../../core/util/work-guard.ts";
-import { listFolder, removeFromWorkspace } from "./workspace.ts";
-import { nullIfMissing, nullIfOutside, openInside, resolveInside, withEntry } from "./workspace-path.ts";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { FileMode } from "../../../../generated/gateway/types.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import type { Layout } from "../../../core/storage/layout.ts";
+import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { whenNotHeld } from "../../../core/util/work-guard.ts";
+import { listFolder, removeFromWorkspace } from "../workspace.ts";
+import { nullIfMissing, nullIfOutside, openInside, resolveInside, withEntry } from "../workspace-path.ts";
 import { createVersion, moveVersion } from "./write-version.ts";
 
 /** State of a file after a restore. */

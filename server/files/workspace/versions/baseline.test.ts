@@ -3,10 +3,10 @@ import { existsSync } from "node:fs";
 import { chmod, mkdir, readdir, readFile, rm, stat, unlink, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import type { FileChanged, TurnComplete } from "../../../generated/gateway/types.ts";
-import { openTestSessions } from "../../sessions/testing/test-sessions.ts";
-import { useGateway } from "../../test/fixtures/shared-gateway.ts";
-import { Work } from "./testing/work.ts";
+import type { FileChanged, TurnComplete } from "../../../../generated/gateway/types.ts";
+import { openTestSessions } from "../../../sessions/testing/test-sessions.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
+import { Work } from "../testing/work.ts";
 
 const sha256 = (bytes: Buffer | string) => createHash("sha256").update(bytes).digest("hex");
 

@@ -3,11 +3,11 @@ import { existsSync } from "node:fs";
 import { mkdir, open, readdir, rename, rm, symlink, truncate, unlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { useSample } from "../../../scripts/test/sample.ts";
-import { useGateway } from "../../test/fixtures/shared-gateway.ts";
-import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { Work } from "./testing/work.ts";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { useSample } from "../../../../scripts/test/sample.ts";
+import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { Work } from "../testing/work.ts";
 
 const sample = useSample();
 

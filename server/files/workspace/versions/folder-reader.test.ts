@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { IgnoredFolders } from "./ignored-folders.ts";
+import { IgnoredFolders } from "../ignored-folders.ts";
 import { listPresentFiles } from "./present-files.ts";
 
 async function list(workspace: string, blockingMs: number): Promise<{ paths: string[]; poolCalls: number }> {

@@ -1,5 +1,5 @@
+import { isSameMode, modeField } from "../file-mode.ts";
 import type { PackEntry } from "./baseline-pack.ts";
-import { isSameMode, modeField } from "./file-mode.ts";
 import type { RestoreTarget } from "./staged-restore.ts";
 import type { Version } from "./version-blobs.ts";
 

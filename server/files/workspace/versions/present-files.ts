@@ -1,12 +1,12 @@
 import type { Stats } from "node:fs";
 import { join } from "node:path";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { FileMode } from "../../../generated/gateway/types.ts";
-import type { OpenFolder } from "../../core/util/open-folder.ts";
-import { isVersioned, modeOf } from "./file-mode.ts";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { FileMode } from "../../../../generated/gateway/types.ts";
+import type { OpenFolder } from "../../../core/util/open-folder.ts";
+import { isVersioned, modeOf } from "../file-mode.ts";
+import type { IgnoredFolders } from "../ignored-folders.ts";
+import { isWithin, nullIfMissing } from "../workspace-path.ts";
 import { FolderReader } from "./folder-reader.ts";
-import type { IgnoredFolders } from "./ignored-folders.ts";
-import { isWithin, nullIfMissing } from "./workspace-path.ts";
 
 /** Coarsest resolution of timestamps in common file systems. */
 const TIME_STEP_MS = 2000;

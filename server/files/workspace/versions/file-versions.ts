@@ -1,22 +1,22 @@
 import { readFile } from "node:fs/promises";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { FileChanged, FileMode, FileRestored, FileSaved, FilesSkipped } from "../../../generated/gateway/types.ts";
-import type { LogBody } from "../../../generated/runtime/handler-types.ts";
-import type { Logger } from "../../core/observability/logger.ts";
-import type { Storage } from "../../core/storage/storage.ts";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { FileChanged, FileMode, FileRestored, FileSaved, FilesSkipped } from "../../../../generated/gateway/types.ts";
+import type { LogBody } from "../../../../generated/runtime/handler-types.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+import { isSameMode, isVersioned, modeField } from "../file-mode.ts";
+import { IgnoredFolders } from "../ignored-folders.ts";
+import { readPlacedSkills } from "../placed-skills.ts";
+import { type ProjectRef, projectFolder } from "../project-folder.ts";
+import { fileContents, statWorkspaceEntry } from "../workspace.ts";
+import { normalizePath, nullIfMissing, resolveInside, withEntry } from "../workspace-path.ts";
 import { BaselinePack } from "./baseline-pack.ts";
 import { EarlierState, fileSystemTime } from "./earlier-state.ts";
-import { isSameMode, isVersioned, modeField } from "./file-mode.ts";
-import { IgnoredFolders } from "./ignored-folders.ts";
 import { forget, isNewest, isUnreported, type KnownFile, nextUnreported, restoredVersion, toPackEntry } from "./known-file.ts";
-import { readPlacedSkills } from "./placed-skills.ts";
 import { listPresentFiles, type PresentFile, type PresentFiles, presentFile, unlistedReason } from "./present-files.ts";
-import { type ProjectRef, projectFolder } from "./project-folder.ts";
 import { type FileSave, findTarget, openSource, type SaveResult, saveResult, writeTarget } from "./save-file.ts";
 import { type RestoreOptions, type RestoreTarget, StagedRestore } from "./staged-restore.ts";
 import { hashContent, openVersion, openVersions, VersionBlobs } from "./version-blobs.ts";
-import { fileContents, statWorkspaceEntry } from "./workspace.ts";
-import { normalizePath, nullIfMissing, resolveInside, withEntry } from "./workspace-path.ts";
 
 /** A file changed by a turn: the event `file_changed` without its turn. */
 export type FileChange = Omit<LogBody<FileChanged>, "type" | "turnId">;

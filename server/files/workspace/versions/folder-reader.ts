@@ -1,9 +1,9 @@
 import { type Dirent, lstatSync, lstat as lstatWithCallback, readdirSync, type Stats, statSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { promisify } from "node:util";
-import { OpenFolder } from "../../core/util/open-folder.ts";
-import { directOrPooled } from "./direct-call.ts";
-import { withFolder } from "./workspace-path.ts";
+import { OpenFolder } from "../../../core/util/open-folder.ts";
+import { directOrPooled } from "../direct-call.ts";
+import { withFolder } from "../workspace-path.ts";
 
 /** Maximum size of a folder that is read on the event loop, in bytes. A larger one may have millions of entries. */
 const SMALL_FOLDER_BYTES = 4096;

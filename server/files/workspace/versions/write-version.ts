@@ -2,14 +2,14 @@ import { randomUUID } from "node:crypto";
 import { constants, type Stats } from "node:fs";
 import { copyFile, lstat, open, readFile, readlink, rename, symlink, unlink, writeFile } from "node:fs/promises";
 import { dirname, posix } from "node:path";
-import type { FileMode } from "../../../generated/gateway/types.ts";
-import { notFolder } from "../../core/util/open-folder.ts";
-import { syncPath } from "../../core/util/sync-files.ts";
-import { whenNotHeld } from "../../core/util/work-guard.ts";
-import { modeOf } from "./file-mode.ts";
-import type { WorkspaceEntry } from "./path-walk.ts";
-import { PERMISSIONS } from "./workspace.ts";
-import { normalizePath, nullIfMissing, READ_ENTRY, withEntry } from "./workspace-path.ts";
+import type { FileMode } from "../../../../generated/gateway/types.ts";
+import { notFolder } from "../../../core/util/open-folder.ts";
+import { syncPath } from "../../../core/util/sync-files.ts";
+import { whenNotHeld } from "../../../core/util/work-guard.ts";
+import { modeOf } from "../file-mode.ts";
+import type { WorkspaceEntry } from "../path-walk.ts";
+import { PERMISSIONS } from "../workspace.ts";
+import { normalizePath, nullIfMissing, READ_ENTRY, withEntry } from "../workspace-path.ts";
 
 /** Path of a stored version outside of every workspace, or its bytes. */
 type VersionContent = string | Buffer;

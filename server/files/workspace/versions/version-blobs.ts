@@ -3,13 +3,13 @@ import { createWriteStream } from "node:fs";
 import { mkdir, readlink, rename, rm, stat, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { FileMode } from "../../../generated/gateway/types.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { Layout } from "../../core/storage/layout.ts";
-import { syncUpTo } from "../../core/util/sync-files.ts";
-import type { OpenFile } from "./open-file.ts";
-import { type EntryOptions, nullIfMissing, nullIfOutside, openInFolder, openInside, withEntry } from "./workspace-path.ts";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { FileMode } from "../../../../generated/gateway/types.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import type { Layout } from "../../../core/storage/layout.ts";
+import { syncUpTo } from "../../../core/util/sync-files.ts";
+import type { OpenFile } from "../open-file.ts";
+import { type EntryOptions, nullIfMissing, nullIfOutside, openInFolder, openInside, withEntry } from "../workspace-path.ts";
 
 /** Maximum size of a file that is read into memory, in bytes. Larger ones are streamed. */
 const WHOLE_BYTES = 256 * 1024;

@@ -1,7 +1,7 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { openTestSessions } from "../../sessions/testing/test-sessions.ts";
+import { openTestSessions } from "../../../sessions/testing/test-sessions.ts";
 import { copyBaseline } from "./copy-baseline.ts";
 
 test("a copy from before a change has the earlier content, also if files were placed after the change", async () => {

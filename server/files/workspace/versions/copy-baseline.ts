@@ -1,13 +1,13 @@
 import { constants } from "node:fs";
 import { copyFile, mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import type { FileMode } from "../../../generated/gateway/types.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { FileMode } from "../../../../generated/gateway/types.ts";
+import type { Layout } from "../../../core/storage/layout.ts";
+import { modeOf } from "../file-mode.ts";
+import { statWorkspaceEntry } from "../workspace.ts";
+import { nullIfMissing } from "../workspace-path.ts";
 import { BaselinePack } from "./baseline-pack.ts";
-import { modeOf } from "./file-mode.ts";
 import { isUnreported } from "./known-file.ts";
-import { statWorkspaceEntry } from "./workspace.ts";
-import { nullIfMissing } from "./workspace-path.ts";
 import { writeVersion } from "./write-version.ts";
 
 /**

@@ -1,13 +1,13 @@
 import type { Stats } from "node:fs";
 import { open } from "node:fs/promises";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { FileMode } from "../../../generated/gateway/types.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
-import { checkPreconditions, type Preconditions } from "../../core/request/resource.ts";
-import { versionOfFile } from "./download.ts";
-import { OpenFile, stampOf } from "./open-file.ts";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { FileMode } from "../../../../generated/gateway/types.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { checkPreconditions, type Preconditions } from "../../../core/request/resource.ts";
+import { versionOfFile } from "../download.ts";
+import { OpenFile, stampOf } from "../open-file.ts";
+import { normalizePath, openInFolder, openInside, withEntry } from "../workspace-path.ts";
 import type { Content } from "./version-blobs.ts";
-import { normalizePath, openInFolder, openInside, withEntry } from "./workspace-path.ts";
 import { writeVersion } from "./write-version.ts";
 
 /** A received content that becomes a file of the workspace. */

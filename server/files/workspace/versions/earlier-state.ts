@@ -1,8 +1,8 @@
 import { statSync, utimesSync } from "node:fs";
 import { stat, utimes } from "node:fs/promises";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { FileChanged } from "../../../generated/gateway/types.ts";
-import { directOrPooled } from "./direct-call.ts";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { FileChanged } from "../../../../generated/gateway/types.ts";
+import { directOrPooled } from "../direct-call.ts";
 import type { KnownFile } from "./known-file.ts";
 import { type PresentFile, type PresentFiles, unlistedReason } from "./present-files.ts";
 

@@ -1,11 +1,11 @@
 import { createHash } from "node:crypto";
 import { type FileHandle, mkdir, open, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { Layout } from "../../core/storage/layout.ts";
-import { replaceFile } from "../../core/util/replace-file.ts";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { Layout } from "../../../core/storage/layout.ts";
+import { replaceFile } from "../../../core/util/replace-file.ts";
+import { nullIfMissing } from "../workspace-path.ts";
 import type { OpenVersion, Version } from "./version-blobs.ts";
-import { nullIfMissing } from "./workspace-path.ts";
 
 /** Maximum size of a file that is read into memory, in bytes. Larger ones are streamed. */
 const WHOLE_BYTES = 256 * 1024;

@@ -1,3 +1,0 @@
-import { testStore } from "./testing/store-suite.ts";
-
-testStore(async () => null);

@@ -1,0 +1,3 @@
+import { testStore } from "../testing/store-suite.ts";
+
+testStore(async () => null);
