@@ -18,7 +18,7 @@ export class ActivityService implements ActivityHandlers<ActivityCall> {
   }
 
   async watchSessions({ type, recent }: WatchSessionsReceived, call: ActivityCall) {
-    const reader = readerOf(call);
+    const reader = activityReader(call);
     const { tenantId } = call.membership;
     call.afterReply(() => {
       this.#feed.watch(tenantId, reader, recent).catch((error: unknown) => {
@@ -31,12 +31,12 @@ export class ActivityService implements ActivityHandlers<ActivityCall> {
   }
 
   async unwatchSessions({ type }: UnwatchSessionsReceived, call: ActivityCall) {
-    this.#feed.unwatch(call.membership.tenantId, readerOf(call));
+    this.#feed.unwatch(call.membership.tenantId, activityReader(call));
     return { messageType: type };
   }
 }
 
-function readerOf({ connection }: ActivityCall): ActivityReader {
+function activityReader({ connection }: ActivityCall): ActivityReader {
   if (connection === null) throw new Error("The call has no connection.");
   return connection;
 }

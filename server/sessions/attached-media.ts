@@ -8,7 +8,7 @@ import type { SessionLog } from "./log/session-log.ts";
 import type { SessionServices } from "./session-services.ts";
 
 /** Maximum size of the attachments embedded in the event of a prompt, in base64 characters. Leaves room for the text of the prompt. */
-const INLINE_UNITS = 64 * 1024;
+const INLINE_ATTACHMENT_UNITS = 64 * 1024;
 
 /** The session that receives attachments, and the user who sends them. */
 interface AttachOptions {
@@ -30,11 +30,11 @@ interface Attached {
  *
  * @throws GatewayError FILE_NOT_FOUND if an uploaded file does not exist
  */
-export async function attach(
+export async function recordAttachments(
   attachments: readonly Attachment[],
   options: AttachOptions,
 ): Promise<Required<Pick<AcceptedTurn, "attachments" | "shown">>> {
-  let room = INLINE_UNITS;
+  let room = INLINE_ATTACHMENT_UNITS;
   const attached: Attached[] = [];
   for (const attachment of attachments) {
     const next = "data" in attachment ? await attachInline(attachment, room, options) : await attachUpload(attachment, room, options);

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 
 /** Pause before each session, in ms. A recovery takes some ms of CPU time, so most of it is left to requests. */
-const PAUSE_MS = 20;
+const BACKGROUND_PAUSE_MS = 20;
 
 /** Recovers sessions for which nobody waits, one after the other. */
 export class BackgroundRecovery {
@@ -28,7 +28,7 @@ export class BackgroundRecovery {
   async #run(): Promise<void> {
     this.#isRunning = true;
     for (const [sessionId, tenantId] of this.#waiting) {
-      await delay(PAUSE_MS, undefined, { ref: false });
+      await delay(BACKGROUND_PAUSE_MS, undefined, { ref: false });
       if (this.#waiting.delete(sessionId)) await this.#recover(tenantId, sessionId);
     }
     this.#isRunning = false;

@@ -51,17 +51,17 @@ export class EditorProjects {
     const entry = (await this.#options.catalogues.of(tenantId, agentType)).entries.get(agentType);
     // Other runtimes use the editor's files and terminals, or none.
     if (entry?.runtime !== "acp") return { folder: null, notice: null };
-    if (folderId === undefined) return { folder: null, notice: knownAgentOf(entry) !== undefined ? noticeOf(UNPROVEN) : null };
+    if (folderId === undefined) return { folder: null, notice: knownAgentOf(entry) !== undefined ? unseenProjectNotice(UNPROVEN) : null };
     const folder = isAbsolute(cwd) ? await realpath(cwd).catch(() => null) : null;
     const isSame = folder !== null && (await folderIdOf(folder)) === folderId;
     const problem = isSame ? await this.#problemOf(tenantId, folder) : ELSEWHERE;
-    return problem === null ? { folder, notice: null } : { folder: null, notice: noticeOf(problem) };
+    return problem === null ? { folder, notice: null } : { folder: null, notice: unseenProjectNotice(problem) };
   }
 
   /** Returns the notice for an editor that loads a session which does not work in place. */
   async noticeOnLoad(tenantId: string, agentType: string): Promise<string | null> {
     const entry = (await this.#options.catalogues.of(tenantId, agentType)).entries.get(agentType);
-    return entry !== undefined && knownAgentOf(entry) !== undefined ? noticeOf(OWN_WORKSPACE) : null;
+    return entry !== undefined && knownAgentOf(entry) !== undefined ? unseenProjectNotice(OWN_WORKSPACE) : null;
   }
 
   /** Checks the project again whenever its agent starts. Add it after the source of `isolation`. */
@@ -85,7 +85,7 @@ export class EditorProjects {
   }
 }
 
-function noticeOf(problem: string): string {
+function unseenProjectNotice(problem: string): string {
   return `The agent cannot see your project, except for files that it requests from the editor. ${problem}`;
 }
 

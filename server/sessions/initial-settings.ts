@@ -14,13 +14,13 @@ interface SettingsRequest {
 export function initialSettingsEvents({ agentType, settings, userId }: SettingsRequest, project: SessionDefaults): DurableEventBody[] {
   // Modes and options differ between agents.
   const ofProject = (project.agentType ?? agentType) === agentType ? project.settings : undefined;
-  return [...choiceOf(ofProject), ...choiceOf(settings, userId)];
+  return [...choiceEvents(ofProject), ...choiceEvents(settings, userId)];
 }
 
 /** Returns the events that follow the copied log of a fork. With another agent, it begins like a new session. */
 export function forkSettingsEvents(request: SettingsRequest, isSameAgent: boolean, project: SessionDefaults): DurableEventBody[] {
   const { settings, userId } = request;
-  if (isSameAgent) return choiceOf(settings, userId);
+  if (isSameAgent) return choiceEvents(settings, userId);
   return [
     { type: "settings.updated", modes: null, options: [], userId, isReset: true },
     { type: "commands.updated", commands: [] },
@@ -28,7 +28,7 @@ export function forkSettingsEvents(request: SettingsRequest, isSameAgent: boolea
   ];
 }
 
-function choiceOf({ modeId, options }: SettingValues = {}, userId?: string): DurableEventBody[] {
+function choiceEvents({ modeId, options }: SettingValues = {}, userId?: string): DurableEventBody[] {
   if (modeId === undefined && Object.keys(options ?? {}).length === 0) return [];
   return [{ type: "settings.updated", modes: null, options: [], ...omitUndefined({ userId }), chosen: omitUndefined({ modeId, options }) }];
 }

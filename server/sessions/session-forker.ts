@@ -126,7 +126,7 @@ export class SessionForker {
       throw invalidField("/seq", `must not exceed ${source.log.committedSeq}, the last event of the session`);
     const { name: original, projectId, metadata, instructions, restrictions, cwd } = source.record;
     const chosen = wanted === undefined ? null : await this.#findSource(tenantId, source.record, wanted);
-    const repository = chosen !== null || source.record.repository === null ? null : unclonedOf(source.record.repository);
+    const repository = chosen !== null || source.record.repository === null ? null : unclonedRepository(source.record.repository);
     const origin = chosen ?? source.record.source;
     const sourceOf = (fork: SessionRecord) => origin && forkedSource(origin, fork);
     // A session without events has no database yet.
@@ -331,7 +331,7 @@ function mayReadAgentFiles(fork: SessionRecord, source: SessionRecord): boolean 
 }
 
 /** Returns the repository of a fork. It is ready once its clone is set up. */
-function unclonedOf({ owner, name, ref }: SessionRepository): SessionRepository {
+function unclonedRepository({ owner, name, ref }: SessionRepository): SessionRepository {
   return { owner, name, ref, state: "cloning" };
 }
 

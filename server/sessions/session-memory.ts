@@ -30,7 +30,7 @@ export class SessionMemory {
 
   /** Returns a session, and calls a function to load it if it is not in memory. */
   find(tenantId: string, sessionId: string, load: () => Promise<SessionRuntime>): Promise<SessionRuntime> {
-    const key = keyOf(tenantId, sessionId);
+    const key = sessionKey(tenantId, sessionId);
     if (this.#services.owners !== undefined) {
       const again = () => this.find(tenantId, sessionId, load);
       const changing = this.#changing.get(key);
@@ -50,25 +50,25 @@ export class SessionMemory {
   }
 
   add(tenantId: string, sessionId: string, session: Promise<SessionRuntime>): void {
-    this.#sessions.set(keyOf(tenantId, sessionId), session);
-    if (this.#services.owners !== undefined) this.#usedAt.set(keyOf(tenantId, sessionId), performance.now());
+    this.#sessions.set(sessionKey(tenantId, sessionId), session);
+    if (this.#services.owners !== undefined) this.#usedAt.set(sessionKey(tenantId, sessionId), performance.now());
     if (this.#sessions.size > MAX_CACHED_SESSIONS && ++this.#added >= SWEEP_SESSIONS) void this.#dropIdleSessions();
   }
 
   get(tenantId: string, sessionId: string): Promise<SessionRuntime> | undefined {
-    return this.#sessions.get(keyOf(tenantId, sessionId));
+    return this.#sessions.get(sessionKey(tenantId, sessionId));
   }
 
   /** Returns the sessions of a tenant, by default those of all. */
   async list(tenantId?: string): Promise<SessionRuntime[]> {
-    const prefix = tenantId === undefined ? "" : keyOf(tenantId, "");
+    const prefix = tenantId === undefined ? "" : sessionKey(tenantId, "");
     const settled = await Promise.allSettled([...this.#sessions].flatMap(([key, session]) => (key.startsWith(prefix) ? [session] : [])));
     return settled.flatMap((session) => (session.status === "fulfilled" ? [session.value] : []));
   }
 
   /** Runs a function after earlier changes of a session. Requests for the session wait meanwhile. */
   change<T>(tenantId: string, sessionId: string, run: () => Promise<T>): Promise<T> {
-    const key = keyOf(tenantId, sessionId);
+    const key = sessionKey(tenantId, sessionId);
     const result = this.#changing.get(key)?.then(run) ?? run();
     const end = () => this.#changing.get(key) === ended && this.#changing.delete(key);
     const ended: Promise<unknown> = result.then(end, end);
@@ -104,7 +104,7 @@ export class SessionMemory {
     const releasing: Promise<void>[] = [];
     for (const session of await this.list()) {
       const { tenantId, id } = session.log;
-      const usedAt = this.#usedAt.get(keyOf(tenantId, id));
+      const usedAt = this.#usedAt.get(sessionKey(tenantId, id));
       if (usedAt !== undefined && performance.now() - usedAt >= restMs && this.#rests(session)) releasing.push(this.release(tenantId, id));
     }
     await Promise.all(releasing);
@@ -116,7 +116,7 @@ export class SessionMemory {
   }
 
   #take(tenantId: string, sessionId: string): Promise<SessionRuntime> | undefined {
-    const key = keyOf(tenantId, sessionId);
+    const key = sessionKey(tenantId, sessionId);
     const loaded = this.#sessions.get(key);
     this.#sessions.delete(key);
     this.#usedAt.delete(key);
@@ -137,7 +137,7 @@ export class SessionMemory {
   #rests(session: SessionRuntime): boolean {
     const { tenantId, id } = session.log;
     if (!session.canUnload || this.#services.broadcaster.participants(id).size > 0) return false;
-    return !this.#keepers.some((isBusy) => isBusy(id)) && !this.#changing.has(keyOf(tenantId, id));
+    return !this.#keepers.some((isBusy) => isBusy(id)) && !this.#changing.has(sessionKey(tenantId, id));
   }
 
   /** Drops the least recently used sessions beyond the limit, of those without activity and subscribers. */
@@ -153,6 +153,6 @@ export class SessionMemory {
   }
 }
 
-function keyOf(tenantId: string, sessionId: string): string {
+function sessionKey(tenantId: string, sessionId: string): string {
   return `${tenantId}/${sessionId}`;
 }

@@ -1,6 +1,6 @@
 import { DEFAULT_NAME } from "./default-name.ts";
 import type { SessionRecord } from "./session-record.ts";
-import { titleOf } from "./session-title.ts";
+import { promptTitle } from "./session-title.ts";
 
 /** Decides whether a prompt or the agent names a session. */
 export class SessionNaming {
@@ -38,14 +38,14 @@ export class SessionNaming {
   /** Finds out whether a session that was loaded again still has the name from its first prompt. */
   async recall(readFirstPrompt: () => Promise<string>): Promise<void> {
     if (!this.#isUnknown) return;
-    const name = titleOf(await readFirstPrompt());
+    const name = promptTitle(await readFirstPrompt());
     if (this.#isUnknown && name === this.#record.name) this.#promptName = name;
     this.#isUnknown = false;
   }
 
   /** Returns the name that a title of the agent gives to the session; null if the session keeps its name. */
   nameFromTitle(title: string): string | null {
-    const name = titleOf(title);
+    const name = promptTitle(title);
     if (name === null || this.#promptName === null) return null;
     // An agent without a title reports its prompt, which can continue with instructions that users must not see.
     return name.startsWith(this.#promptName.replace(/…$/, "")) ? null : name;
@@ -54,7 +54,7 @@ export class SessionNaming {
   /** Returns the name that a prompt gives to the session; null if the session has a name. Only one prompt names it. */
   nameFrom(prompt: string): string | null {
     if (this.#isNamed || this.#record.name !== DEFAULT_NAME) return null;
-    const title = titleOf(prompt);
+    const title = promptTitle(prompt);
     if (title !== null) this.#isNamed = true;
     this.#promptName = title;
     return title;

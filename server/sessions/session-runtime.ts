@@ -35,7 +35,7 @@ import type { SessionServices } from "./session-services.ts";
 import { setSessionFields } from "./session-store.ts";
 import { SessionTelemetry } from "./session-telemetry.ts";
 import { SessionWorkspace } from "./session-workspace.ts";
-import { snapshotOf } from "./state/active-turn.ts";
+import { turnSnapshot } from "./state/active-turn.ts";
 import { isDown } from "./state/agent-steps.ts";
 import type { OpenTurn, ReadTurn } from "./state/open-turn.ts";
 import { resume } from "./state/session-machine.ts";
@@ -441,7 +441,7 @@ export class SessionRuntime {
       session: toSession(this.record),
       epoch: this.record.epoch,
       lastSeq: this.log.lastSeq,
-      activeTurn: active === null ? null : snapshotOf(active, Date.now()),
+      activeTurn: active === null ? null : turnSnapshot(active, Date.now()),
       pendingRequests: this.#projection.pendingRequests,
       queuedTurns: this.queue.turns,
       settings: this.lastSettings.current,

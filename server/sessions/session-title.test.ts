@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { cpuTimeOf } from "../../scripts/test/clock.ts";
 import { currentSample } from "../../scripts/test/sample.ts";
-import { titleOf } from "./session-title.ts";
+import { promptTitle } from "./session-title.ts";
 
 const FAMILY = "👨‍👩‍👧‍👦";
 
@@ -26,17 +26,17 @@ test.each([
   ["", null],
   ["\u200b\u3164\n---\n***", null],
 ])("%j is called %j", (prompt, title) => {
-  expect(titleOf(prompt)).toBe(title);
+  expect(promptTitle(prompt)).toBe(title);
 });
 
 test("a long line is shortened between words, and a long word between characters", () => {
   const words = "Refactor the session directory so that it loads sessions lazily and keeps";
-  expect(titleOf(words)).toBe("Refactor the session directory so that it loads sessions…");
-  expect(titleOf("x".repeat(61))).toBe(`${"x".repeat(59)}…`);
-  expect(titleOf("x".repeat(60))).toBe("x".repeat(60));
+  expect(promptTitle(words)).toBe("Refactor the session directory so that it loads sessions…");
+  expect(promptTitle("x".repeat(61))).toBe(`${"x".repeat(59)}…`);
+  expect(promptTitle("x".repeat(60))).toBe("x".repeat(60));
   // Seven code points each.
-  expect(titleOf(FAMILY.repeat(20))).toBe(`${FAMILY.repeat(8)}…`);
-  expect(titleOf("汉".repeat(100))).toBe(`${"汉".repeat(59)}…`);
+  expect(promptTitle(FAMILY.repeat(20))).toBe(`${FAMILY.repeat(8)}…`);
+  expect(promptTitle("汉".repeat(100))).toBe(`${"汉".repeat(59)}…`);
 });
 
 test("any prompt gives a short title on one line, or none, quickly", () => {
@@ -70,7 +70,7 @@ test("any prompt gives a short title on one line, or none, quickly", () => {
         fc.array(pieces, { maxLength: 400 }).map((parts) => parts.join("")),
       ),
       (prompt) => {
-        const title = titleOf(prompt);
+        const title = promptTitle(prompt);
         if (title === null) return;
         expect([...title].length).toBeLessThanOrEqual(60);
         expect(title).toBe(title.trim());
@@ -82,7 +82,7 @@ test("any prompt gives a short title on one line, or none, quickly", () => {
   );
   for (const piece of ["*a", "`", "[", "<a ", "_a ", "- ", "~~a", "\u0301", "\u200d", "<a>"]) {
     expect(
-      cpuTimeOf(() => titleOf(piece.repeat(50_000))),
+      cpuTimeOf(() => promptTitle(piece.repeat(50_000))),
       piece,
     ).toBeLessThan(1000);
   }

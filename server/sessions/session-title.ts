@@ -1,11 +1,11 @@
 import { SCALARS } from "../../generated/gateway/scalars.ts";
 
 /** Maximum length of a title, in code points. */
-const LENGTH = 60;
+const MAX_TITLE_LENGTH = 60;
 /** Share of the length that a title keeps at least when it is cut between words. */
-const MIN_SHARE = 0.6;
+const MIN_TITLE_SHARE = 0.6;
 /** Number of lines that are searched for text. */
-const MAX_LINES = 200;
+const MAX_SEARCHED_LINES = 200;
 
 /** Characters that are invisible or change the direction of text. Joiners within emoji and words are kept. */
 const INVISIBLE =
@@ -38,8 +38,8 @@ let graphemes: Intl.Segmenter | undefined;
  * Returns the title of a session from its first prompt: the first line with text, without markup and invisible characters, shortened
  * between words. Null if the prompt has no text. Pure.
  */
-export function titleOf(prompt: string): string | null {
-  for (const line of prompt.slice(0, SCALARS.Prompt.maxLength).split(/[\n\r\v\f\u0085\u2028\u2029]+/, MAX_LINES)) {
+export function promptTitle(prompt: string): string | null {
+  for (const line of prompt.slice(0, SCALARS.Prompt.maxLength).split(/[\n\r\v\f\u0085\u2028\u2029]+/, MAX_SEARCHED_LINES)) {
     const text = SEPARATOR.test(line) ? "" : plainText(line);
     const title = shortened(text);
     if (/[\p{L}\p{N}\p{S}]/u.test(title)) return title;
@@ -50,7 +50,7 @@ export function titleOf(prompt: string): string | null {
 function plainText(line: string): string {
   // A very long line is cut early, because only its beginning is used.
   let text = line
-    .slice(0, 100 * LENGTH)
+    .slice(0, 100 * MAX_TITLE_LENGTH)
     .toWellFormed()
     .replace(/\t/g, " ")
     .replace(INVISIBLE, "")
@@ -61,17 +61,17 @@ function plainText(line: string): string {
 
 /** Cuts a text between words or, if a word is too long, between characters as readers see them. */
 function shortened(text: string): string {
-  if ([...text].length <= LENGTH) return text;
+  if ([...text].length <= MAX_TITLE_LENGTH) return text;
   let kept = "";
   let points = 1;
   graphemes ??= new Intl.Segmenter(undefined, { granularity: "grapheme" });
   for (const { segment } of graphemes.segment(text)) {
     points += [...segment].length;
-    if (points > LENGTH) break;
+    if (points > MAX_TITLE_LENGTH) break;
     kept += segment;
   }
   const isBetweenWords = text[kept.length] === " ";
   const lastSpace = isBetweenWords ? kept.length : kept.lastIndexOf(" ");
-  if (lastSpace >= LENGTH * MIN_SHARE) kept = kept.slice(0, lastSpace);
+  if (lastSpace >= MAX_TITLE_LENGTH * MIN_TITLE_SHARE) kept = kept.slice(0, lastSpace);
   return `${kept.replace(/[\s,;:.–—-]+$/u, "")}…`;
 }

@@ -53,7 +53,7 @@ import { chosenRepository, type SessionDefaults, type SessionRepositories } from
 import type { SessionRuntime } from "./session-runtime.ts";
 import type { SessionServices } from "./session-services.ts";
 import { readSession, replaceName, updateSession } from "./session-store.ts";
-import { titleOf } from "./session-title.ts";
+import { promptTitle } from "./session-title.ts";
 import { type AccessChanges, requireSharing } from "./sharing/access-changes.ts";
 import type { AttemptAccess } from "./sharing/attempt-access.ts";
 
@@ -222,7 +222,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     session.runningRequests++;
     try {
       const written = await titleFor(tenantId, session.record, { prompt, answer }, AbortSignal.timeout(TITLE_MS));
-      const name = titleOf(written?.trim().replace(/^["'“„«]+|(?<!["'”“».])["'”“».]+$/g, "") ?? "");
+      const name = promptTitle(written?.trim().replace(/^["'“„«]+|(?<!["'”“».])["'”“».]+$/g, "") ?? "");
       if (name === null || !session.naming.isNamedByPrompt) return;
       if (await this.#setName(name, session, tenantId)) activity.changed(tenantId, session);
     } catch (error) {

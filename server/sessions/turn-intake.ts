@@ -7,7 +7,7 @@ import { GatewayError } from "../core/request/gateway-error.ts";
 import type { AcceptedTurn } from "../core/storage/accepted-turn.ts";
 import type { KeepAnswer, KeptAnswer } from "../core/storage/kept-answer.ts";
 import type { TurnHosts } from "./agent/turn-hosts.ts";
-import { attach } from "./attached-media.ts";
+import { recordAttachments } from "./attached-media.ts";
 import { closingError } from "./closing-error.ts";
 import { readTurnId } from "./history/history.ts";
 import { upToDateQuery } from "./history/session-query.ts";
@@ -145,7 +145,8 @@ export class TurnIntake {
     this.#recording++;
     try {
       await charges.reserve(turn);
-      if (request.attachments !== undefined) turn = { ...turn, ...(await attach(request.attachments, { services, log, logger, userId })) };
+      if (request.attachments !== undefined)
+        turn = { ...turn, ...(await recordAttachments(request.attachments, { services, log, logger, userId })) };
       await this.#record(turn, terms.keep?.(reply) ?? null, terms.mayStart ? begin : null);
     } catch (error) {
       this.#recording--;

@@ -7,7 +7,7 @@ import { hasNothingToReport } from "../features/automations/answer.ts";
 import { digestOf } from "../features/search/text/output-digest.ts";
 import { requestedRange } from "../files/uploads/byte-range.ts";
 import { removeOverwritten, START } from "../sessions/agent/printed-lines.ts";
-import { titleOf } from "../sessions/session-title.ts";
+import { promptTitle } from "../sessions/session-title.ts";
 import { parseForwarded } from "../transports/http/reverse-proxies.ts";
 import { decode } from "../transports/pipeline/decode.ts";
 
@@ -17,7 +17,7 @@ const objects = () => `{"a":[${"{},".repeat(3_000_000)}0]}`;
 test.each<[string, () => unknown]>([
   ["a frame of empty objects", () => decode(Buffer.from(objects()), false)],
   ["an agent's line of empty objects", () => parsedRecord(objects())],
-  ["a title of brackets", () => titleOf(long(`${"[".repeat(6000)}\n`))],
+  ["a title of brackets", () => promptTitle(long(`${"[".repeat(6000)}\n`))],
   ["a cell of spaces", () => csvCell(`a${long(" ")}=`)],
   ["an answer of underscores", () => hasNothingToReport(`a${long("_")}a`)],
   ["a range of spaces", () => requestedRange(`bytes=${long(" ")}a`, 1)],

@@ -8,7 +8,7 @@ import type { Layout } from "../../core/storage/layout.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import { type DiffPaths, diffPaths, pathDiff, SNIFFED_BYTES } from "../../sessions/changes/file-diff.ts";
 import { resolveRevisions } from "../../sessions/changes/store-queries.ts";
-import { changedFiles, changedPaths, type TreeChange, totalsOf } from "../../sessions/changes/tree-diff.ts";
+import { changedFiles, changedPaths, changeTotals, type TreeChange } from "../../sessions/changes/tree-diff.ts";
 import { Git } from "../../sessions/git/git.ts";
 import { decodeLines } from "../../sessions/git/git-text.ts";
 import type { FileChange } from "./verdicts/file-change.ts";
@@ -65,7 +65,7 @@ export class CheckpointDiff {
     const [ofRange, offset] = cursor === undefined ? [range, 0] : decodeCursor<[string, number]>(cursor, ["string", "number"]);
     if (ofRange !== range) throw invalidField("/cursor", "belongs to other files", "The compared files have changed. List them again.");
     const files = await this.files();
-    return { ...paginate(files.slice(offset), limit, () => encodeCursor([range, offset + limit])), totals: totalsOf(files) };
+    return { ...paginate(files.slice(offset), limit, () => encodeCursor([range, offset + limit])), totals: changeTotals(files) };
   }
 
   /** @throws GatewayError FILE_NOT_FOUND, PATH_OUTSIDE_WORKSPACE */

@@ -3,7 +3,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { noRepository } from "../../sessions/changes/diffs.ts";
-import { type TreeChange, totalsOf } from "../../sessions/changes/tree-diff.ts";
+import { changeTotals, type TreeChange } from "../../sessions/changes/tree-diff.ts";
 import type { SessionOperation } from "../../sessions/owners/owner-calls.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
@@ -73,7 +73,7 @@ export class ComparisonFiles {
       return isTest(path) && isTest(oldPath) ? [file] : [path, oldPath].filter(isTest).map((one) => ({ path: one }));
     });
     return {
-      changes: totalsOf(files),
+      changes: changeTotals(files),
       testChanges: await describeTestChanges(tenantId, await diff.contents(testFiles)),
       snapshot: {
         ...side,

@@ -3,7 +3,7 @@ import type { NewAttempt, NewComparison } from "../../../generated/gateway/types
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
-import { titleOf } from "../../sessions/session-title.ts";
+import { promptTitle } from "../../sessions/session-title.ts";
 import type { ComparisonParts } from "./comparison-parts.ts";
 import type { Requester, StoredAttempt, StoredComparison, TestSettings } from "./stored-comparison.ts";
 
@@ -56,7 +56,7 @@ export function newComparison(
     id: randomUUID(),
     sessionId,
     state: "running",
-    task: { name: titleOf(text) ?? name, text, permissions, ...(source && { repositoryId: source.repositoryId }) },
+    task: { name: promptTitle(text) ?? name, text, permissions, ...(source && { repositoryId: source.repositoryId }) },
     progress: { round: 1, seq, settings, base: null, attempts, runs: [], isStopped: false, keptSessionId: null },
     createdBy: membership.userId,
     createdAt: now,

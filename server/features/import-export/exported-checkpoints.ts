@@ -4,7 +4,7 @@ import { pipeline } from "node:stream/promises";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
 import { expectSuccess, Git, GitError } from "../../sessions/git/git.ts";
-import { baseOf } from "../../sessions/git/session-base.ts";
+import { sessionBase } from "../../sessions/git/session-base.ts";
 import type { SessionGit } from "../../sessions/git/session-git.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
@@ -69,7 +69,7 @@ export async function packCheckpoints(record: SessionRecord, run: TransferRun): 
 
 /** Returns the commit with which the changes of a session are compared; null if there is none. */
 async function baseCommit(store: CheckpointStore, record: SessionRecord, current: string | null, run: TransferRun) {
-  const base = baseOf(run.storage.layout, run.tenantId, record);
+  const base = sessionBase(run.storage.layout, run.tenantId, record);
   const commitOf = async (git: Git, args: readonly string[]) => (await git.run(args)).output.toString().trim() || null;
   const resolve = (git: Git, ref: string) => commitOf(git, ["rev-parse", "--verify", "--quiet", `${ref}^{commit}`]);
   const { head, merging = [] } = (current === null ? null : await store.read(current)) ?? {};

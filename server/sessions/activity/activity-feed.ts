@@ -4,12 +4,12 @@ import type { Session } from "../../../generated/gateway/types.ts";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import type { Person } from "../../core/request/membership.ts";
 import { isReader, readersOf } from "../../core/request/session-access.ts";
-import { type ActivityReader, type Broadcaster, userOf } from "../log/broadcaster.ts";
+import { type ActivityReader, type Broadcaster, subscriberUserId } from "../log/broadcaster.ts";
 import type { ActivityReport } from "../remote-sessions.ts";
 import type { SessionDirectory } from "../session-directory.ts";
 import type { SessionHooks } from "../session-hooks.ts";
 import type { SessionList } from "../session-list.ts";
-import { type ActiveSession, type ActivityQuery, committed, queryActivities } from "./activity-query.ts";
+import { type ActiveSession, type ActivityQuery, committedActivity, queryActivities } from "./activity-query.ts";
 import { type Activity, idleActivity, isAtWork } from "./session-activity.ts";
 
 export interface ActivityFeedOptions {
@@ -95,7 +95,7 @@ export class ActivityFeed {
     this.#backlogs.set(reader, backlog);
     try {
       // Changes that were reported meanwhile are in the backlog, and any later change follows them.
-      for (const [id, entry] of await this.#current({ tenantId, userId: userOf(reader) ?? "" }, recent))
+      for (const [id, entry] of await this.#current({ tenantId, userId: subscriberUserId(reader) ?? "" }, recent))
         if (!backlog.has(id)) backlog.set(id, entry);
       backlog.set("", null);
       await this.#send(tenantId, reader, backlog);
@@ -119,7 +119,7 @@ export class ActivityFeed {
     await remote?.watch(tenantId);
     const stored = recent === 0 ? [] : (await list.page(caller, { limit: recent, includeArchived: false })).sessions;
     const elsewhere = (await remote?.activities(tenantId, { userId, including: stored.map(({ id }) => id) })) ?? [];
-    const reports = new Map(elsewhere.map((activity) => [activity.session.id, reportOf(activity)]));
+    const reports = new Map(elsewhere.map((activity) => [activity.session.id, activityReport(activity)]));
     const atWork = [
       ...(await directory.ofTenant(tenantId)).map((session) => ({ activity: session.activity(), entry: session })),
       ...elsewhere.map((activity) => ({ activity, entry: reports.get(activity.session.id) ?? null })),
@@ -161,7 +161,7 @@ export class ActivityFeed {
     if ("frame" in session) return session;
     // It may have changed since it was read.
     const loaded = await this.#options.directory.loaded(tenantId, session.id)?.catch(() => undefined);
-    return loaded === undefined ? reportOf(idleActivity(session)) : encode(loaded);
+    return loaded === undefined ? activityReport(idleActivity(session)) : encode(loaded);
   }
 
   async #report(tenantId: string, changed: Set<ActiveSession>): Promise<void> {
@@ -202,10 +202,10 @@ export class ActivityFeed {
 
 /** Every report passes here, so that nobody receives that of a session which is hidden from them. */
 function deliverTo(reader: ActivityReader, { frame, readers }: ActivityReport): void {
-  if (isReader(readers, userOf(reader))) reader.deliverMessage(frame);
+  if (isReader(readers, subscriberUserId(reader))) reader.deliverMessage(frame);
 }
 
-function reportOf(activity: Activity): ActivityReport {
+function activityReport(activity: Activity): ActivityReport {
   return { sessionId: activity.session.id, frame: textFrame(serializeSessionActivity(activity)), readers: readersOf(activity.session) };
 }
 
@@ -234,6 +234,6 @@ async function encodeTogether<Item extends Entry>(
 
 /** Returns the report of a session once it is committed; null if the session is being deleted. */
 async function encode(session: ActiveSession): Promise<ActivityReport | null> {
-  const activity = await committed(session);
-  return activity === null ? null : reportOf(activity);
+  const activity = await committedActivity(session);
+  return activity === null ? null : activityReport(activity);
 }

@@ -37,14 +37,14 @@ export async function queryActivities(sessions: readonly ActiveSession[], query:
     .sort((left, right) => (left.record.id < right.record.id ? -1 : 1));
   let found: Activity[] = [];
   while (found.length < count && unread.length > 0) {
-    const batch = await Promise.all(unread.splice(0, count - found.length).map(committed));
+    const batch = await Promise.all(unread.splice(0, count - found.length).map(committedActivity));
     found = found.concat(batch.filter((activity) => activity !== null).filter(({ session }) => maySee(query.userId, session)));
   }
   return found;
 }
 
 /** Returns the activity of a session once it is committed; null if the session is being deleted. */
-export async function committed(session: ActiveSession): Promise<Activity | null> {
+export async function committedActivity(session: ActiveSession): Promise<Activity | null> {
   for (;;) {
     const { version, lastSeq } = session.record;
     const activity = session.activity();

@@ -7,7 +7,7 @@ import type { SessionState } from "../state/session-state.ts";
 export type Activity = Omit<SessionActivity, "type">;
 
 /** Types of events that change the activity of a session. */
-const CHANGES: ReadonlySet<string> = new Set([
+const ACTIVITY_EVENTS: ReadonlySet<string> = new Set([
   "session_state",
   "turn_started",
   "turn_complete",
@@ -21,7 +21,7 @@ const CHANGES: ReadonlySet<string> = new Set([
 
 /** Whether a step of the state machine changed the activity of a session. */
 export function changesActivity(before: SessionState, after: SessionState, events: readonly { type: string }[]): boolean {
-  return before.queue.length !== after.queue.length || events.some(({ type }) => CHANGES.has(type));
+  return before.queue.length !== after.queue.length || events.some(({ type }) => ACTIVITY_EVENTS.has(type));
 }
 
 /** Returns the activity of a session in memory. */

@@ -14,7 +14,7 @@ import { SecretValues } from "../../core/security/secret-values.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import { newRecord } from "../session-record.ts";
-import { failureOf } from "./agent-failure.ts";
+import { agentFailure } from "./agent-failure.ts";
 import { type CheckCharges, type CheckLedger, checkCharges } from "./check-charges.ts";
 import type { Provisions, StartingSession } from "./provisions.ts";
 import { RejectedHosts } from "./rejected-hosts.ts";
@@ -92,11 +92,11 @@ export class AgentChecks {
         // The caller does not see the causes of failures of the sandbox.
         warn: (message, detail) => log.warn({ detail }, message),
       });
-      const context = contextOf({ sessionId: session.id, provisions: provided, sandbox, workspace, signal, settingsChanged });
+      const context = checkContext({ sessionId: session.id, provisions: provided, sandbox, workspace, signal, settingsChanged });
       await untilAborted(test(runtime, context), signal, () => notReady(timeoutMs));
       return { ready: true, ...reported, ...duration() };
     } catch (error) {
-      return { ready: false, ...secrets.removeFrom(hosts.explain(failureOf(error, "AGENT_UNAVAILABLE"))), ...reported, ...duration() };
+      return { ready: false, ...secrets.removeFrom(hosts.explain(agentFailure(error, "AGENT_UNAVAILABLE"))), ...reported, ...duration() };
     } finally {
       await sandbox?.close();
       await charges?.settle();
@@ -114,7 +114,7 @@ async function checkWithServers(...[runtime, context]: Parameters<typeof checkRu
 type GivenContext = Pick<AgentContext, "sessionId" | "provisions" | "sandbox" | "workspace" | "signal" | "settingsChanged">;
 
 /** Returns the context of an agent that nobody uses. */
-function contextOf(given: GivenContext): AgentContext {
+function checkContext(given: GivenContext): AgentContext {
   return {
     ...given,
     mcpServers: [],

@@ -17,7 +17,7 @@ import type { AcceptedTurn, StoredAttachment } from "../../core/storage/accepted
 import type { FileChange, FileVersions } from "../../files/workspace/versions/file-versions.ts";
 import type { Input } from "../state/session-machine.ts";
 import type { SessionState } from "../state/session-state.ts";
-import { failureOf } from "./agent-failure.ts";
+import { agentFailure } from "./agent-failure.ts";
 import { AgentProfile, type RequestedChange } from "./agent-profile.ts";
 import type { WantedSetting } from "./chosen-settings.ts";
 import { DrivenTurn, type OutputLog } from "./driven-turn.ts";
@@ -364,7 +364,7 @@ export class AgentDriver {
       return await restorer.start(
         () => agent.runtime.start(redactedContext({ ...context, settingsChanged }, secrets)),
         signal,
-        (message, error) => warn(message, secrets.removeFrom(failureOf(error, "AGENT_FAILED"))),
+        (message, error) => warn(message, secrets.removeFrom(agentFailure(error, "AGENT_FAILED"))),
       );
     } catch (error) {
       await context.sandbox.close();
@@ -487,7 +487,7 @@ export class AgentDriver {
 
   /** Converts an error caused by the agent to a failure that clients may see. */
   #failureOf(error: unknown, code: "AGENT_UNAVAILABLE" | "AGENT_FAILED"): TurnFailure {
-    return this.#secrets.removeFrom(this.#sandboxReports.explain(failureOf(error, code)));
+    return this.#secrets.removeFrom(this.#sandboxReports.explain(agentFailure(error, code)));
   }
 
   #startIdleTimer(): void {

@@ -6,7 +6,7 @@ import { areNewCommands, areNewSettings } from "../state/agent-steps.ts";
 import { limitEvent } from "../state/limit-event.ts";
 import type { Input, ProfileInput } from "../state/session-machine.ts";
 import type { SessionState } from "../state/session-state.ts";
-import { type Setting, valuesOf } from "./chosen-settings.ts";
+import { currentSettings, type Setting } from "./chosen-settings.ts";
 import type { DrivenTurn } from "./driven-turn.ts";
 
 /** Maximum number of changes that an agent may report outside of turns within `WINDOW_MS`. */
@@ -117,5 +117,5 @@ export class AgentProfile {
 
 /** Whether settings contain a requested change. */
 function isDone({ optionId, value }: RequestedChange, settings: AgentSettings | null): boolean {
-  return settings !== null && valuesOf(settings).get(optionId)?.value === value;
+  return settings !== null && currentSettings(settings).get(optionId)?.value === value;
 }

@@ -11,7 +11,7 @@ import type { SignInRun } from "./run-sign-in.ts";
 import { RunningSignIn, type RunningSignInOptions } from "./running-sign-in.ts";
 
 /** Name of the call by which gateways of a cluster reach each other's sign-ins. */
-const CALL = "agents.signIn";
+const SIGN_IN_CALL = "agents.signIn";
 /** Time for which a sign-in can be read after it has expired, in ms. */
 const KEEP_MS = 300_000;
 
@@ -51,7 +51,7 @@ export class AgentSignIns {
 
   constructor(options: AgentSignInsOptions) {
     this.#options = options;
-    options.gateways.serve<SignInCall>(CALL, (call) => this.#handleHere(call));
+    options.gateways.serve<SignInCall>(SIGN_IN_CALL, (call) => this.#handleHere(call));
   }
 
   /**
@@ -91,7 +91,7 @@ export class AgentSignIns {
     const { gateways } = this.#options;
     let state = await this.#handleHere(call);
     for (const peer of gateways.others) {
-      state ??= await gateways.call<AgentSignIn | null>(peer, CALL, call).catch((error: unknown) => {
+      state ??= await gateways.call<AgentSignIn | null>(peer, SIGN_IN_CALL, call).catch((error: unknown) => {
         if (error instanceof Unreachable) return null;
         throw error;
       });

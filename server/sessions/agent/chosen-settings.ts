@@ -39,13 +39,13 @@ export interface Choices {
 export const NO_CHOICES: Choices = { changes: [], listed: [], isStarting: false };
 
 /** Returns the current values of an agent's settings by their `optionId`. */
-export function valuesOf({ modes, options }: AgentSettings): Map<Setting["optionId"], Setting> {
+export function currentSettings({ modes, options }: AgentSettings): Map<Setting["optionId"], Setting> {
   const mode: Setting[] = modes === null ? [] : [{ optionId: null, value: modes.currentModeId, category: "mode" }];
-  return latestOf([...mode, ...options.map(({ optionId, value, category }) => ({ optionId, value, category }))]);
+  return latestSettings([...mode, ...options.map(({ optionId, value, category }) => ({ optionId, value, category }))]);
 }
 
 /** Returns the last of the settings with each `optionId`, in their order. */
-export function latestOf<Item extends Setting>(settings: readonly Item[]): Map<Setting["optionId"], Item> {
+export function latestSettings<Item extends Setting>(settings: readonly Item[]): Map<Setting["optionId"], Item> {
   const latest = new Map<Setting["optionId"], Item>();
   for (const setting of settings) {
     latest.delete(setting.optionId);
@@ -61,9 +61,9 @@ export function addChoiceEvent(choices: Choices, event: ChoiceEvent): Choices {
     // A rewind undoes the agent's own changes, for example that it has left its plan mode.
     return { ...choices, changes: choices.changes.filter(({ agentSeq = 0 }) => agentSeq <= event.afterSeq) };
   }
-  const before = latestOf(choices.listed);
-  const reported = [...valuesOf(event).values()];
-  const listed = [...latestOf([...choices.listed, ...reported]).values()];
+  const before = latestSettings(choices.listed);
+  const reported = [...currentSettings(event).values()];
+  const listed = [...latestSettings([...choices.listed, ...reported]).values()];
   // A reset without settings also discards the listed ones, which may be those of another agent.
   if (event.isReset) return { ...choices, listed: reported.length === 0 ? [] : listed, changes: [] };
   const isChanged = ({ optionId, value }: Setting) => before.has(optionId) && before.get(optionId)?.value !== value;
@@ -71,7 +71,7 @@ export function addChoiceEvent(choices: Choices, event: ChoiceEvent): Choices {
   if (event.userId === undefined && event.chosen === undefined) {
     return { ...choices, listed, changes: [...choices.changes, ...changed.map((setting) => ({ setting, agentSeq: event.seq }))] };
   }
-  const chosen = latestOf([...changed, ...settingsIn(event.chosen)]);
+  const chosen = latestSettings([...changed, ...settingsIn(event.chosen)]);
   const kept = choices.changes.filter(({ setting }) => !chosen.has(setting.optionId));
   return { ...choices, listed, changes: [...kept, ...[...chosen.values()].map((setting) => ({ setting }))] };
 }
@@ -84,7 +84,7 @@ export function addLoggedEvent(choices: Choices, event: DurableEvent): Choices {
 
 /** Returns the values that an agent would start with because they were chosen. */
 export function chosenValues({ changes }: Choices): SettingValues {
-  const latest = latestOf(changes.map(({ setting }) => setting));
+  const latest = latestSettings(changes.map(({ setting }) => setting));
   const mode = latest.get(null);
   const options = [...latest.values()].flatMap(({ optionId, value }) => (optionId === null ? [] : [[optionId, value] as const]));
   return { ...(mode === undefined ? {} : { modeId: String(mode.value) }), options: Object.fromEntries(options) };
@@ -92,9 +92,9 @@ export function chosenValues({ changes }: Choices): SettingValues {
 
 /** Returns the settings for an agent that starts. Later ones take precedence. @param defaults those of its catalogue entry */
 export function wantedSettings({ changes, listed }: Choices, defaults: SettingValues | undefined): WantedSetting[] {
-  const known = latestOf(listed);
+  const known = latestSettings(listed);
   const all = [...settingsIn(defaults).map((setting) => ({ ...setting, isDefault: true })), ...changes.map(({ setting }) => setting)];
-  return [...latestOf(all).values()].map((setting) => ({
+  return [...latestSettings(all).values()].map((setting) => ({
     ...setting,
     category: known.get(setting.optionId)?.category ?? setting.category,
     isUnlisted: !known.has(setting.optionId),

@@ -97,7 +97,7 @@ export class OfferedSettings {
     let offer: Offer | undefined;
     const { message = "" } = await checks.check(agentType, caller, async (runtime, context) => {
       try {
-        offer = await offerOf(runtime, context, (await catalogues.of(caller.tenantId, agentType)).settings(agentType));
+        offer = await readOffer(runtime, context, (await catalogues.of(caller.tenantId, agentType)).settings(agentType));
       } finally {
         await podium?.records.releaseSession(context.sessionId);
       }
@@ -108,7 +108,7 @@ export class OfferedSettings {
 }
 
 /** Starts an agent with the defaults of its entry, and shuts it down. */
-async function offerOf(runtime: AgentRuntime, context: AgentContext, defaults: SettingValues | undefined): Promise<Offer> {
+async function readOffer(runtime: AgentRuntime, context: AgentContext, defaults: SettingValues | undefined): Promise<Offer> {
   let settings: AgentSettings = { modes: null, options: [], commands: [] };
   const restorer = new SettingsRestorer(wantedSettings(NO_CHOICES, defaults), ({ modes, options }) => {
     settings = { ...settings, modes, options: [...options] };

@@ -3,18 +3,18 @@ import type { TurnEventBody } from "../state/session-state.ts";
 import { redraws } from "./printed-lines.ts";
 import { TerminalBuffer } from "./text-buffers.ts";
 
-export type Output = Extract<TurnEventBody, { type: "terminal.stream" }>;
+export type TerminalOutput = Extract<TurnEventBody, { type: "terminal.stream" }>;
 
 /** One stream of a terminal. While it redraws, as for a progress bar, its events are `redrawTime` apart. */
 export class PacedOutput {
-  readonly of: Omit<Output, "data">;
+  readonly of: Omit<TerminalOutput, "data">;
   readonly #buffer = new TerminalBuffer();
   #hasRedraw = false;
   /** Whether the current line was redrawn. A program may return the cursor and print the bar in separate writes. */
   #isInBar = false;
   #takenAt = Number.NEGATIVE_INFINITY;
 
-  constructor(of: Omit<Output, "data">) {
+  constructor(of: Omit<TerminalOutput, "data">) {
     this.of = of;
   }
 

@@ -8,10 +8,10 @@ export type ToolCallChange = Extract<TurnEventBody, { type: "tool_call_update" }
  * Maximum rate at which changes to a tool call are written. Agents resend the whole output of a tool for every addition: without a
  * limit, one megabyte of output could fill gigabytes of log.
  */
-const BYTES_PER_MS = 64;
+const UPDATE_BYTES_PER_MS = 64;
 
 /** The changes that were written of a tool call. */
-interface Written {
+interface WrittenChanges {
   /** Time and size of the last one. */
   readonly at: number;
   readonly bytes: number;
@@ -26,7 +26,7 @@ interface Written {
 export class PacedUpdates {
   /** Merged changes that have not been written yet, by tool call. */
   readonly #pending = new Map<string, ToolCallChange>();
-  readonly #written = new Map<string, Written>();
+  readonly #written = new Map<string, WrittenChanges>();
 
   /** Time at which `take` returns the next change; null if there is none. */
   get dueAt(): number | null {
@@ -77,6 +77,6 @@ export class PacedUpdates {
     if (written === undefined) return 0;
     const { at, bytes, fields, status } = written;
     const isRedraw = (change.status ?? status) === status && Object.keys(change).every((field) => fields.has(field));
-    return at + Math.max(isRedraw ? redrawTime : LIMITS.coalesceTime, bytes / BYTES_PER_MS);
+    return at + Math.max(isRedraw ? redrawTime : LIMITS.coalesceTime, bytes / UPDATE_BYTES_PER_MS);
   }
 }

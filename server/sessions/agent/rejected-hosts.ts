@@ -8,7 +8,7 @@ const MAX_HOSTS = 5;
 
 export type Notice = Extract<AgentEvent, { type: "agent.notice" }>;
 
-const FURTHER: AgentEvent = {
+const FURTHER_HOSTS: AgentEvent = {
   type: "agent.notice",
   severity: "warning",
   code: "HOST_NOT_PERMITTED",
@@ -21,7 +21,7 @@ export function isRejectedHost(event: AgentEvent): event is Notice & { code: str
 }
 
 /** Returns an event of a sandbox as a line, for a command that has only its output to show it. Null if it has no text. Pure. */
-function lineOf(event: AgentEvent): string | null {
+function eventLine(event: AgentEvent): string | null {
   if (event.type === "agent.notice") return `[${[event.title, event.description].filter(Boolean).join(" ")}]`;
   return "message" in event ? `[${event.message}]` : null;
 }
@@ -31,7 +31,7 @@ export function reportAsLines(write: (line: string) => void): (event: AgentEvent
   const hosts = new RejectedHosts();
   return (event) => {
     const shown = hosts.filter(event);
-    const line = shown && lineOf(shown);
+    const line = shown && eventLine(shown);
     if (line !== null) write(line);
   };
 }
@@ -48,7 +48,7 @@ export class RejectedHosts {
   filter(event: AgentEvent): AgentEvent | null {
     if (!isRejectedHost(event)) return event;
     if (this.#shown.has(event.host) || this.#shown.size > MAX_HOSTS) return null;
-    if (this.#shown.add(event.host).size > MAX_HOSTS) return FURTHER;
+    if (this.#shown.add(event.host).size > MAX_HOSTS) return FURTHER_HOSTS;
     this.#latest = event;
     return event;
   }

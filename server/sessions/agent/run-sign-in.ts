@@ -12,7 +12,7 @@ import type { Person } from "../../core/request/membership.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import { newRecord } from "../session-record.ts";
-import { failureOf } from "./agent-failure.ts";
+import { agentFailure } from "./agent-failure.ts";
 import { scratchSessionId } from "./scratch-sessions.ts";
 import type { SessionHomes } from "./session-homes.ts";
 import { SignInHome } from "./sign-in-home.ts";
@@ -67,7 +67,7 @@ export async function runSignIn(options: SignInRunOptions, run: SignInRun): Prom
   } catch (error) {
     if (notice === "") throw error;
     // A host that the sandbox has rejected may be the cause.
-    const { code, message } = failureOf(error, "AGENT_UNAVAILABLE");
+    const { code, message } = agentFailure(error, "AGENT_UNAVAILABLE");
     throw new AgentError({ code, message: `${message}\n${notice}` }, { isSafe: true });
   } finally {
     await removeTree(layout.session(id)).catch((error: unknown) => log.warn({ error }, "removing the home of a sign-in failed"));

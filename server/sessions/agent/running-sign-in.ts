@@ -3,7 +3,7 @@ import type { AgentSignIn, AgentSignInRequest } from "../../../generated/gateway
 import type { SignInFiles, SignInProgress } from "../../agents/runtime/sign-in-context.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Person } from "../../core/request/membership.ts";
-import { failureOf } from "./agent-failure.ts";
+import { agentFailure } from "./agent-failure.ts";
 import type { SignInRun } from "./run-sign-in.ts";
 
 export interface RunningSignInOptions extends Pick<SignInRun, "caller" | "isPersonal"> {
@@ -73,7 +73,7 @@ export class RunningSignIn {
       this.#end("complete");
     } catch (error) {
       clearTimeout(timer);
-      this.#end("failed", failureOf(error, "AGENT_UNAVAILABLE").message);
+      this.#end("failed", agentFailure(error, "AGENT_UNAVAILABLE").message);
     }
   }
 

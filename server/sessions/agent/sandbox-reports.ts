@@ -6,7 +6,7 @@ import { truncate } from "../../core/security/error-message.ts";
 import { isRejectedHost, type Notice, RejectedHosts } from "./rejected-hosts.ts";
 
 /** Maximum number of events that wait for a turn. */
-const MAX_HELD = 20;
+const MAX_HELD_EVENTS = 20;
 /** Time in ms after a kill because of a limit in which a failure of the agent is attributed to it. */
 const CONSEQUENCE_MS = 10_000;
 
@@ -31,7 +31,7 @@ export class SandboxReports {
     if (event === null) return;
     if (turn !== undefined) turn.emit(event);
     else if (event.type === "sandbox.limit_exceeded") this.#reportLimit(event);
-    else this.#held = [...this.#held, event].slice(-MAX_HELD);
+    else this.#held = [...this.#held, event].slice(-MAX_HELD_EVENTS);
   }
 
   /** Keeps the rejection of a provider's host for the failure of the running turn, else of the start or the next turn. */

@@ -15,13 +15,13 @@ const MAX_USE_MS = 3_600_000;
  * @param group any text, by which `scratchFolders` finds the folder
  */
 export function scratchSessionId(group?: string): string {
-  const prefix = group === undefined ? PREFIX : prefixOf(group);
+  const prefix = group === undefined ? PREFIX : groupPrefix(group);
   return prefix + randomUUID().slice(prefix.length);
 }
 
 /** Lists the folders of a group, including those that an earlier process has left. */
 export async function scratchFolders(layout: Layout, group: string): Promise<string[]> {
-  const prefix = prefixOf(group);
+  const prefix = groupPrefix(group);
   return (await namesIn(layout.sessions)).filter((name) => name.startsWith(prefix)).map((id) => layout.session(id));
 }
 
@@ -32,7 +32,7 @@ export function holdScratchFolders(layout: Layout, group: string): () => void {
   return () => clearInterval(timer);
 }
 
-function prefixOf(group: string): string {
+function groupPrefix(group: string): string {
   const hash = createHash("sha256").update(group).digest("hex");
   return `${PREFIX}${hash.slice(0, 3)}-8${hash.slice(3, 6)}-${hash.slice(6, 10)}`;
 }

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { SessionOption, SettingValues } from "../../../generated/gateway/types.ts";
 import type { AgentInstance } from "../../agents/runtime/agent-runtime.ts";
 import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
-import { addChoiceEvent, NO_CHOICES, valuesOf, wantedSettings } from "./chosen-settings.ts";
+import { addChoiceEvent, currentSettings, NO_CHOICES, wantedSettings } from "./chosen-settings.ts";
 import { SettingsRestorer } from "./settings-restorer.ts";
 
 function select(optionId: string, value: string, values: string[]): SessionOption {
@@ -34,7 +34,7 @@ async function restored(hasModes: boolean, defaults: SettingValues, chosen: Sett
     new AbortController().signal,
     () => expect.fail(),
   );
-  return restorer.failure?.message ?? [...valuesOf({ ...current(), modes: null }).values()].map(({ value }) => value).join(" ");
+  return restorer.failure?.message ?? [...currentSettings({ ...current(), modes: null }).values()].map(({ value }) => value).join(" ");
 }
 
 test.each<[string, boolean, SettingValues, SettingValues, unknown]>([

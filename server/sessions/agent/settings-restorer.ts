@@ -4,7 +4,7 @@ import { type AgentSettings, modeOptionOf } from "../../agents/runtime/agent-set
 import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
 import { truncate } from "../../core/security/error-message.ts";
 import { describeOffer, offeredValues } from "../state/offered-values.ts";
-import { latestOf, type Setting, valuesOf, type WantedSetting } from "./chosen-settings.ts";
+import { currentSettings, latestSettings, type Setting, type WantedSetting } from "./chosen-settings.ts";
 
 /** Timeout for changing a setting of the agent, in ms. */
 const SETTING_TIMEOUT_MS = 10_000;
@@ -134,7 +134,7 @@ export class SettingsRestorer {
       const optionId = this.#canonicalId(setting.optionId);
       return { ...setting, optionId, category: this.#current(optionId)?.category ?? setting.category };
     });
-    return [...latestOf(named).values()].sort((a, b) => Number(b.category === "model") - Number(a.category === "model"));
+    return [...latestSettings(named).values()].sort((a, b) => Number(b.category === "model") - Number(a.category === "model"));
   }
 
   /** Returns one ID for the mode, which agents offer as such, as an option, or both. */
@@ -145,6 +145,6 @@ export class SettingsRestorer {
   }
 
   #current(optionId: Setting["optionId"]): Setting | undefined {
-    return this.#settings === null ? undefined : valuesOf(this.#settings).get(optionId);
+    return this.#settings === null ? undefined : currentSettings(this.#settings).get(optionId);
   }
 }

@@ -4,7 +4,7 @@ import type { AgentEvent, TextDetail } from "../../agents/runtime/agent-runtime.
 import { splitText } from "../../core/util/split-text.ts";
 import { limitEvent } from "../state/limit-event.ts";
 import type { TurnEventBody } from "../state/session-state.ts";
-import { type Output, PacedOutput } from "./paced-output.ts";
+import { PacedOutput, type TerminalOutput } from "./paced-output.ts";
 import { PacedUpdates, type ToolCallChange } from "./paced-updates.ts";
 import { TextBuffer } from "./text-buffers.ts";
 
@@ -201,7 +201,7 @@ export class TurnWriter {
     for (const text of pieces(subagent.buffer.take(isLast))) this.#append({ ...subagent.of, text });
   }
 
-  #print({ data, ...of }: Output): void {
+  #print({ data, ...of }: TerminalOutput): void {
     const name = `${of.stream} ${of.terminalId}`;
     let output = this.#outputs.get(name);
     if (output === undefined) {

@@ -8,7 +8,7 @@ import { OBJECT_ID } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { CheckpointedSession } from "../git/checkpoints.ts";
 import { Git, GitError } from "../git/git.ts";
-import { baseOf } from "../git/session-base.ts";
+import { sessionBase } from "../git/session-base.ts";
 import type { SessionRecord } from "../session-record.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
 import { mergeBase, resolveRevisions } from "./store-queries.ts";
@@ -72,7 +72,7 @@ export class BranchBases {
    */
   async fetchAndFind(tenantId: string, session: CheckpointedSession, reading: Stored | Promise<Stored>): Promise<BranchBase> {
     const { layout, shortWaitMs = SHORT_WAIT_MS } = this.#options;
-    const base = baseOf(layout, tenantId, session.record);
+    const base = sessionBase(layout, tenantId, session.record);
     if (base === null) return this.find(tenantId, session, await reading);
     const update = this.#update(tenantId, session.record);
     const [early, stored] = await Promise.all([this.#wait(base.mirror, update, shortWaitMs), reading]);
@@ -87,7 +87,7 @@ export class BranchBases {
   /** Returns the base of a checkpoint, as the mirror is now. An unfinished merge counts as committed. */
   async find(tenantId: string, session: CheckpointedSession, { store, checkpoint }: Stored): Promise<BranchBase> {
     const { head, merging = [] } = checkpoint;
-    const base = baseOf(this.#options.layout, tenantId, session.record);
+    const base = sessionBase(this.#options.layout, tenantId, session.record);
     if (base === null || !existsSync(base.mirror)) return this.#start(session, store, checkpoint);
     const name = baseName(session.record, base.ref);
     const candidates = [`refs/heads/${name}`, `refs/tags/${name}`, ...(OBJECT_ID.test(name) ? [name] : []), "HEAD"];

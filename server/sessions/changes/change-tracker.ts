@@ -5,7 +5,7 @@ import { type Checkpoint, EMPTY_TREE } from "../git/checkpoint.ts";
 import type { CheckpointedSession } from "../git/checkpoints.ts";
 import type { SessionGit } from "../git/session-git.ts";
 import type { BranchBases } from "./branch-bases.ts";
-import { changedFiles, totalsOf } from "./tree-diff.ts";
+import { changedFiles, changeTotals } from "./tree-diff.ts";
 
 export interface ChangeTrackerOptions extends Pick<ModuleContext, "log"> {
   readonly git: Pick<SessionGit, "checkpoints" | "setFields">;
@@ -83,7 +83,7 @@ export class ChangeTracker {
         const { commit } = await (mayHaveMerged ? bases.fetchAndFind(tenantId, session, stored) : bases.find(tenantId, session, stored));
         const files = await changedFiles(store.git, commit ?? EMPTY_TREE, newest.tree);
         // A review that has reported meanwhile has used a newer mirror.
-        if (tracked.counted === counted) await this.report(tenantId, session, newest, totalsOf(files));
+        if (tracked.counted === counted) await this.report(tenantId, session, newest, changeTotals(files));
       }
     } catch (error) {
       if (isWanted()) log.warn({ tenantId, sessionId: session.record.id, error }, "counting the changes of a session failed");

@@ -19,7 +19,7 @@ import { diffPaths, pathDiff } from "./file-diff.ts";
 import { isHook } from "./hook-paths.ts";
 import { NO_PERSONAL_FILES, type PersonalFiles } from "./personal-files.ts";
 import { commitsBetween, MAX_NAMED_PATHS, resolveRevisions } from "./store-queries.ts";
-import { changedFiles, changedPaths, patchOf, totalsOf } from "./tree-diff.ts";
+import { changedFiles, changedPaths, changeTotals, streamPatch } from "./tree-diff.ts";
 
 export interface ChangesOperationsOptions {
   readonly checkpoints: Checkpoints;
@@ -67,7 +67,7 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
         changedPaths(store.git, head ?? EMPTY_TREE, tree),
         scope === "turn" ? NO_PERSONAL_FILES : diffs.personalFiles(session, diff),
       ]);
-      const totals = totalsOf(files);
+      const totals = changeTotals(files);
       if (isCounted) await tracker.report(tenantId, session, checkpoint, totals);
       const offset = position?.[4] ?? 0;
       const { items, nextCursor } = paginate(files.slice(offset), limit, () =>
@@ -110,7 +110,7 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
 
   async patch(input: rest.SessionChangesPatchInput, call: SessionCall) {
     const { git, from, to } = await reportingGitErrors(() => this.#range(input, call));
-    return { status: 200, contentType: "application/octet-stream", body: patchOf(git, from, to, call.http.closed) } as const;
+    return { status: 200, contentType: "application/octet-stream", body: streamPatch(git, from, to, call.http.closed) } as const;
   }
 
   #compare(scope: rest.SessionChangesListInput["scope"], turnId: string | undefined, { membership, session }: SessionCall) {

@@ -57,10 +57,10 @@ export async function commitsBetween(
   const range = [head, ...(base === null ? others : [base, ...others]).map((commit) => `^${commit}`)];
   const output = await git.text(["log", "-z", "--topo-order", `--max-count=${MAX_COMMITS}`, "--format=%H%B", ...range, "--"]);
   const records = output.split("\0").filter((record) => /^[0-9a-f]{40}/.test(record));
-  return records.map((record) => ({ commit: record.slice(0, 40), subject: subjectOf(record.slice(40)) }));
+  return records.map((record) => ({ commit: record.slice(0, 40), subject: commitSubject(record.slice(40)) }));
 }
 
 /** Returns the first line of a commit's message. Pure. */
-export function subjectOf(message: string): string {
+export function commitSubject(message: string): string {
   return truncate((message.trimStart().split("\n", 1)[0] ?? "").trimEnd(), MAX_SUBJECT_LENGTH);
 }

@@ -49,18 +49,18 @@ export async function changedFiles(git: Git, from: string, to: string): Promise<
   return parseFiles(await git.with(PLAIN).bytes([...DIFF_TREE, "-z", "--raw", "--numstat", "--find-renames", from, to]));
 }
 
-export function totalsOf(files: readonly ChangedFile[]): ChangeTotals {
+export function changeTotals(files: readonly ChangedFile[]): ChangeTotals {
   const sum = (key: "additions" | "deletions") => files.reduce((total, file) => total + file[key], 0);
   return { files: files.length, additions: sum("additions"), deletions: sum("deletions") };
 }
 
 /** Streams the difference of two trees as a patch for `git apply`. */
-export function patchOf(git: Git, from: string, to: string, signal: AbortSignal): AsyncIterable<Uint8Array> {
-  return outputOf(git.with(PLAIN), [...DIFF_TREE, "--patch", "--binary", "--full-index", "--find-renames", from, to], { signal });
+export function streamPatch(git: Git, from: string, to: string, signal: AbortSignal): AsyncIterable<Uint8Array> {
+  return streamOutput(git.with(PLAIN), [...DIFF_TREE, "--patch", "--binary", "--full-index", "--find-renames", from, to], { signal });
 }
 
 /** Streams the output of a command, which starts with the first read and is stopped if the reader leaves. @throws GitError if it fails */
-export async function* outputOf(git: Git, args: readonly string[], call: Parameters<Git["read"]>[1]): AsyncIterable<Uint8Array> {
+export async function* streamOutput(git: Git, args: readonly string[], call: Parameters<Git["read"]>[1]): AsyncIterable<Uint8Array> {
   const pieces = new PassThrough();
   const stop = new AbortController();
   const signal = call.signal === undefined ? stop.signal : AbortSignal.any([call.signal, stop.signal]);

@@ -4,7 +4,7 @@ import type { Git } from "../git/git.ts";
 const REFLOG_BYTES = 16 * 1024 * 1024;
 const REFLOG_ENTRY = /^[0-9a-f]{40} ([0-9a-f]{40}) [^\t\n]*> (\d+) [+-]\d{4}/gm;
 /** Maximum number of entries that are tried. The store lacks the commits that were discarded. */
-const MAX_CANDIDATES = 20;
+const MAX_REFLOG_CANDIDATES = 20;
 
 /**
  * Estimates the commit that a workspace had checked out at a time for which there is no checkpoint. It prefers an older one: later
@@ -22,7 +22,7 @@ export async function earlierHead(store: Git, workspace: string, head: string, t
   const earlier = entries.filter(([, , at], index) => index === 0 || Number(at) < seconds);
   const firstLine = async (...args: string[]) => (await store.run(args)).output.toString().trim();
   let found = "";
-  for (const [, commit = ""] of earlier.reverse().slice(0, MAX_CANDIDATES)) found ||= await firstLine("merge-base", commit, head);
+  for (const [, commit = ""] of earlier.reverse().slice(0, MAX_REFLOG_CANDIDATES)) found ||= await firstLine("merge-base", commit, head);
   found ||= head;
   // The reflog of a fork or an import begins later.
   return (await firstLine("rev-list", "--max-count=1", "--first-parent", `--min-age=${seconds}`, found)) || found;

@@ -6,7 +6,7 @@ import { fields, toText } from "./work-tree.ts";
 
 const MAX_GIT_FILE_BYTES = 8192;
 /** Maximum depth of submodules within submodules that are examined. */
-const MAX_DEPTH = 5;
+const MAX_SUBMODULE_DEPTH = 5;
 
 /**
  * Returns the submodules whose index or files differ from their commit. Unlike `git status`, it does not use their configuration, which can
@@ -16,13 +16,13 @@ const MAX_DEPTH = 5;
  */
 export function changedSubmodules(git: Git, workspace: string, signal: AbortSignal): Promise<string[]> {
   const changedIn = async (outer: Git, folder: string, depth: number): Promise<string[]> => {
-    if (depth === MAX_DEPTH || (await statWorkspaceEntry(workspace, posix.join(folder, ".gitmodules"))) === null) return [];
+    if (depth === MAX_SUBMODULE_DEPTH || (await statWorkspaceEntry(workspace, posix.join(folder, ".gitmodules"))) === null) return [];
     const changed: string[] = [];
     for (const entry of fields(await outer.bytes(["-C", join(workspace, folder), "ls-files", "-z", "--stage"], { signal }))) {
       const [, commit, name] = /^160000 ([0-9a-f]{40}) 0\t(.+)$/s.exec(entry) ?? [];
       if (commit === undefined || name === undefined) continue;
       const path = posix.join(folder, toText(name));
-      const gitFolder = await gitFolderOf(workspace, path).catch(nullIfOutside);
+      const gitFolder = await submoduleGitFolder(workspace, path).catch(nullIfOutside);
       if (gitFolder === null) continue;
       const root = join(workspace, path);
       const inner = git.with({
@@ -43,7 +43,7 @@ export function changedSubmodules(git: Git, workspace: string, signal: AbortSign
 }
 
 /** Returns the absolute path of the git directory of a submodule; null if it is not checked out. */
-async function gitFolderOf(workspace: string, path: string): Promise<string | null> {
+async function submoduleGitFolder(workspace: string, path: string): Promise<string | null> {
   const named = /^gitdir: (.+)/.exec(String(await readInside(workspace, `${path}/.git`, MAX_GIT_FILE_BYTES)))?.[1];
   const folder = posix.relative(workspace, posix.resolve(workspace, path, named ?? ".git"));
   return folder.split("/")[0] === ".." ? null : resolveInside(workspace, folder);

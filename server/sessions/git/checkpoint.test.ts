@@ -10,7 +10,7 @@ import { alternatesLine } from "./checkpoint-store.ts";
 import { replaceRepository } from "./damaged-repository.ts";
 import { storedLfsHashes } from "./lfs-content.ts";
 import { readHead } from "./read-head.ts";
-import { isBelow, sortOut, toBytes } from "./work-tree.ts";
+import { classifyFiles, isBelow, toBytes } from "./work-tree.ts";
 
 const id = (digit: string) => digit.repeat(40);
 const STATE: Omit<Checkpoint, "id"> = {
@@ -60,7 +60,7 @@ test("a file is skipped only above the maximum size, and a path is below whole f
   }
   await symlink("größer", join(folder, "link"));
   await mkdir(join(folder, "sub"));
-  expect(await sortOut(folder, ["fits", "größer", "link", "sub", "gone", "é/"].map(toBytes))).toEqual({
+  expect(await classifyFiles(folder, ["fits", "größer", "link", "sub", "gone", "é/"].map(toBytes))).toEqual({
     stored: ["fits", "link", "sub", "gone"],
     special: [],
     skipped: [

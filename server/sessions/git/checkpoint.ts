@@ -46,14 +46,14 @@ const SKIP_REASONS: ReadonlySet<unknown> = new Set<SkippedPath["reason"]>(["size
 /** Returns the checkpoint of a state, and its commits. Pure. */
 export function encodeCheckpoint(state: Omit<Checkpoint, "id">): { checkpoint: Checkpoint; objects: readonly GitObject[] } {
   const { tree, index, head, branch, skipped, intended, merging = [], conflicts } = state;
-  const ofConflicts = conflicts === undefined ? [] : [commitOf(conflicts, [], "Conflicts")];
-  const ofIndex = commitOf(
+  const ofConflicts = conflicts === undefined ? [] : [encodeCommit(conflicts, [], "Conflicts")];
+  const ofIndex = encodeCommit(
     index,
     ofConflicts.map(({ id }) => id),
     "Index",
   );
   const parents = head === null ? [ofIndex.id] : [ofIndex.id, head, ...merging];
-  const commit = commitOf(tree, parents, `Checkpoint\n\n${JSON.stringify({ index, branch, skipped, intended, conflicts })}`);
+  const commit = encodeCommit(tree, parents, `Checkpoint\n\n${JSON.stringify({ index, branch, skipped, intended, conflicts })}`);
   return { checkpoint: { ...state, id: commit.id }, objects: [...ofConflicts, ofIndex, commit] };
 }
 
@@ -85,7 +85,7 @@ function isSkippedPath(value: unknown): value is SkippedPath {
 }
 
 /** Returns a commit with a fixed author and time. Pure. */
-export function commitOf(tree: string, parents: readonly string[], message: string): GitObject {
+export function encodeCommit(tree: string, parents: readonly string[], message: string): GitObject {
   const lines = [
     `tree ${tree}`,
     ...parents.map((parent) => `parent ${parent}`),

@@ -3,8 +3,8 @@ import { listFolder, removeTreeInside } from "../../files/workspace/workspace.ts
 import { withFolder } from "../../files/workspace/workspace-path.ts";
 
 /** Entries of `.git` that stay in place: they cannot make a restore fail, or were set aside earlier. */
-const UNAFFECTED = /^(hooks|info|lfs|modules|damaged-\d+)$/;
-const MAX_ENTRIES = 100_000;
+const KEPT_GIT_ENTRIES = /^(hooks|info|lfs|modules|damaged-\d+)$/;
+const MAX_GIT_ENTRIES = 100_000;
 
 /**
  * Moves the repository of a workspace to a folder within `.git`, and calls a function that creates a new one. If that fails, the cause was
@@ -19,7 +19,7 @@ export async function replaceRepository(workspace: string, create: () => Promise
     await create();
     return aside;
   } catch (error) {
-    for (const name of await entriesOf(workspace, ".git")) await removeTreeInside(workspace, `.git/${name}`);
+    for (const name of await movableEntries(workspace, ".git")) await removeTreeInside(workspace, `.git/${name}`);
     await moveEntries(workspace, aside, ".git");
     await removeTreeInside(workspace, aside);
     throw error;
@@ -27,7 +27,7 @@ export async function replaceRepository(workspace: string, create: () => Promise
 }
 
 async function moveEntries(workspace: string, from: string, to: string): Promise<void> {
-  const names = await entriesOf(workspace, from);
+  const names = await movableEntries(workspace, from);
   await withFolder(workspace, from, {}, (source) =>
     withFolder(workspace, to, { createsFolders: true }, async (target) => {
       for (const name of names) await rename(source.entry(name), target.entry(name));
@@ -35,7 +35,7 @@ async function moveEntries(workspace: string, from: string, to: string): Promise
   );
 }
 
-async function entriesOf(workspace: string, folder: string): Promise<string[]> {
-  const entries = await listFolder(workspace, folder, 1, MAX_ENTRIES);
-  return entries.map(({ path }) => path.slice(folder.length + 1)).filter((name) => !UNAFFECTED.test(name));
+async function movableEntries(workspace: string, folder: string): Promise<string[]> {
+  const entries = await listFolder(workspace, folder, 1, MAX_GIT_ENTRIES);
+  return entries.map(({ path }) => path.slice(folder.length + 1)).filter((name) => !KEPT_GIT_ENTRIES.test(name));
 }

@@ -9,7 +9,17 @@ import { configVariables, expectSuccess, Git, GitError, NO_HOOKS } from "./git.t
 import type { GitPlace } from "./git-sandboxes.ts";
 import { restoreLfsContent } from "./lfs-content.ts";
 import { restoreMerge } from "./merge-state.ts";
-import { isBelow, joined, LARGE_FILES_MARK, OWN_GIT, openWorkTree, sortOut, toBytes, untrackedFiles, updateIndex } from "./work-tree.ts";
+import {
+  classifyFiles,
+  isBelow,
+  joined,
+  LARGE_FILES_MARK,
+  OWN_GIT,
+  openWorkTree,
+  toBytes,
+  untrackedFiles,
+  updateIndex,
+} from "./work-tree.ts";
 
 export interface Restore {
   readonly place: GitPlace;
@@ -58,7 +68,7 @@ export async function restoreCheckpoint(restore: Restore): Promise<string | null
   } catch (error) {
     if (isInPlace || !(error instanceof GitError)) throw error;
     await expectStored(restore);
-    const { exitCode } = await repositoryOf(place).run(["fsck", "--connectivity-only", "--no-dangling"], { signal });
+    const { exitCode } = await workspaceGit(place).run(["fsck", "--connectivity-only", "--no-dangling"], { signal });
     if (exitCode === 0) throw error;
   }
   return replaceRepository(place.workspace, () => attempt(restore));
@@ -92,7 +102,7 @@ async function attempt(restore: Restore): Promise<void> {
     const input = joined(checkpoint.intended.map(toBytes));
     await git.bytes(["add", "--intent-to-add", "--force", "--pathspec-from-file=-", "--pathspec-file-nul"], { input, signal });
   }
-  await restoreHead(repositoryOf(place), checkpoint, signal);
+  await restoreHead(workspaceGit(place), checkpoint, signal);
   for (const name of OPERATIONS) await removeTreeInside(workspace, `.git/${name}`);
   await restoreMerge(git, workspace, checkpoint, signal);
 }
@@ -136,7 +146,7 @@ async function restoreFiles(git: Git, restore: Restore): Promise<void> {
   await git.bytes(["-c", "checkout.workers=2", "checkout-index", "--all", "--force", "--index"], { signal });
   const removing = git.with({ GIT_INDEX_FILE: join(scratch, OWN_GIT, "removed") });
   for (let round = 1; ; round++) {
-    const extra = (await sortOut(workspace, await untrackedFiles(git, signal))).stored.filter(
+    const extra = (await classifyFiles(workspace, await untrackedFiles(git, signal))).stored.filter(
       (path) => !kept.has(path) && !isBelow(kept, path),
     );
     const rules = round < CLEANING_ROUNDS ? extra.filter((path) => /(^|\/)\.gitignore$/.test(path)) : [];
@@ -157,7 +167,7 @@ async function restoreHead(git: Git, { head, branch }: Checkpoint, signal: Abort
 }
 
 /** Returns git with the workspace's own configuration, for commands that run no other program of it than hooks and the monitor. */
-function repositoryOf({ sandbox, workspace }: GitPlace): Git {
+function workspaceGit({ sandbox, workspace }: GitPlace): Git {
   const settings = configVariables(NO_HOOKS);
   return new Git(sandbox, workspace, { GIT_DIR: join(workspace, ".git"), GIT_ALLOW_PROTOCOL: "none", ...settings, ...COMMITTER });
 }

@@ -14,7 +14,7 @@ export interface SessionBase {
 }
 
 /** Returns null for a session that began without a repository. Pure. */
-export function baseOf(
+export function sessionBase(
   layout: Layout,
   tenantId: string,
   { source, repository }: Pick<SessionRecord, "source" | "repository">,
@@ -31,6 +31,6 @@ export async function existingMirror(
   tenantId: string,
   record: Pick<SessionRecord, "source" | "repository">,
 ): Promise<string | null> {
-  const mirror = baseOf(layout, tenantId, record)?.mirror;
+  const mirror = sessionBase(layout, tenantId, record)?.mirror;
   return mirror !== undefined && (await stat(mirror).catch(nullIfAbsent)) !== null ? mirror : null;
 }

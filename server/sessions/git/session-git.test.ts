@@ -9,7 +9,7 @@ import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { newRecord } from "../session-record.ts";
 import { adoptSessionBranch } from "./adopt-branch.ts";
 import { type GitPlace, GitSandboxes } from "./git-sandboxes.ts";
-import { baseOf } from "./session-base.ts";
+import { sessionBase } from "./session-base.ts";
 import { isSessionBranch, sessionBranch } from "./session-branch.ts";
 import { gitFieldSetter } from "./session-git.ts";
 
@@ -38,7 +38,7 @@ test("only the branch of another session is renamed", async () => {
 
 test("each repository of a tenant has its own mirror, whatever the case of its name", () => {
   const at = (owner: string, name: string, tenantId = "acme") =>
-    baseOf(new Layout("/data"), tenantId, stub({ source: null, repository: { owner, name, ref: "v1" } }));
+    sessionBase(new Layout("/data"), tenantId, stub({ source: null, repository: { owner, name, ref: "v1" } }));
   expect(at("a", "b")).toEqual({ mirror: expect.stringMatching(/^\/data\/tenants\/acme\/mirrors\/github-[0-9a-f]{32}$/), ref: "v1" });
   expect(at("A", "B")).toEqual(at("a", "b"));
   expect(new Set([at("a", "b"), at("a", "c"), at("c", "b"), at("a", "b", "globex")].map((base) => base?.mirror)).size).toBe(4);

@@ -8,7 +8,7 @@ import { expectSuccess, type Git, GitError } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
 import { mergingCommits, writeConflicts } from "./merge-state.ts";
 import { readHead } from "./read-head.ts";
-import { fields, MAX_COPIED_BYTES, OWN_GIT, sortOut, toBytes, toText, untrackedFiles, updateIndex } from "./work-tree.ts";
+import { classifyFiles, fields, MAX_COPIED_BYTES, OWN_GIT, toBytes, toText, untrackedFiles, updateIndex } from "./work-tree.ts";
 
 const INDEX = `${OWN_GIT}/index`;
 
@@ -41,7 +41,7 @@ export async function snapshot(place: GitPlace, git: Git, signal: AbortSignal): 
   await updateIndex(git, ["--force-remove", "--stdin"], pathsOf(/U/), signal);
   const index = objectId(hasConflicts ? await git.text(["write-tree", "--missing-ok"], { signal }) : staged.output.toString());
   for (const path of pathsOf(/U/)) if (await isReplaced(workspace, path)) changes.set(path, "D");
-  const { stored, special, skipped } = await sortOut(workspace, [...pathsOf(/[^D]/), ...untracked]);
+  const { stored, special, skipped } = await classifyFiles(workspace, [...pathsOf(/[^D]/), ...untracked]);
   const deleted = [...pathsOf(/D/), ...special];
   await updateIndex(git, ["--force-remove", "--stdin"], deleted, signal);
   await updateIndex(git, ["--add", "--remove", "--replace", "--stdin"], stored, signal);

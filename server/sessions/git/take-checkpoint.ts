@@ -10,7 +10,7 @@ import { storeLfsContent } from "./lfs-content.ts";
 import { snapshot } from "./snapshot.ts";
 import { openWorkTree } from "./work-tree.ts";
 
-export interface Taking {
+export interface CheckpointRequest {
   readonly place: GitPlace;
   readonly store: CheckpointStore;
   /** A checkpoint that the store is known to have. */
@@ -30,7 +30,7 @@ export interface CleanCheckout extends Pick<Checkpoint, "branch"> {
 const MAX_ALTERNATES_BYTES = 8192;
 
 /** Reads the state of a workspace in its sandbox, and adds it to the store. @throws GitError */
-export async function takeCheckpoint({ place, store, previous, refreshesIndex, onRead, signal }: Taking): Promise<Checkpoint> {
+export async function takeCheckpoint({ place, store, previous, refreshesIndex, onRead, signal }: CheckpointRequest): Promise<Checkpoint> {
   await checkBorrowing(place);
   const git = await openWorkTree(place);
   if (refreshesIndex) await refreshIndex(git, place, signal);
@@ -66,7 +66,7 @@ export async function storeCheckout(store: CheckpointStore, { head, branch }: Cl
 async function knownCommits(
   store: CheckpointStore,
   { mirror }: GitPlace,
-  previous: Taking["previous"],
+  previous: CheckpointRequest["previous"],
   { head }: Checkpoint,
   signal: AbortSignal,
 ): Promise<string[]> {

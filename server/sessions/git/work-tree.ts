@@ -64,7 +64,7 @@ export async function untrackedFiles(git: Git, signal: AbortSignal): Promise<str
 }
 
 /** Divides paths into those that a checkpoint stores, those that it skips, and those that are neither files, links nor folders. */
-export async function sortOut(
+export async function classifyFiles(
   workspace: string,
   paths: readonly string[],
 ): Promise<Record<"stored" | "special", string[]> & { skipped: SkippedPath[] }> {

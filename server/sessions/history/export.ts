@@ -38,14 +38,14 @@ export async function* exportMarkdown(history: HistoryService, session: SessionR
   yield `# ${oneLine(name)}\n`;
   for (let after = 0; ; ) {
     const messages = await history.messagesAfter(session, after, PAGE_MESSAGES);
-    for (const message of messages) yield markdownOf(message);
+    for (const message of messages) yield messageMarkdown(message);
     const last = messages.at(-1);
     if (last === undefined || messages.length < PAGE_MESSAGES) return;
     after = last.seq;
   }
 }
 
-function markdownOf({ role, ts, text, separatedText = text, toolCalls = [], stopReason }: HistoryMessage): string {
+function messageMarkdown({ role, ts, text, separatedText = text, toolCalls = [], stopReason }: HistoryMessage): string {
   const tools = toolCalls.map(({ title, toolName, status }) => `- ${oneLine(title ?? toolName)} (${status})\n`).join("");
   const ending = stopReason === undefined || stopReason === "end_turn" ? "" : `\n*${stopReason}*\n`;
   return `\n## ${role === "user" ? "User" : "Agent"}, ${new Date(ts).toISOString()}\n\n${tools === "" ? "" : `${tools}\n`}${separatedText}\n${ending}`;

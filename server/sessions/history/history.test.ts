@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { HistoryMessage } from "../../../generated/gateway/types.ts";
-import { partsOf, type TextEvent, type TurnText, trackText } from "../state/turn-text.ts";
+import { type TextEvent, type TurnText, textParts, trackText } from "../state/turn-text.ts";
 import {
   countMessagesBefore,
   readFirstPrompt,
@@ -108,7 +108,7 @@ test("a call of a sub-agent does not separate the text, neither in the log nor i
   const log = new Log();
   log.add(started("t1", "go"), ...events, failed("t1"));
   expect((await log.before()).messages[1]?.separatedText).toBe("I wait.\n\nDone.");
-  expect(partsOf((events as TextEvent[]).reduce<TurnText>(trackText, { text: "" }))).toEqual(["I wait.", "Done."]);
+  expect(textParts((events as TextEvent[]).reduce<TurnText>(trackText, { text: "" }))).toEqual(["I wait.", "Done."]);
 });
 
 test("a failed turn has the text of the agent in that turn", async () => {

@@ -49,7 +49,7 @@ export class OpenCalls {
 }
 
 /** Runs what a call asks for. */
-export async function outcomeOf(run: () => Promise<unknown> | undefined): Promise<HostOutcome> {
+export async function callOutcome(run: () => Promise<unknown> | undefined): Promise<HostOutcome> {
   try {
     return { value: await run() };
   } catch (error) {

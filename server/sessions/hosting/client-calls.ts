@@ -23,7 +23,7 @@ export function remoteHost({ read, write, terminals }: HostClientAbilities, call
   };
 }
 
-export function abilitiesOf({ files, terminals }: TurnHost): HostClientAbilities {
+export function clientAbilities({ files, terminals }: TurnHost): HostClientAbilities {
   return { read: files.read !== null, write: files.write !== null, terminals: terminals !== null };
 }
 

@@ -24,12 +24,12 @@ export function continuedState(
   const { usage, requests, guidance: _guidance, answers: _answers, ...progress } = turn;
   return {
     ...known,
-    active: { ...progress, phase: phaseOf(state, agent, turn), usage: usage ?? NO_USAGE },
+    active: { ...progress, phase: continuedPhase(state, agent, turn), usage: usage ?? NO_USAGE },
     requests: new Map(requests.map((request) => [request.requestId, request])),
   };
 }
 
-function phaseOf({ status }: SessionState, agent: HostedAgent | null, { turn }: ContinuedTurn): ActiveTurn["phase"] {
+function continuedPhase({ status }: SessionState, agent: HostedAgent | null, { turn }: ContinuedTurn): ActiveTurn["phase"] {
   if (status === "activating") return "starting";
   return agent?.turnId === turn.turnId && agent.isStopping ? "stopping" : "prompted";
 }

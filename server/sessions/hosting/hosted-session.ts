@@ -16,7 +16,7 @@ import { AgentDriver, type AgentEnvironment } from "../agent/agent-driver.ts";
 import { MemoryFile } from "../agent/memory-file.ts";
 import { transcriptFiles } from "../agent/transcript-files.ts";
 import type { Input } from "../state/session-machine.ts";
-import { OpenCalls, outcomeOf } from "./calls.ts";
+import { callOutcome, OpenCalls } from "./calls.ts";
 import { remoteHost } from "./client-calls.ts";
 import { HeldInputs, type SendInput } from "./held-inputs.ts";
 import { type Call, END_AGENT, type FromHost, type SentEnvironment, type StartOrder, type ToHost } from "./host-protocol.ts";
@@ -233,7 +233,7 @@ export class HostedSession {
   }
 
   async #answer({ id, method, args }: Call): Promise<void> {
-    const outcome = await outcomeOf(async () => {
+    const outcome = await callOutcome(async () => {
       if (method === "flush") await this.#driver.flush(args[0] === true);
       else if (method === END_AGENT.method) await this.#end();
       else if (method === "setMode") await this.#driver.setMode(...(args as Parameters<AgentDriver["setMode"]>));

@@ -1,7 +1,7 @@
 import type { Duplex } from "node:stream";
 import type { HostedProcesses, HostProcessCall, HostProcessResult } from "../../../generated/gateway/types.ts";
 import type { SandboxSharing } from "../../agents/sandbox/sandbox-sharing.ts";
-import { outcomeOf } from "./calls.ts";
+import { callOutcome } from "./calls.ts";
 import { type GatewayChannel, type ProcessMethods, SessionTerminals } from "./session-terminals.ts";
 
 /** The processes of all sessions of an agent host. */
@@ -33,7 +33,7 @@ export class ProcessHost {
   /** Never rejects. */
   async answer({ sessionId, id, method, args }: HostProcessCall): Promise<HostProcessResult> {
     const terminals = this.#of(sessionId);
-    const outcome = await outcomeOf(async () => Reflect.apply(terminals[method as keyof ProcessMethods], terminals, args));
+    const outcome = await callOutcome(async () => Reflect.apply(terminals[method as keyof ProcessMethods], terminals, args));
     return { type: "process_result", sessionId, id, outcome };
   }
 

@@ -19,8 +19,8 @@ import type { SessionServices } from "../session-services.ts";
 import type { SessionWorkspace } from "../session-workspace.ts";
 import type { TurnEventBody } from "../state/session-state.ts";
 import type { FormerAgent } from "./agent-hosts.ts";
-import { OpenCalls, outcomeOf, sentArguments } from "./calls.ts";
-import { abilitiesOf, callClient } from "./client-calls.ts";
+import { callOutcome, OpenCalls, sentArguments } from "./calls.ts";
+import { callClient, clientAbilities } from "./client-calls.ts";
 import type { HostLink, HostListener, HostMessage } from "./host-link.ts";
 import type { Call } from "./host-protocol.ts";
 import { InputReceipts } from "./input-receipts.ts";
@@ -150,7 +150,7 @@ export class RemoteDriver implements SessionDriver, HostListener {
   /** Reports to the agent host which requests the client of a turn serves. */
   clientChanged(turnId: string): void {
     const client = this.#options.turnHosts.of(turnId);
-    this.#link?.send({ type: "client", sessionId: this.#sessionId, turnId, client: client === null ? null : abilitiesOf(client) });
+    this.#link?.send({ type: "client", sessionId: this.#sessionId, turnId, client: client === null ? null : clientAbilities(client) });
   }
 
   announce(messages: readonly HostMessage[]): void {
@@ -238,7 +238,7 @@ export class RemoteDriver implements SessionDriver, HostListener {
     const answering = new AbortController();
     this.#answering.set(id, answering);
     const link = this.#link;
-    const outcome = await outcomeOf(() => this.#run(method, args, answering.signal));
+    const outcome = await callOutcome(() => this.#run(method, args, answering.signal));
     this.#answering.delete(id);
     link?.send({ type: "result", sessionId: this.#sessionId, id, outcome });
   }

@@ -162,7 +162,9 @@ export class Broadcaster extends LogBroadcaster<Subscriber> {
     const recipients = new Set(showsNames ? members.values().filter((member) => member.showsNames) : members);
     if (sessionId !== undefined) for (const subscriber of this.participants(sessionId)) recipients.add(subscriber);
     if (only === null && without === undefined) return recipients;
-    return new Set(recipients.values().filter((one) => isReader(only, userOf(one)) && (without === undefined || isOutside(without, one))));
+    return new Set(
+      recipients.values().filter((one) => isReader(only, subscriberUserId(one)) && (without === undefined || isOutside(without, one))),
+    );
   }
 
   /** Sends a separate message to each connection of a tenant to this gateway. @param frameFor returns null for callers who get none */
@@ -182,7 +184,7 @@ export class Broadcaster extends LogBroadcaster<Subscriber> {
 }
 
 /** Returns the ID of a subscriber's caller; undefined if it works for the gateway. */
-export function userOf({ userId, membership }: Subscriber): string | undefined {
+export function subscriberUserId({ userId, membership }: Subscriber): string | undefined {
   return userId ?? membership?.userId;
 }
 
@@ -192,7 +194,7 @@ export function audienceOf(tenantId: string, session: SessionAccess): Audience {
 }
 
 function isOutside(userIds: readonly string[], subscriber: Subscriber): boolean {
-  const userId = userOf(subscriber);
+  const userId = subscriberUserId(subscriber);
   return userId !== undefined && !userIds.includes(userId);
 }
 

@@ -17,14 +17,14 @@ export class SessionMcpServersOperations implements rest.SessionMcpServersOperat
   }
 
   async list(request: rest.SessionMcpServersListInput, call: SessionCall) {
-    const servers = await this.#servers.list(call.membership.tenantId, targetOf(call));
+    const servers = await this.#servers.list(call.membership.tenantId, sessionTarget(call));
     return { status: 200, body: pageByKey(request, servers, ({ name }) => name) } as const;
   }
 
   async write({ name, body }: rest.SessionMcpServersWriteInput, call: SessionCall) {
     const { session } = call;
     await session.scope.admit(call);
-    const server = await this.#servers.write(call, targetOf(call), name, body).catch((error: unknown) => {
+    const server = await this.#servers.write(call, sessionTarget(call), name, body).catch((error: unknown) => {
       throw session.deletion === null ? error : sessionNotFound(session.record.id);
     });
     session.agent.outdate();
@@ -33,7 +33,7 @@ export class SessionMcpServersOperations implements rest.SessionMcpServersOperat
 
   async delete({ name }: rest.SessionMcpServersDeleteInput, call: SessionCall) {
     await call.session.scope.admit(call);
-    await this.#servers.delete(call, targetOf(call), name);
+    await this.#servers.delete(call, sessionTarget(call), name);
     call.session.agent.outdate();
     return { status: 204 } as const;
   }
@@ -95,6 +95,6 @@ export class TenantMcpServersOperations implements rest.McpServersOperations<Cal
   }
 }
 
-function targetOf({ session: { record } }: SessionCall): McpTarget {
+function sessionTarget({ session: { record } }: SessionCall): McpTarget {
   return { agentType: record.agentType, sessionId: record.id };
 }

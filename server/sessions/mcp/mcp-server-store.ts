@@ -42,7 +42,7 @@ export class McpServerStore {
   /** Lists the servers of an owner by name. */
   async list(tenantId: string, owner: McpOwner): Promise<SealedServer[]> {
     const sql = "SELECT * FROM mcp_servers WHERE owner = ? ORDER BY name";
-    return fromRows(COLUMNS, await this.#storage.query<Row>({ kind: "registry", tenantId }, sql, [pathOf(owner)]));
+    return fromRows(COLUMNS, await this.#storage.query<Row>({ kind: "registry", tenantId }, sql, [ownerPath(owner)]));
   }
 
   /** Returns the names of the tenant's servers that a session has chosen. */
@@ -88,7 +88,7 @@ export function readServerNames(storage: Pick<Storage, "query">, tenantId: strin
 
 /** Returns the statements that add or replace a server. They fail if the owner would have more than `mcpServers`. */
 export function putServer(actor: Actor, owner: McpOwner, { id, name, summary, config }: SealedServer): Statement[] {
-  const [path, subject] = [pathOf(owner), subjectOf(owner, name)];
+  const [path, subject] = [ownerPath(owner), journalSubject(owner, name)];
   const sql = `INSERT INTO mcp_servers (id, owner, session_id, name, summary, config)
     SELECT ?, ?, ?, ?, ?, ? WHERE (SELECT count(*) FROM mcp_servers WHERE owner = ? AND name <> ?) < ?
     ON CONFLICT (owner, name) DO UPDATE SET id = excluded.id, summary = excluded.summary, config = excluded.config`;
@@ -107,25 +107,25 @@ export function putServer(actor: Actor, owner: McpOwner, { id, name, summary, co
 /** Returns a statement for before `putServer` that fails unless the server's row has an ID, or with null unless it does not exist. */
 export function expectVersion(owner: McpOwner, name: string, id: string | null): Statement {
   return id === null
-    ? { sql: "DELETE FROM mcp_servers WHERE owner = ? AND name = ?", params: [pathOf(owner), name], expectChanges: 0 }
+    ? { sql: "DELETE FROM mcp_servers WHERE owner = ? AND name = ?", params: [ownerPath(owner), name], expectChanges: 0 }
     : { sql: "DELETE FROM mcp_servers WHERE id = ?", params: [id], expectChanges: 1 };
 }
 
 /** Returns the statements that remove a server. They fail if it does not exist, or if its row has another `id`. */
 export function deleteServer(actor: Actor, owner: McpOwner, name: string, id?: string): Statement[] {
-  const subject = subjectOf(owner, name);
-  const byName = { sql: "DELETE FROM mcp_servers WHERE owner = ? AND name = ?", params: [pathOf(owner), name], expectChanges: 1 };
+  const subject = journalSubject(owner, name);
+  const byName = { sql: "DELETE FROM mcp_servers WHERE owner = ? AND name = ?", params: [ownerPath(owner), name], expectChanges: 1 };
   return [
     id === undefined ? byName : expectVersion(owner, name, id),
     journalEntry(actor, { type: "mcp_server.deleted", subject, data: { name }, before: { name }, after: null }),
   ];
 }
 
-function subjectOf(owner: McpOwner, name: string): string {
-  return "isTenant" in owner ? `${pathOf(owner)}/${name}` : pathOf(owner);
+function journalSubject(owner: McpOwner, name: string): string {
+  return "isTenant" in owner ? `${ownerPath(owner)}/${name}` : ownerPath(owner);
 }
 
-function pathOf(owner: McpOwner): string {
+function ownerPath(owner: McpOwner): string {
   if ("isTenant" in owner) return "mcp-servers";
   return "sessionId" in owner ? `sessions/${owner.sessionId}` : `agents/${owner.agentType}`;
 }

@@ -80,7 +80,7 @@ export class McpServers {
     const message = `The maximum of ${LIMITS.mcpServers} MCP servers is reached. Remove one first.`;
     await this.#options.store.change(
       tenantId,
-      putServer(caller.actor, ownerOf(target), server),
+      putServer(caller.actor, targetOwner(target), server),
       new GatewayError("INVALID_MESSAGE", message),
     );
     return { name, source: target.sessionId === undefined ? "agent" : "session", ...server.summary };
@@ -94,7 +94,7 @@ export class McpServers {
         : "The session has no such MCP server of its own. A server of the agent can only be removed from the agent.";
     return this.#options.store.change(
       membership.tenantId,
-      deleteServer(actor, ownerOf(target), name),
+      deleteServer(actor, targetOwner(target), name),
       new GatewayError("NOT_FOUND", message),
     );
   }
@@ -250,7 +250,7 @@ export class McpServers {
   }
 }
 
-function ownerOf({ agentType, sessionId }: McpTarget): McpOwner {
+function targetOwner({ agentType, sessionId }: McpTarget): McpOwner {
   return sessionId === undefined ? { agentType } : { sessionId };
 }
 

@@ -40,7 +40,7 @@ export class TenantMcpServers {
   }
 
   async list(tenantId: string): Promise<TenantMcpServer[]> {
-    return (await this.#options.store.list(tenantId, TENANT)).map(viewOf);
+    return (await this.#options.store.list(tenantId, TENANT)).map(toView);
   }
 
   /** @throws GatewayError NOT_FOUND */
@@ -50,7 +50,7 @@ export class TenantMcpServers {
       all.find((one) => one.name === name),
       "MCP server",
     );
-    return { version: server.id, view: viewOf(server) };
+    return { version: server.id, view: toView(server) };
   }
 
   /** Adds or replaces a server. @throws GatewayError FORBIDDEN, INVALID_MESSAGE, VERSION_CONFLICT, PRECONDITION_FAILED */
@@ -81,7 +81,7 @@ export class TenantMcpServers {
       }
       await store.change(tenantId, [expectVersion(TENANT, name, version), ...putServer(actor, TENANT, server)], conflict());
       await this.#changed(tenantId, name);
-      return { version: server.id, view: viewOf(server), isNew: version === null };
+      return { version: server.id, view: toView(server), isNew: version === null };
     });
   }
 
@@ -129,6 +129,6 @@ function conflict(): GatewayError {
   return new GatewayError("VERSION_CONFLICT", "The MCP server changed in the meantime.");
 }
 
-function viewOf({ name, summary }: SealedServer): TenantMcpServer {
+function toView({ name, summary }: SealedServer): TenantMcpServer {
   return { name, credentials: {}, ...summary };
 }

@@ -59,8 +59,8 @@ export class PreviewGrants {
   add(grant: PreviewGrant): { secret: string; expiresAt: number } {
     const expiresAt = this.#now() + LIMITS.previewLink;
     const entry: Entry = { grant, secret: newSecret(), isOpened: false, expiresAt, open: new Set(), accessEnded: () => this.#end(entry) };
-    const ofUser = this.#byUser.get(userOf(grant)) ?? new Set();
-    this.#byUser.set(userOf(grant), ofUser.add(entry));
+    const ofUser = this.#byUser.get(userKey(grant)) ?? new Set();
+    this.#byUser.set(userKey(grant), ofUser.add(entry));
     this.#byGrant.set(grant, entry);
     const [oldest] = ofUser;
     if (oldest !== undefined && ofUser.size > MAX_GRANTS) this.#end(oldest);
@@ -82,7 +82,7 @@ export class PreviewGrants {
   byCookie(cookie: string, hostName: string): PreviewGrant | null {
     const entry = this.#find(cookie, hostName);
     if (entry === null || !entry.isOpened) return null;
-    const ofUser = this.#byUser.get(userOf(entry.grant));
+    const ofUser = this.#byUser.get(userKey(entry.grant));
     if (ofUser?.delete(entry)) ofUser.add(entry);
     return entry.grant;
   }
@@ -117,7 +117,7 @@ export class PreviewGrants {
   }
 
   #end(entry: Entry): void {
-    const user = userOf(entry.grant);
+    const user = userKey(entry.grant);
     this.#access.release(entry);
     this.#bySecret.delete(entry.secret);
     this.#byGrant.delete(entry.grant);
@@ -127,7 +127,7 @@ export class PreviewGrants {
   }
 }
 
-function userOf({ membership }: PreviewGrant): string {
+function userKey({ membership }: PreviewGrant): string {
   return `${membership.tenantId} ${membership.userId}`;
 }
 

@@ -12,7 +12,7 @@ import type { ProcessesService } from "./processes-service.ts";
 /** Time in ms for which the agent waits for the first output, unless the command exits, and then for the screen. */
 const FIRST_OUTPUT_MS = 3_000;
 const SNAPSHOT_MS = 5_000;
-const SIZE = { columns: 120, rows: 30 };
+const BACKGROUND_SIZE = { columns: 120, rows: 30 };
 
 export interface BackgroundCommandsOptions extends Pick<ModuleContext, "now"> {
   readonly hosts: Pick<AgentHosts, "processesOf">;
@@ -40,7 +40,7 @@ export async function startInBackground(
     } else if (isAsked && message.processId === processId && message.update.snapshot) screen.resolve(message.update.data);
   });
   try {
-    await starter.start(process, SIZE, { session, actor: { ...BY_GATEWAY, actor: `agent:${agentType}` } });
+    await starter.start(process, BACKGROUND_SIZE, { session, actor: { ...BY_GATEWAY, actor: `agent:${agentType}` } });
     const exitCode = await waitAtMost(exit.promise, FIRST_OUTPUT_MS);
     isAsked = true;
     await hosts.processesOf(sessionId)?.call(sessionId, "requestSnapshot", processId);

@@ -78,7 +78,7 @@ export async function affectedCommits(
   const log = ["log", "-z", "--topo-order", "--format=%H%s", `--max-count=${LIMITS.rewindPreviewCommits}`, "--stdin"];
   const lines = (await store.git.text(log, revisions([present.head]))).split("\0").filter((line) => line !== "");
   const commits = lines.map((line) => ({ commit: line.slice(0, 40), subject: line.slice(40) }));
-  const tips = [...delivered, ...(pushed === null ? [] : await tipOf(pushed.mirror, pushed.branch ?? present.branch))];
+  const tips = [...delivered, ...(pushed === null ? [] : await branchTip(pushed.mirror, pushed.branch ?? present.branch))];
   const reached = tips.length === 0 ? "" : await store.git.text(["rev-list", "--ignore-missing", "--stdin"], revisions(tips));
   return { commits, deliveredCommits: commits.map(({ commit }) => commit).filter((commit) => reached.includes(commit)), ...checkedOut };
 }
@@ -91,7 +91,7 @@ export function changesRepository(plan: RepositoryPlan | null): boolean {
   return target.index !== present.index || target.conflicts !== present.conflicts || target.merging?.join() !== present.merging?.join();
 }
 
-async function tipOf(mirror: string, branch: string | null): Promise<string[]> {
+async function branchTip(mirror: string, branch: string | null): Promise<string[]> {
   if (branch === null || !existsSync(mirror)) return [];
   const { exitCode, output } = await Git.outside(mirror).run(["show-ref", "--verify", "--hash", `refs/heads/${branch}`]);
   return exitCode === 0 ? [output.toString().trim()] : [];

@@ -7,7 +7,7 @@ import type { CopyRemover } from "../agent/copy-remover.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
 import { GitError } from "../git/git.ts";
 import { globalIgnoreRules } from "../git/global-ignore-rules.ts";
-import { baseOf } from "../git/session-base.ts";
+import { sessionBase } from "../git/session-base.ts";
 import type { Query } from "../history/history.ts";
 import { upToDateQuery } from "../history/session-query.ts";
 import type { SessionCall } from "../session-call.ts";
@@ -44,7 +44,7 @@ export class RewindService {
     await session.scope.admit(call);
     session.assertBetweenTurns();
     const { query, start } = await this.#startOf(turnId, session);
-    const base = baseOf(this.#options.storage.layout, membership.tenantId, record);
+    const base = sessionBase(this.#options.storage.layout, membership.tenantId, record);
     const pushed = base && { mirror: base.mirror, branch: record.source?.branch };
     try {
       const plan = await this.#plan(call, query, start);

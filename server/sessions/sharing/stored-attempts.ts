@@ -3,10 +3,10 @@ import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { SessionRecord } from "../session-record.ts";
 
-type Reader = Pick<Storage, "query">;
+type RegistryReader = Pick<Storage, "query">;
 
 /** Lists the attempts that a gateway of an earlier version has created or may have left behind, each before its own attempts. */
-export function unsettledAttempts(storage: Reader, tenantId: string): Promise<{ attemptId: string; sessionId: string }[]> {
+export function unsettledAttempts(storage: RegistryReader, tenantId: string): Promise<{ attemptId: string; sessionId: string }[]> {
   // @reads comparisons, comparison_attempts: earlier versions have recorded only there which sessions are attempts.
   const sql = `SELECT attempt.id AS "attemptId", origin.id AS "sessionId" FROM comparisons
     JOIN comparison_attempts ON comparison_id = comparisons.id
@@ -21,7 +21,12 @@ export function unsettledAttempts(storage: Reader, tenantId: string): Promise<{ 
  * Whether an attempt of an earlier version is private for another reason than that its session is or was. If the journal no longer shows
  * that, it counts as such, so that an upgrade publishes nothing that somebody has chosen to hide.
  */
-export async function hadOwnAccess(storage: Reader, tenantId: string, attempt: SessionRecord, session: SessionRecord): Promise<boolean> {
+export async function hadOwnAccess(
+  storage: RegistryReader,
+  tenantId: string,
+  attempt: SessionRecord,
+  session: SessionRecord,
+): Promise<boolean> {
   if (attempt.visibility === "tenant") return false;
   const sql = "SELECT type, time, change FROM journal WHERE subject = ? AND type IN ('session.created', 'session.access_changed')";
   const entriesOf = ({ id }: SessionRecord) =>

@@ -33,22 +33,22 @@ const FREE_FIELDS = [
  * necessary.
  */
 export function limitEvent<Event extends DurableEventBody>(event: Event): Event {
-  if (sizeOf(event) <= LIMITS.eventBytes) return event;
+  if (jsonSize(event) <= LIMITS.eventBytes) return event;
   if ("output" in event && "content" in event) {
     // `content` holds the same for readers: keep it if truncating `output` is sufficient.
     const readable = { ...event, output: truncateValue(event.output, 0, TEXT_UNITS[0]) } as Event;
-    if (sizeOf(readable) <= LIMITS.eventBytes) return readable;
+    if (jsonSize(readable) <= LIMITS.eventBytes) return readable;
   }
   let cut = event;
   for (const units of TEXT_UNITS) {
     cut = truncateValue(event, 0, units) as Event;
-    if (sizeOf(cut) <= LIMITS.eventBytes) return cut;
+    if (jsonSize(cut) <= LIMITS.eventBytes) return cut;
   }
   const rest: Record<string, unknown> = { ...cut };
   for (const field of FREE_FIELDS) {
     if (!(field in rest)) continue;
     rest[field] = placeholderFor(rest[field]);
-    if (sizeOf(rest) <= LIMITS.eventBytes) return rest as unknown as Event;
+    if (jsonSize(rest) <= LIMITS.eventBytes) return rest as unknown as Event;
   }
   if ("modes" in rest) rest["modes"] = null;
   return rest as unknown as Event;
@@ -65,7 +65,7 @@ export function limitTurnText(text: string): string {
   return end === text.length ? text : truncateAt(text, end);
 }
 
-function sizeOf(value: unknown): number {
+function jsonSize(value: unknown): number {
   let json: string;
   try {
     json = JSON.stringify(value);

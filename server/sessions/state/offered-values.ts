@@ -19,12 +19,12 @@ export function offeredValues(settings: AgentSettings | null, optionId: string |
 /** Returns a sentence that names the values of a setting or, if the agent has no such option, its options. */
 export function describeOffer(settings: AgentSettings | null, optionId: string | null): string {
   const values = offeredValues(settings, optionId);
-  if (values !== undefined) return `It offers: ${listOf(values)}.`;
+  if (values !== undefined) return `It offers: ${formatValues(values)}.`;
   if (optionId === null) return "It has no modes.";
   const ids = settings?.options.map((option) => option.optionId) ?? [];
-  return ids.length === 0 ? "It has no options." : `Its options are: ${listOf(ids)}.`;
+  return ids.length === 0 ? "It has no options." : `Its options are: ${formatValues(ids)}.`;
 }
 
-function listOf(values: readonly (string | boolean)[]): string {
+function formatValues(values: readonly (string | boolean)[]): string {
   return truncate(values.join(", "), MAX_LIST_LENGTH);
 }

@@ -48,7 +48,7 @@ export function trackWork(work: OpenWork, event: DurableEventBody): OpenWork {
  *
  * @param reason error message for unfinished tool calls
  */
-export function endingsOf(turnId: string, { toolCalls, terminals, thought }: OpenWork, reason: string): DurableEventBody[] {
+export function endingEvents(turnId: string, { toolCalls, terminals, thought }: OpenWork, reason: string): DurableEventBody[] {
   return [
     ...(thought === null ? [] : [limitEvent({ type: "thinking.complete" as const, turnId, text: thought || UNRECORDED_THOUGHT })]),
     ...terminals.map((terminalId) => ({ type: "terminal.complete" as const, turnId, terminalId })),

@@ -28,7 +28,7 @@ export function changeTurn(builder: StepBuilder, turnId: string, { text, positio
   const places = queue.map((queued) => queued.position);
   const next = order.map((queued, index) => ({ ...queued, position: places[index] ?? queued.position }));
   builder.set({ queue: next });
-  builder.emit({ type: "queue.updated", order: idsOf(next), ...(text === undefined ? {} : { changed: { turnId, text } }), userId });
+  builder.emit({ type: "queue.updated", order: queuedTurnIds(next), ...(text === undefined ? {} : { changed: { turnId, text } }), userId });
 }
 
 /** Removes a turn from the queue. No-op if the turn is not queued. */
@@ -38,7 +38,7 @@ export function withdrawTurn(builder: StepBuilder, turnId: string, userId: strin
   if (turn === undefined) return;
   const rest = queue.filter((queued) => queued !== turn);
   builder.set({ queue: rest, withdrawn: [...withdrawn, { ...turn, withdrawnBy: userId }] });
-  builder.emit({ type: "queue.updated", order: idsOf(rest), withdrawn: turnId, userId });
+  builder.emit({ type: "queue.updated", order: queuedTurnIds(rest), withdrawn: turnId, userId });
   builder.effect({ kind: "settle", turn, isWithdrawn: true });
 }
 
@@ -66,6 +66,6 @@ function moved(queue: readonly AcceptedTurn[], turn: AcceptedTurn, position: num
   return others.toSpliced(Math.max(position - 1, first), 0, turn);
 }
 
-function idsOf(queue: readonly AcceptedTurn[]): string[] {
+function queuedTurnIds(queue: readonly AcceptedTurn[]): string[] {
   return queue.map(({ turnId }) => turnId);
 }

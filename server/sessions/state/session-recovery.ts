@@ -1,7 +1,7 @@
 import { LIVE_SESSION_STATUS } from "../../../generated/gateway/state-machines.ts";
 import { limitTurnText } from "./limit-event.ts";
 import type { OpenTurn, ReadTurn } from "./open-turn.ts";
-import { endingsOf } from "./open-work.ts";
+import { endingEvents } from "./open-work.ts";
 import { resolution } from "./request-steps.ts";
 import { type SessionState, type Step, StepBuilder, SYSTEM_USER, turnError } from "./session-state.ts";
 
@@ -48,5 +48,5 @@ export function endForkedTurn(state: SessionState, openTurn: ReadTurn | null, ca
 
 function endOpenWork(builder: StepBuilder, { turnId, work, requests }: OpenTurn, reason: string): void {
   for (const request of requests) builder.emit(resolution(request, { dismissed: true }, SYSTEM_USER));
-  for (const event of endingsOf(turnId, work, reason)) builder.emit(event);
+  for (const event of endingEvents(turnId, work, reason)) builder.emit(event);
 }

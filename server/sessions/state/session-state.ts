@@ -17,7 +17,7 @@ import type { RequestAnswer, TurnFailure, TurnOutcome } from "../../agents/runti
 import { truncate } from "../../core/security/error-message.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { limitTurnText } from "./limit-event.ts";
-import { endingsOf, NO_WORK, type OpenWork } from "./open-work.ts";
+import { endingEvents, NO_WORK, type OpenWork } from "./open-work.ts";
 import { type TurnText, trackText } from "./turn-text.ts";
 
 /** User ID in events that no user has caused. */
@@ -222,7 +222,7 @@ export class StepBuilder {
     const { turn, usage, stoppedBy } = active;
     const { turnId } = turn;
     const ending = this.#ending(active, outcome);
-    for (const event of endingsOf(turnId, active.work, UNFINISHED[ending.kind])) this.emit(event);
+    for (const event of endingEvents(turnId, active.work, UNFINISHED[ending.kind])) this.emit(event);
     if (ending.kind === "cancelled") {
       const stopped = { type: "turn_stopped", turnId, partialText: limitTurnText(active.text), usage } as const;
       this.emit({ ...stopped, ...(stoppedBy === undefined ? {} : { userId: stoppedBy }) });

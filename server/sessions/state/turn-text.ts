@@ -43,7 +43,7 @@ export function trackText(before: TurnText, event: TextEvent): TurnText {
 }
 
 /** Returns the texts between the separators, without empty ones. Pure. */
-export function partsOf({ text, breaks = [] }: TurnText): string[] {
+export function textParts({ text, breaks = [] }: TurnText): string[] {
   return [0, ...breaks].map((start, index) => text.slice(start, breaks[index])).filter((part) => part !== "");
 }
 

@@ -7,7 +7,7 @@ import type { Member } from "../../../core/request/membership.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { toScaled } from "../../../core/util/decimal.ts";
-import { valuesOf } from "../../../sessions/agent/chosen-settings.ts";
+import { currentSettings } from "../../../sessions/agent/chosen-settings.ts";
 import { readTurnId, type TurnEnd } from "../../../sessions/history/history.ts";
 import { upToDateQuery } from "../../../sessions/history/session-query.ts";
 import { readLastMessage } from "../../../sessions/history/turn-report.ts";
@@ -167,7 +167,7 @@ async function awaitTurnEnd(
  */
 async function restoreSettings(session: SessionRuntime, { modeId, options = {} }: SettingValues, userId: string): Promise<void> {
   await session.lastSettings.load();
-  const differs = (optionId: string | null, value: unknown) => valuesOf(session.lastSettings.current).get(optionId)?.value !== value;
+  const differs = (optionId: string | null, value: unknown) => currentSettings(session.lastSettings.current).get(optionId)?.value !== value;
   // The model is the first, because it determines which other options exist.
   for (const [optionId, value] of Object.entries(options).sort(([a], [b]) => Number(b === "model") - Number(a === "model"))) {
     if (differs(optionId, value)) await session.agent.setOption(optionId, value, userId);

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { yieldIfBusy } from "../../../core/util/time-slice.ts";
 import { changedPaths, type TreeChange, type TreeFile } from "../../../sessions/changes/tree-diff.ts";
-import { absentPaths, type Checkpoint, commitOf, encodeCheckpoint } from "../../../sessions/git/checkpoint.ts";
+import { absentPaths, type Checkpoint, encodeCheckpoint, encodeCommit } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import type { Git } from "../../../sessions/git/git.ts";
 import { abbreviatedPaths } from "../../repositories/clones/git-data.ts";
@@ -39,7 +39,7 @@ export async function combine(
   const entries = [...files, ...settings];
   const tree = entries.length === 0 ? code.tree : await overlayTree(git, join(folder, "combined"), code.tree, entries);
   // Git LFS writes the files of HEAD.
-  const head = commitOf(tree, code.head === null ? [] : [code.head], "Test run");
+  const head = encodeCommit(tree, code.head === null ? [] : [code.head], "Test run");
   const { checkpoint, objects } = encodeCheckpoint({ tree, index: tree, head: head.id, branch: code.branch, skipped: [], intended: [] });
   for (const { bytes } of [head, ...objects]) await writeObject(git, "commit", bytes.subarray(bytes.indexOf(0) + 1));
   const skipped = new Set([...code.skipped.map(({ path }) => path), ...absentPaths(tests.skipped).filter(isTest)]);

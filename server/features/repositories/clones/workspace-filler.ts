@@ -9,7 +9,7 @@ import { readMember } from "../../../identity/people/members/member-store.ts";
 import { LOCAL_SETTINGS } from "../../../sessions/changes/personal-files.ts";
 import type { GitPlace, GitSandboxes } from "../../../sessions/git/git-sandboxes.ts";
 import { readHead } from "../../../sessions/git/read-head.ts";
-import { baseOf } from "../../../sessions/git/session-base.ts";
+import { sessionBase } from "../../../sessions/git/session-base.ts";
 import type { CleanCheckout } from "../../../sessions/git/take-checkpoint.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { type Author, folderAuthor } from "../folders/user-git.ts";
@@ -73,7 +73,7 @@ export class WorkspaceFiller {
   ): Promise<FilledWorkspace> {
     const { storage, origins, mirrors, remotes, sandboxes } = this.#options;
     const { layout } = storage;
-    const base = baseOf(layout, tenantId, session);
+    const base = sessionBase(layout, tenantId, session);
     if (base === null) throw new Error("The session has no repository.");
     const isRestored = (await statWorkspaceEntry(layout.workspace(session.id), ".git"))?.isDirectory() === true;
     const notes: string[] = [];

@@ -7,7 +7,7 @@ import { normalizePath } from "../../../files/workspace/workspace-path.ts";
 import type { CheckpointHistory } from "../../../sessions/changes/checkpoint-history.ts";
 import { expectCloned, noRepository } from "../../../sessions/changes/diffs.ts";
 import { findPersonalFiles, type PersonalFiles } from "../../../sessions/changes/personal-files.ts";
-import { commitsBetween, MAX_NAMED_PATHS, subjectOf, treeOf } from "../../../sessions/changes/store-queries.ts";
+import { commitSubject, commitsBetween, MAX_NAMED_PATHS, treeOf } from "../../../sessions/changes/store-queries.ts";
 import { changedPaths } from "../../../sessions/changes/tree-diff.ts";
 import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
@@ -72,7 +72,7 @@ export class Committer {
       ...(committed === plan.tree ? {} : { expectedTree: plan.tree }),
       ...(omitted.length > 0 && { omitted: omitted.slice(0, MAX_NAMED_PATHS) }),
     };
-    session.append([{ type: "commit.created", commit, subject: summary?.subject ?? subjectOf(message), userId }]);
+    session.append([{ type: "commit.created", commit, subject: summary?.subject ?? commitSubject(message), userId }]);
     session.log.keepAnswer(call.keptAnswer({ status: 200, body: receipt }));
     return receipt;
   }

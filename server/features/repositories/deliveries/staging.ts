@@ -3,7 +3,7 @@ import { join, resolve } from "node:path";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { removeTree } from "../../../core/storage/remove-tree.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
-import { outputOf } from "../../../sessions/changes/tree-diff.ts";
+import { streamOutput } from "../../../sessions/changes/tree-diff.ts";
 import { Git } from "../../../sessions/git/git.ts";
 import { type Author, authorVariables, userGit } from "../folders/user-git.ts";
 
@@ -65,7 +65,7 @@ export async function newObjects({ staged }: Staging, commit: string): Promise<s
 /** Copies objects into the folder's repository. Unlike a fetch, this depends on none of its settings for remotes, and writes no ref. */
 export async function addObjects({ git, bare }: Staging, objects: readonly string[]): Promise<void> {
   if (objects.length === 0) return;
-  const input = outputOf(bare, ["pack-objects", "--quiet", "--stdout"], { input: `${objects.join("\n")}\n` });
+  const input = streamOutput(bare, ["pack-objects", "--quiet", "--stdout"], { input: `${objects.join("\n")}\n` });
   await git.bytes(["index-pack", "--stdin"], { input });
 }
 

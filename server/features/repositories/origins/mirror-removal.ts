@@ -5,7 +5,7 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import { removeTree } from "../../../core/storage/remove-tree.ts";
 import { namesIn, nullIfAbsent } from "../../../core/util/missing-files.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
-import { baseOf } from "../../../sessions/git/session-base.ts";
+import { sessionBase } from "../../../sessions/git/session-base.ts";
 import { originsOfSessions } from "../../../sessions/session-store.ts";
 import { mirrorKey } from "./mirrors.ts";
 import type { RepositoryStore } from "./repository-store.ts";
@@ -51,7 +51,7 @@ export class MirrorRemoval {
   async #usedNames(tenantId: string): Promise<Set<string>> {
     const { storage, store } = this.#options;
     const [repositories, sessions] = await Promise.all([store.all(tenantId), originsOfSessions(storage, tenantId)]);
-    const borrowed = sessions.map((session) => basename(baseOf(storage.layout, tenantId, session)?.mirror ?? ""));
+    const borrowed = sessions.map((session) => basename(sessionBase(storage.layout, tenantId, session)?.mirror ?? ""));
     return new Set([...repositories.map(({ id }) => id), ...borrowed]);
   }
 }

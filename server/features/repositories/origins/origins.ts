@@ -3,7 +3,7 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { found } from "../../../core/request/resource.ts";
 import { SealedSecretError } from "../../../core/security/sealed-secrets.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
-import { baseOf } from "../../../sessions/git/session-base.ts";
+import { sessionBase } from "../../../sessions/git/session-base.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { Credentials } from "../../credentials/credentials.ts";
 import { NotInstalledError } from "../../integrations/github/app/app-errors.ts";
@@ -49,7 +49,7 @@ export class Origins {
     const { layout, github } = this.#options;
     const { source, repository } = record;
     if (source !== null) return withFormerLocations(await this.#stillRegistered(tenantId, source.repositoryId));
-    const base = baseOf(layout, tenantId, record);
+    const base = sessionBase(layout, tenantId, record);
     if (repository === null || base === null) return null;
     const location = cloneUrl(gitHostOf(await github.apiUrl(tenantId)), repository);
     const name = `${repository.owner}/${repository.name}`;

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import { truncate } from "../../../../core/security/error-message.ts";
-import { titleOf } from "../../../../sessions/session-title.ts";
+import { promptTitle } from "../../../../sessions/session-title.ts";
 import { joinedText, type Message, type Part } from "../conversations/conversation.ts";
 import { COMPACTION, callsOf } from "./agent-log.ts";
 
@@ -50,7 +50,7 @@ export function firstRequest(messages: readonly Message[]): string {
 /** Returns the title of a log that has none. Skips a leading section heading, which all uses of a prompt template share. Pure. */
 export function titleOfRequest(messages: readonly Message[]): string {
   const request = firstRequest(messages);
-  return titleOf(request.replace(/^#{2,6} .*/, "")) ?? titleOf(request) ?? "";
+  return promptTitle(request.replace(/^#{2,6} .*/, "")) ?? promptTitle(request) ?? "";
 }
 
 /** Whether the model has written a message. The program's own reports are calls without input. */

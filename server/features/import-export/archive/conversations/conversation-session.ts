@@ -9,7 +9,7 @@ import { detectMediaType, HEAD_BYTES } from "../../../../files/uploads/media-typ
 import { writeKeptFile } from "../../../../files/workspace/kept-files.ts";
 import { DEFAULT_NAME } from "../../../../sessions/default-name.ts";
 import { newRecord } from "../../../../sessions/session-record.ts";
-import { titleOf } from "../../../../sessions/session-title.ts";
+import { promptTitle } from "../../../../sessions/session-title.ts";
 import { BAD_NAMES } from "../listed-entries.ts";
 import { buildLog } from "../session-builder.ts";
 import type { ImportContext, ReadSession } from "../session-source.ts";
@@ -71,7 +71,7 @@ function conversationHash(conversation: Conversation): string {
 
 function sessionName({ title, messages }: Conversation): string {
   const given = truncate(inOneLine(title), SCALARS.SessionName.maxLength);
-  return given || (titleOf(joinedText(messages.find(({ side }) => side === "user")?.parts ?? [])) ?? DEFAULT_NAME);
+  return given || (promptTitle(joinedText(messages.find(({ side }) => side === "user")?.parts ?? [])) ?? DEFAULT_NAME);
 }
 
 /** Stores the files and documents of a conversation for its session. Returns a function that describes each file for an event. */

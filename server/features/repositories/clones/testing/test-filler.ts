@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { vi } from "vitest";
 import { Layout } from "../../../../core/storage/layout.ts";
 import { OUTSIDE } from "../../../../sessions/git/git.ts";
-import { baseOf } from "../../../../sessions/git/session-base.ts";
+import { sessionBase } from "../../../../sessions/git/session-base.ts";
 import type { SessionRecord } from "../../../../sessions/session-record.ts";
 import { sh } from "../../deliveries/testing/test-review.ts";
 import type { Origin } from "../../origins/origin.ts";
@@ -14,7 +14,7 @@ import { atGithub, originOf, recordOf } from "./clone-records.ts";
 export async function startFiller(folder: string, given: { isMounted?: boolean; isDevelopment?: boolean; origin?: Partial<Origin> } = {}) {
   const { isMounted = true, isDevelopment = false, origin = {} } = given;
   const layout = new Layout(join(folder, "../data"));
-  const mirrorOf = (record: SessionRecord) => baseOf(layout, "acme", record)?.mirror ?? "";
+  const mirrorOf = (record: SessionRecord) => sessionBase(layout, "acme", record)?.mirror ?? "";
   await mkdir(layout.mirrors("acme"), { recursive: true });
   for (const fields of [{}, atGithub("ready")]) await sh(folder, `cp -R .git '${mirrorOf(recordOf("any", fields))}'`);
   const use = async (_tenantId: string, record: SessionRecord, _given: object, work: (place: object) => Promise<unknown>) => {
