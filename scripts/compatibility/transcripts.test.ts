@@ -13,7 +13,7 @@ import { startEndpoint } from "../../server/agents/model/testing/start-endpoint.
 import type { ConversationEvent } from "../../server/agents/runtime/agent-runtime.ts";
 import { Layout } from "../../server/core/storage/layout.ts";
 import { DocumentReader } from "../../server/files/documents/document-reader.ts";
-import { transcriptFiles } from "../../server/sessions/agent/transcript-files.ts";
+import { transcriptFiles } from "../../server/sessions/agent/agent-files.ts";
 import { RELEASED } from "./releases.ts";
 
 /** The log of two turns, and the third turn of the version that stored them. */

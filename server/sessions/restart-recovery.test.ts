@@ -4,6 +4,7 @@ import type { DurableEventBody } from "../../generated/gateway/serializers.ts";
 import { BY_GATEWAY } from "../core/storage/journal-entry.ts";
 import { storedEvents } from "../core/storage/testing/test-storage.ts";
 import { SessionLog } from "./log/session-log.ts";
+import { BackgroundRecovery } from "./restart-recovery.ts";
 import { SessionList } from "./session-list.ts";
 import { newRecord } from "./session-record.ts";
 import { insertSession } from "./session-store.ts";
@@ -84,4 +85,18 @@ test("no session is loaded once the gateway shuts down", async () => {
   await directory.resumeTenant(TENANT);
   await directory.recovery.complete(TENANT, [first.id]);
   expect(await loaded()).toEqual([working.id]);
+});
+
+test("sessions are recovered once and in order, except those of a tenant that was stopped, and later ones too", async () => {
+  const recovered: string[] = [];
+  const recovery = new BackgroundRecovery(async (tenantId, sessionId) => void recovered.push(`${tenantId} ${sessionId}`));
+  recovery.add("globex", ["a", "b"]);
+  recovery.add("acme", ["c", "d"]);
+  recovery.add("acme", ["c"]);
+  recovery.cancel("globex");
+  await expect.poll(() => recovered, { interval: 5 }).toEqual(["acme c", "acme d"]);
+  recovery.add("acme", ["e"]);
+  recovery.cancel();
+  recovery.add("globex", ["f"]);
+  await expect.poll(() => recovered.slice(2), { interval: 5 }).toEqual(["globex f"]);
 });

@@ -1,11 +1,14 @@
+import { setTimeout as delay } from "node:timers/promises";
 import type { SessionStatus } from "../../generated/gateway/types.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import { OwnedElsewhereError } from "../core/util/gateways.ts";
-import { BackgroundRecovery } from "./background-recovery.ts";
 import type { SessionLoader } from "./session-loader.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 import type { SessionServices } from "./session-services.ts";
 import { liveSessions } from "./session-store.ts";
+
+/** Pause before each session, in ms. A recovery takes some ms of CPU time, so most of it is left to requests. */
+const BACKGROUND_PAUSE_MS = 20;
 
 export interface RestartRecoveryOptions extends Pick<SessionServices, "storage" | "gate" | "hosts" | "owners" | "logger"> {
   readonly loader: Pick<SessionLoader, "settleAll">;
@@ -122,5 +125,37 @@ export class RestartRecovery {
       if (!isDeleted && !(error instanceof OwnedElsewhereError)) logger.warn({ tenantId, sessionId, error }, "recovering a session failed");
       return undefined;
     }
+  }
+}
+
+/** Recovers sessions for which nobody waits, one after the other. */
+export class BackgroundRecovery {
+  readonly #recover: (tenantId: string, sessionId: string) => Promise<void>;
+  /** Tenants by session. */
+  readonly #waiting = new Map<string, string>();
+  #isRunning = false;
+
+  /** @param recover never rejects */
+  constructor(recover: (tenantId: string, sessionId: string) => Promise<void>) {
+    this.#recover = recover;
+  }
+
+  add(tenantId: string, sessionIds: readonly string[]): void {
+    for (const sessionId of sessionIds) this.#waiting.set(sessionId, tenantId);
+    if (!this.#isRunning) void this.#run();
+  }
+
+  /** Drops the sessions that still wait: those of a tenant, by default all. */
+  cancel(tenantId?: string): void {
+    for (const [sessionId, owner] of this.#waiting) if (tenantId === undefined || owner === tenantId) this.#waiting.delete(sessionId);
+  }
+
+  async #run(): Promise<void> {
+    this.#isRunning = true;
+    for (const [sessionId, tenantId] of this.#waiting) {
+      await delay(BACKGROUND_PAUSE_MS, undefined, { ref: false });
+      if (this.#waiting.delete(sessionId)) await this.#recover(tenantId, sessionId);
+    }
+    this.#isRunning = false;
   }
 }

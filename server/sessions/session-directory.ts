@@ -3,16 +3,16 @@ import { closedTenant } from "../core/platform/tenant-gate.ts";
 import type { Person } from "../core/request/membership.ts";
 import { BY_GATEWAY } from "../core/storage/journal-entry.ts";
 import type { Statement } from "../core/storage/requests.ts";
+import type { Storage } from "../core/storage/storage.ts";
+import { sessionNotFound, visibleTo } from "./errors.ts";
 import { SessionLog } from "./log/session-log.ts";
 import { RestartRecovery } from "./restart-recovery.ts";
-import { SessionBuilder } from "./session-builder.ts";
 import type { DirectoryServices } from "./session-hooks.ts";
-import { SessionLoader } from "./session-loader.ts";
+import { SessionBuilder, SessionLoader } from "./session-loader.ts";
 import { SessionMemory } from "./session-memory.ts";
-import { visibleTo } from "./session-not-found.ts";
 import { type NewSession, newRecord, type SessionRecord } from "./session-record.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
-import { insertSession, setSessionFields, tenantsWithLiveSessions } from "./session-store.ts";
+import { insertSession, readSession, setSessionFields, tenantsWithLiveSessions } from "./session-store.ts";
 import type { ReadTurn } from "./state/open-turn.ts";
 
 const NO_TURNS = { queued: [], withdrawn: [], hadTurns: false, hasRunTurns: false };
@@ -272,5 +272,36 @@ export class SessionDirectory {
     await this.#services.storage.transact({ kind: "registry", tenantId }, []);
     await this.#services.hooks.onTenantOpened(tenantId);
     await this.recovery.openTenant(tenantId);
+  }
+}
+
+/** Finds the records of sessions without loading the sessions, and so without owning them in a cluster. */
+export class SessionRecords {
+  readonly #storage: Pick<Storage, "query">;
+  readonly #sessions: Pick<SessionDirectory, "openTenant" | "loaded">;
+
+  constructor(storage: Pick<Storage, "query">, sessions: Pick<SessionDirectory, "openTenant" | "loaded">) {
+    this.#storage = storage;
+    this.#sessions = sessions;
+  }
+
+  /**
+   * Returns the record of a session. Its status and counters may be out of date.
+   *
+   * @throws GatewayError SESSION_NOT_FOUND, also for a session of another tenant
+   */
+  async find(tenantId: string, sessionId: string): Promise<{ readonly record: SessionRecord }> {
+    await this.#sessions.openTenant(tenantId);
+    // A failure to load it is reported to the caller who needs the session itself.
+    const loaded = await this.#sessions.loaded(tenantId, sessionId)?.catch(() => undefined);
+    if (loaded !== undefined) return loaded;
+    const record = await readSession(this.#storage, tenantId, sessionId);
+    if (record === null) throw sessionNotFound(sessionId);
+    return { record };
+  }
+
+  /** See `SessionFinder`. */
+  async findFor({ tenantId, userId }: Person, sessionId: string): Promise<{ readonly record: SessionRecord }> {
+    return visibleTo(userId, await this.find(tenantId, sessionId));
   }
 }

@@ -17,15 +17,14 @@ import { removeFile } from "../files/workspace/versions/staged-restore.ts";
 import { writeVersion } from "../files/workspace/versions/write-version.ts";
 import { statWorkspaceEntry } from "../files/workspace/workspace.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";
+import { copyTranscripts, MemoryFile } from "./agent/agent-files.ts";
 import { type Choices, chosenValues, wantedSettings } from "./agent/chosen-settings.ts";
-import { MemoryFile } from "./agent/memory-file.ts";
 import { readChoices } from "./agent/read-choices.ts";
-import { copyTranscripts } from "./agent/transcript-files.ts";
 import { type Approvers, isMode, modeChoices } from "./approvers.ts";
 import { creationEntry } from "./audited-session.ts";
 import type { InitialScope } from "./credential-scope.ts";
-import { isOfFormerAgent } from "./forking/agent-change.ts";
-import { ForkedLog } from "./forking/forked-log.ts";
+import { sessionNotFound } from "./errors.ts";
+import { ForkedLog, isOfFormerAgent } from "./forking/forked-log.ts";
 import { forkEarlierRepository, forkedSource, forkRepository } from "./forking/forked-repository.ts";
 import { GitError } from "./git/git.ts";
 import type { SessionGit } from "./git/session-git.ts";
@@ -35,15 +34,14 @@ import type { SessionLog } from "./log/session-log.ts";
 import type { McpServers } from "./mcp/mcp-servers.ts";
 import type { SessionCall } from "./session-call.ts";
 import type { SessionDirectory } from "./session-directory.ts";
-import { sessionNotFound } from "./session-not-found.ts";
 import type { AccessState, SessionRecord } from "./session-record.ts";
+import { workspaceOf } from "./session-record.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 import { setSessionFields } from "./session-store.ts";
 import type { SessionsService, SessionsServiceOptions } from "./sessions-service.ts";
 import type { AttemptAccess } from "./sharing/attempt-access.ts";
-import { inheritedAccess } from "./sharing/inherited-access.ts";
+import { inheritedAccess } from "./sharing/attempt-access.ts";
 import type { ReadTurn } from "./state/open-turn.ts";
-import { workspaceOf } from "./workspace-of.ts";
 
 export interface SessionForkerOptions
   extends Pick<ModuleContext, "storage">,

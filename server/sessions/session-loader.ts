@@ -2,15 +2,15 @@ import { LIVE_SESSION_STATUS } from "../../generated/gateway/state-machines.ts";
 import type { PendingRequest } from "../../generated/gateway/types.ts";
 import { BY_GATEWAY } from "../core/storage/journal-entry.ts";
 import { StagedRestore } from "../files/workspace/versions/staged-restore.ts";
+import { sessionNotFound } from "./errors.ts";
 import type { Query } from "./history/history.ts";
 import { readOpenTurn } from "./history/read-open-turn.ts";
 import { readRunningTurn } from "./hosting/read-running-turn.ts";
 import { readUnloggedUsage } from "./hosting/usage-record.ts";
 import { SessionLog } from "./log/session-log.ts";
-import type { SessionBuilder } from "./session-builder.ts";
 import type { DirectoryServices } from "./session-hooks.ts";
-import { sessionNotFound } from "./session-not-found.ts";
-import type { SessionRuntime } from "./session-runtime.ts";
+import type { SessionRecord } from "./session-record.ts";
+import { SessionRuntime, type SessionRuntimeOptions } from "./session-runtime.ts";
 import { incompleteForks, readSession, type StoredSession } from "./session-store.ts";
 import type { OpenTurn } from "./state/open-turn.ts";
 
@@ -135,5 +135,27 @@ export class SessionLoader {
     await credits
       .releaseOrphans(tenantId, openTurns, only)
       .catch((error: unknown) => logger.warn({ tenantId, error }, "releasing credits failed"));
+  }
+}
+
+/** Creates the sessions in memory. */
+export class SessionBuilder {
+  readonly #services: DirectoryServices;
+  #isDraining = false;
+
+  constructor(services: DirectoryServices) {
+    this.#services = services;
+  }
+
+  /** Lets no session that is built from now on start a turn. */
+  drain(): void {
+    this.#isDraining = true;
+  }
+
+  /** @param isNew whether its log is empty */
+  build(record: SessionRecord, log: SessionLog, openTurns: SessionRuntimeOptions["openTurns"], isNew: boolean): SessionRuntime {
+    const runtime = new SessionRuntime({ services: this.#services, record, log, openTurns, isNew });
+    if (this.#isDraining) runtime.drain();
+    return runtime;
   }
 }

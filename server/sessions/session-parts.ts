@@ -3,14 +3,14 @@ import { EventLog } from "../../packages/event-log/event-log.ts";
 import { textFrame } from "../../packages/event-log/text-frame.ts";
 import type { Catalogues } from "../agents/catalogue.ts";
 import type { Podium } from "../agents/podium/podium.ts";
+import { AgentError } from "../agents/runtime/agent-runtime.ts";
 import type { SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
 import type { CreditLedger } from "../billing/credit-ledger.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
 import type { Uploads } from "../files/uploads/uploads.ts";
 import { ActivityFeed } from "./activity/activity-feed.ts";
-import { isolationSource } from "./agent/isolation-source.ts";
 import { agentOutdater, type OutdateAgents } from "./agent/outdate-agents.ts";
-import { Provisions } from "./agent/provisions.ts";
+import { type ProvisionSource, Provisions } from "./agent/provisions.ts";
 import { Approvers } from "./approvers.ts";
 import { Checkpoints } from "./git/checkpoints.ts";
 import { GitSandboxes } from "./git/git-sandboxes.ts";
@@ -19,11 +19,13 @@ import { AgentHosts, type HostKeeper } from "./hosting/agent-hosts.ts";
 import { Broadcaster } from "./log/broadcaster.ts";
 import { McpServerStore } from "./mcp/mcp-server-store.ts";
 import { OwnerCalls } from "./owners/owner-calls.ts";
-import { SessionDirectory } from "./session-directory.ts";
+import { SessionDirectory, SessionRecords } from "./session-directory.ts";
 import type { SessionHooks } from "./session-hooks.ts";
 import { SessionList } from "./session-list.ts";
-import type { SessionOwners } from "./session-owners.ts";
-import { SessionRecords } from "./session-records.ts";
+import type { SessionOwners } from "./session-services.ts";
+
+const UNENFORCEABLE_HOSTS =
+  "The session is restricted to certain hosts, but its agent has no sandbox here that could enforce this. Ask the operator for one, or remove the hosts from the automation's policy.";
 
 /** The sessions of all tenants, with what their turns write to and are charged by. */
 export interface SessionParts {
@@ -135,5 +137,14 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
     outdateAgents: agentOutdater(directory, mcpStore, gateways, log),
     hosts,
     git: { sandboxes, checkpoints, setFields: gitFieldSetter(storage, directory, broadcaster) },
+  };
+}
+
+/** Gives a session the rules of its sandbox. Nothing starts in one whose hosts cannot be enforced. */
+function isolationSource(policy: Pick<SandboxPolicy, "isolationOf">): ProvisionSource {
+  return async ({ tenantId, session: { agentType, restrictions } }) => {
+    const isolation = policy.isolationOf(agentType, restrictions?.hosts, tenantId);
+    if (isolation !== undefined || restrictions?.hosts === undefined) return { isolation };
+    throw new AgentError({ code: "AGENT_UNAVAILABLE", message: UNENFORCEABLE_HOSTS }, { isSafe: true });
   };
 }

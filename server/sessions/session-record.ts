@@ -11,6 +11,8 @@ import type {
   SessionStatus,
   SessionVisibility,
 } from "../../generated/gateway/types.ts";
+import type { Layout } from "../core/storage/layout.ts";
+import { projectFolder } from "../files/workspace/project-folder.ts";
 
 /**
  * Owner of the keys and sign-ins that a session's agent uses. `shared`: the tenant and the operator. `personal`: its creator before them.
@@ -181,4 +183,13 @@ export function applyChange(record: SessionRecord, change: SessionChange, now: n
   }
   record.updatedAt = now;
   record.version++;
+}
+
+/**
+ * Returns the working folder of a session's agent. Never create or remove it if it is the user's: see `inPlaceFolder`.
+ *
+ * @throws GatewayError see `projectFolder`
+ */
+export function workspaceOf(layout: Layout, record: Pick<SessionRecord, "id" | "inPlaceFolder" | "isProjectDenied">): string {
+  return projectFolder(record) ?? layout.workspace(record.id);
 }

@@ -4,15 +4,14 @@ import type { AcceptedTurn } from "../core/storage/accepted-turn.ts";
 import { keepFileOfAgent } from "../files/workspace/kept-files.ts";
 import type { CaptureReport, FileChange, FileVersions } from "../files/workspace/versions/file-versions.ts";
 import type { AgentEnvironment } from "./agent/agent-driver.ts";
+import { MemoryFile, transcriptFiles } from "./agent/agent-files.ts";
 import { NO_CHOICES, type WantedSetting, wantedSettings } from "./agent/chosen-settings.ts";
 import type { LastSettings } from "./agent/last-settings.ts";
-import { MemoryFile } from "./agent/memory-file.ts";
 import { readChoices } from "./agent/read-choices.ts";
-import { transcriptFiles } from "./agent/transcript-files.ts";
 import type { CheckpointedSession } from "./git/checkpoints.ts";
 import { EarlierConversation } from "./history/earlier-conversation.ts";
+import { workspaceOf } from "./session-record.ts";
 import type { SessionServices } from "./session-services.ts";
-import { workspaceOf } from "./workspace-of.ts";
 
 export interface SessionWorkspaceOptions {
   readonly services: SessionServices;

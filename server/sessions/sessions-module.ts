@@ -3,11 +3,9 @@ import { clusterStates } from "../agents/sandbox/policy/cluster-states.ts";
 import type { Module, ModuleContext } from "../core/modules/module.ts";
 import type { Membership } from "../core/request/membership.ts";
 import { FilesService, SessionFilesOperations } from "../files/workspace/files-service.ts";
-import { ActivityOperations } from "./activity-operations.ts";
-import { ActivityService } from "./activity-service.ts";
+import { ActivityOperations, ActivityService } from "./activity-service.ts";
 import { AgentChecks } from "./agent/agent-checks.ts";
-import { AgentSignIns, type SignInKeeper } from "./agent/agent-sign-ins.ts";
-import { AgentSignInsOperations } from "./agent/agent-sign-ins-operations.ts";
+import { AgentSignIns, AgentSignInsOperations, type SignInKeeper } from "./agent/agent-sign-ins.ts";
 import { CopyRemover } from "./agent/copy-remover.ts";
 import { OfferedSettings } from "./agent/offered-settings.ts";
 import { runSignIn } from "./agent/run-sign-in.ts";
@@ -20,11 +18,9 @@ import { MCP_SECRETS } from "./mcp/mcp-server-store.ts";
 import { McpServers } from "./mcp/mcp-servers.ts";
 import { TenantMcpServers } from "./mcp/tenant-mcp-servers.ts";
 import { type BackgroundSessions, type BackgroundSessionsOptions, backgroundSessions } from "./owners/background-sessions.ts";
-import { SessionQueueOperations } from "./queue-operations.ts";
 import { FileSaver } from "./restoring/file-saver.ts";
 import { RestoreService } from "./restoring/restore-service.ts";
-import { RewindService } from "./restoring/rewind-service.ts";
-import { RewindsOperations } from "./restoring/rewinds-operations.ts";
+import { RewindService, RewindsOperations } from "./restoring/rewind-service.ts";
 import { SessionForker } from "./session-forker.ts";
 import type { SessionParts } from "./session-parts.ts";
 import { SessionsOperations } from "./sessions-operations.ts";
@@ -33,7 +29,7 @@ import { SessionSettingsOperations, SettingsService } from "./settings-service.t
 import { AccessChanges } from "./sharing/access-changes.ts";
 import { AttemptAccess } from "./sharing/attempt-access.ts";
 import { type MemberNames, PrivateSessionsOperations, SessionInvitationsOperations } from "./sharing/sharing-operations.ts";
-import { TurnsService } from "./turns-service.ts";
+import { SessionQueueOperations, TurnsService } from "./turns-service.ts";
 
 /** Services of sessions that other modules use. */
 export interface Sessions extends SessionParts {

@@ -7,9 +7,8 @@ import type { Approval, Approvers } from "./approvers.ts";
 import type { SessionLog } from "./log/session-log.ts";
 import type { SessionLoop } from "./session-loop.ts";
 import type { SessionRecord } from "./session-record.ts";
-import { checkAnswer, isApproval } from "./state/answer-check.ts";
 import { type OpenRequest, SYSTEM_USER } from "./state/session-state.ts";
-import { controlRejection } from "./state/turn-admission.ts";
+import { checkAnswer, controlRejection, isApproval } from "./state/turn-checks.ts";
 
 export interface TurnControlOptions {
   readonly record: SessionRecord;

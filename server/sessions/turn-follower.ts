@@ -2,8 +2,7 @@ import type { DurableEvent } from "../../generated/gateway/types.ts";
 import type { Committed } from "../../packages/event-log/event-log.ts";
 import { payloads } from "../../packages/event-log/text-frame.ts";
 import type { Storage } from "../core/storage/storage.ts";
-import { readTurnEnd, type TurnEnd } from "./history/history.ts";
-import { upToDateQuery } from "./history/session-query.ts";
+import { readTurnEnd, type TurnEnd, upToDateQuery } from "./history/history.ts";
 import type { Broadcaster, Subscriber } from "./log/broadcaster.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 

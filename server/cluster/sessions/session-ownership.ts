@@ -1,7 +1,7 @@
 import type { HydratedSession } from "../../core/storage/session-database.ts";
 import { EMPTY_TOTALS } from "../../core/storage/session-totals.ts";
 import type { Claim } from "../../core/util/gateways.ts";
-import type { SessionOwners } from "../../sessions/session-owners.ts";
+import type { SessionOwners } from "../../sessions/session-services.ts";
 import { readSession, type StoredSession } from "../../sessions/session-store.ts";
 import type { Claims } from "../claims/claims.ts";
 import type { GuardedHosts } from "../guard/guarded-hosts.ts";

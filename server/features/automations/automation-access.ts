@@ -5,7 +5,7 @@ import type { Membership, Person } from "../../core/request/membership.ts";
 import { found } from "../../core/request/resource.ts";
 import { withoutPrivate } from "../../core/storage/session-visibility.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { sessionMadePrivate } from "../../sessions/session-not-found.ts";
+import { sessionMadePrivate } from "../../sessions/errors.ts";
 import type { StoredAutomation, StoredRun } from "./automation.ts";
 import type { AutomationStore } from "./automation-store.ts";
 import type { RunStore } from "./run-store.ts";

@@ -9,8 +9,7 @@ import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import { type DiffPaths, diffPaths, pathDiff, SNIFFED_BYTES } from "../../sessions/changes/file-diff.ts";
 import { resolveRevisions } from "../../sessions/changes/store-queries.ts";
 import { changedFiles, changedPaths, changeTotals, type TreeChange } from "../../sessions/changes/tree-diff.ts";
-import { Git } from "../../sessions/git/git.ts";
-import { decodeLines } from "../../sessions/git/git-text.ts";
+import { decodeLines, Git } from "../../sessions/git/git.ts";
 import type { FileChange } from "./verdicts/file-change.ts";
 
 export const MAX_TEXT_BYTES = 2 * 1024 * 1024;

@@ -11,7 +11,7 @@ import { type EntryDraft, journalEntry } from "../../core/storage/journal-entry.
 import type { Statement } from "../../core/storage/requests.ts";
 import { reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import { CredentialScopeGuard } from "../../sessions/credential-scope.ts";
-import { sessionArchived } from "../../sessions/session-archived.ts";
+import { sessionArchived } from "../../sessions/errors.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import type { ForkAttempt } from "./attempt-job.ts";
 import type { ComparisonParts } from "./comparison-parts.ts";

@@ -3,7 +3,7 @@ import type { NewAttempt, NewComparison } from "../../../generated/gateway/types
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
-import { promptTitle } from "../../sessions/session-title.ts";
+import { promptTitle } from "../../sessions/session-naming.ts";
 import type { ComparisonParts } from "./comparison-parts.ts";
 import type { Requester, StoredAttempt, StoredComparison, TestSettings } from "./stored-comparison.ts";
 

@@ -5,7 +5,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { Member } from "../../core/request/membership.ts";
 import { expectNeeds, memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
 import { Approvers } from "../../sessions/approvers.ts";
-import { sessionNotFound } from "../../sessions/session-not-found.ts";
+import { sessionNotFound } from "../../sessions/errors.ts";
 import { ConfigurationService } from "./configuration-service.ts";
 import { eraseUser } from "./devices/erase-user.ts";
 import { MeOperations } from "./devices/me-operations.ts";

@@ -2,12 +2,11 @@ import type { ErrorCode, TurnRequest, TurnResult } from "../../../generated/gate
 import { startTimeout } from "../../../packages/async/timeout.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { readTurnId, type TurnEnd } from "../../sessions/history/history.ts";
-import { upToDateQuery } from "../../sessions/history/session-query.ts";
+import { sessionNotFound, unlessDeleted } from "../../sessions/errors.ts";
+import { readTurnId, type TurnEnd, upToDateQuery } from "../../sessions/history/history.ts";
 import { readTurnReport, type TurnReport } from "../../sessions/history/turn-report.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
-import { sessionNotFound, unlessDeleted } from "../../sessions/session-not-found.ts";
 import { stopTurn } from "../../sessions/stop-turns.ts";
 import { TurnFollower } from "../../sessions/turn-follower.ts";
 import type { TurnsService } from "../../sessions/turns-service.ts";

@@ -6,7 +6,7 @@ import { stub } from "../../core/request/testing/access-checks.ts";
 import { type ActivityReader, Broadcaster } from "../log/broadcaster.ts";
 import { initialState } from "../state/session-state.ts";
 import { ActivityFeed } from "./activity-feed.ts";
-import type { ActiveSession } from "./activity-query.ts";
+import type { ActiveSession } from "./session-activity.ts";
 import { idleActivity } from "./session-activity.ts";
 
 const TENANT = "acme";

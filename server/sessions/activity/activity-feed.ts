@@ -5,12 +5,18 @@ import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import type { Person } from "../../core/request/membership.ts";
 import { isReader, readersOf } from "../../core/request/session-access.ts";
 import { type ActivityReader, type Broadcaster, subscriberUserId } from "../log/broadcaster.ts";
-import type { ActivityReport } from "../remote-sessions.ts";
 import type { SessionDirectory } from "../session-directory.ts";
-import type { SessionHooks } from "../session-hooks.ts";
+import type { ActivityReport, SessionHooks } from "../session-hooks.ts";
 import type { SessionList } from "../session-list.ts";
-import { type ActiveSession, type ActivityQuery, committedActivity, queryActivities } from "./activity-query.ts";
-import { type Activity, idleActivity, isAtWork } from "./session-activity.ts";
+import {
+  type ActiveSession,
+  type Activity,
+  type ActivityQuery,
+  committedActivity,
+  idleActivity,
+  isAtWork,
+  queryActivities,
+} from "./session-activity.ts";
 
 export interface ActivityFeedOptions {
   broadcaster: Broadcaster;

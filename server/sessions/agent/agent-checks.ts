@@ -1,6 +1,7 @@
+import { randomUUID } from "node:crypto";
 import { mkdir } from "node:fs/promises";
 import { bulkhead } from "cockatiel";
-import type { AgentCheck } from "../../../generated/gateway/types.ts";
+import type { AgentCheck, AgentPricing, TurnUsage } from "../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../packages/async/timeout.ts";
 import type { Catalogues } from "../../agents/catalogue.ts";
 import { checkServers } from "../../agents/mcp/probe-servers.ts";
@@ -8,16 +9,18 @@ import type { Sandbox } from "../../agents/process/sandbox.ts";
 import { type AgentContext, AgentError, checkRuntime, NO_TRANSCRIPTS } from "../../agents/runtime/agent-runtime.ts";
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
 import { serverFetch } from "../../agents/sandbox/network/server-fetch.ts";
+import type { CreditLedger } from "../../billing/credit-ledger.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import { newRecord } from "../session-record.ts";
 import { agentFailure } from "./agent-failure.ts";
-import { type CheckCharges, type CheckLedger, checkCharges } from "./check-charges.ts";
 import type { Provisions, StartingSession } from "./provisions.ts";
-import { RejectedHosts } from "./rejected-hosts.ts";
+import { ProxyMeter } from "./proxy-meter.ts";
+import { RejectedHosts } from "./sandbox-reports.ts";
 import { scratchSessionId } from "./scratch-sessions.ts";
 
 /** Maximum duration of a check, in ms. Shorter than the default timeout of the SDK. */
@@ -140,4 +143,47 @@ function notReady(ms: number): AgentError {
     },
     { isSafe: true },
   );
+}
+
+type CheckLedger = Pick<CreditLedger, "forSession" | "chargeCheck">;
+
+/** Account of an agent that runs without a session. */
+interface CheckCharges {
+  readonly meter: ProxyMeter;
+  /** Charges the requests that the key proxy has counted. Call it when the sandbox is closed. */
+  settle(): Promise<void>;
+}
+
+/** Charges the requests of a check to its caller, like those of a turn. */
+function checkCharges(
+  ledger: CheckLedger,
+  { tenantId, userId }: Pick<Membership, "tenantId" | "userId">,
+  sessionId: string,
+  pricing: AgentPricing | undefined,
+): CheckCharges {
+  const turnId = randomUUID();
+  const credits = ledger.forSession(tenantId, sessionId, pricing);
+  const meter = new ProxyMeter({ pricing: () => pricing, needTurn: () => false });
+  let usage: TurnUsage | null = null;
+  let reserved = 0;
+  meter.begin({
+    covered: 0,
+    async cover({ total, least }) {
+      try {
+        reserved = (await credits.reserve({ turnId, userId }, Math.max(total, reserved + 1), least))?.amount ?? 0;
+        return least;
+      } catch (error) {
+        if (error instanceof GatewayError) return 0;
+        throw error;
+      }
+    },
+    emit(event) {
+      usage = event;
+    },
+  });
+  const settle = async () => {
+    meter.end(false);
+    if (reserved > 0) await ledger.chargeCheck(tenantId, sessionId, turnId, usage === null ? 0 : credits.cost(usage).total);
+  };
+  return { meter, settle };
 }

@@ -23,7 +23,7 @@ import type { WantedSetting } from "./chosen-settings.ts";
 import { DrivenTurn, type OutputLog } from "./driven-turn.ts";
 import { IdleWatch } from "./idle-watch.ts";
 import { ProxyMeter } from "./proxy-meter.ts";
-import { redactedContext } from "./redacted-context.ts";
+import { redactedContext } from "./redaction.ts";
 import { SandboxReports } from "./sandbox-reports.ts";
 import { awaitChange, SettingsRestorer } from "./settings-restorer.ts";
 import { SilenceWatch } from "./silence-watch.ts";

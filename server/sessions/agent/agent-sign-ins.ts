@@ -1,14 +1,17 @@
+import { randomUUID } from "node:crypto";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type * as rest from "../../../generated/gateway/operations.ts";
 import type { AgentSignIn, AgentSignInRequest } from "../../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
-import type { SignInFiles } from "../../agents/runtime/sign-in-context.ts";
+import type { SignInFiles, SignInProgress } from "../../agents/runtime/sign-in-context.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
+import type { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Person } from "../../core/request/membership.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
 import { Unreachable } from "../../core/util/gateways.ts";
+import { agentFailure } from "./agent-failure.ts";
 import type { SignInRun } from "./run-sign-in.ts";
-import { RunningSignIn, type RunningSignInOptions } from "./running-sign-in.ts";
 
 /** Name of the call by which gateways of a cluster reach each other's sign-ins. */
 const SIGN_IN_CALL = "agents.signIn";
@@ -116,4 +119,125 @@ export class AgentSignIns {
 
 function isSameOwner(one: Person | null, other: Person | null): boolean {
   return one?.tenantId === other?.tenantId && one?.userId === other?.userId;
+}
+
+interface RunningSignInOptions extends Pick<SignInRun, "caller" | "isPersonal"> {
+  /** See `runSignIn`. */
+  readonly run: (signIn: SignInRun) => Promise<SignInFiles>;
+  /** Stores the completed sign-in. */
+  readonly keep: (files: SignInFiles) => Promise<void>;
+  readonly timeoutMs: number;
+  /** Time of the start, in Unix milliseconds. */
+  readonly now: number;
+}
+
+/** A sign-in of an agent, from its start until it has ended. */
+class RunningSignIn {
+  /** Resolves when the agent's program has exited. */
+  readonly ended: Promise<void>;
+  /** The member whose sessions use it; null if it is for all tenants. */
+  readonly owner: Person | null;
+  readonly #abort = new AbortController();
+  #state: AgentSignIn;
+  /** Whether it is too late to cancel. */
+  #isStoring = false;
+  #onCode: (code: string) => void = () => undefined;
+
+  constructor({ agentType, methodId }: AgentSignInRequest, options: RunningSignInOptions) {
+    const request = { agentType, ...(methodId === undefined ? {} : { methodId }) };
+    const expiresAt = new Date(options.now + options.timeoutMs).toISOString();
+    this.#state = { id: randomUUID(), ...request, status: "starting", methods: [], needsCode: false, expiresAt };
+    this.owner = options.isPersonal ? options.caller : null;
+    this.ended = this.#run(methodId, options);
+  }
+
+  get state(): AgentSignIn {
+    return this.#state;
+  }
+
+  /** @throws GatewayError CONFLICT */
+  sendCode(code: string): void {
+    if (!this.#state.needsCode) throw new GatewayError("CONFLICT", "The sign-in does not wait for a code.");
+    this.#onCode(code);
+  }
+
+  cancel(): Promise<void> {
+    if (!this.#isStoring) this.#end("cancelled");
+    return this.ended;
+  }
+
+  async #run(methodId: string | undefined, { caller, isPersonal, run, keep, timeoutMs }: RunningSignInOptions): Promise<void> {
+    const late = `The sign-in was not completed within ${timeoutMs / 1000} s. Start it again.`;
+    const timer = setTimeout(() => this.#end("failed", late), timeoutMs).unref();
+    const { signal } = this.#abort;
+    try {
+      const files = await run({
+        agentType: this.#state.agentType,
+        methodId,
+        caller,
+        isPersonal,
+        signal,
+        report: (progress) => this.#report(progress),
+        readCodes: (listener) => {
+          this.#onCode = listener;
+        },
+      });
+      clearTimeout(timer);
+      this.#isStoring = !signal.aborted;
+      if (this.#isStoring && files.size > 0) await keep(files);
+      this.#end("complete");
+    } catch (error) {
+      clearTimeout(timer);
+      this.#end("failed", agentFailure(error, "AGENT_UNAVAILABLE").message);
+    }
+  }
+
+  #report(progress: SignInProgress): void {
+    if (this.#abort.signal.aborted) return;
+    this.#state = { ...this.#state, ...progress, ...(progress.url === undefined ? {} : { status: "waiting" }) };
+  }
+
+  /** Sets the final state, without the link and the code. The first call counts. */
+  #end(status: "complete" | "failed" | "cancelled", cause?: string): void {
+    if (this.#abort.signal.aborted) return;
+    const { url: _url, message: _message, ...rest } = this.#state;
+    this.#state = { ...rest, status, needsCode: false, ...(cause === undefined ? {} : { message: cause }) };
+    this.#abort.abort();
+  }
+}
+
+/** Handlers of `/api/v1/agent-sign-ins` and `/api/v1/me/agent-sign-ins`. */
+export class AgentSignInsOperations implements rest.AgentSignInsOperations<Call>, rest.PersonalSignInsOperations<Call> {
+  readonly #signIns: AgentSignIns;
+  readonly #isPersonal: boolean;
+
+  /** @param isPersonal whether it serves the sign-ins of the caller instead of the gateway */
+  constructor(signIns: AgentSignIns, { isPersonal }: { isPersonal: boolean }) {
+    this.#signIns = signIns;
+    this.#isPersonal = isPersonal;
+  }
+
+  async start({ body }: rest.AgentSignInsStartInput, call: Call) {
+    const { tenantId, userId } = call.membership;
+    return {
+      status: 202,
+      body: await this.#signIns.start(body, { caller: { tenantId, userId }, isPersonal: this.#isPersonal }, call.actor),
+    } as const;
+  }
+
+  async read({ signInId }: rest.AgentSignInsReadInput, call: Call) {
+    return { status: 200, body: await this.#signIns.handle({ signInId, owner: this.#ownerOf(call), action: "read" }) } as const;
+  }
+
+  async sendCode({ signInId, body: { code } }: rest.AgentSignInsSendCodeInput, call: Call) {
+    return { status: 200, body: await this.#signIns.handle({ signInId, owner: this.#ownerOf(call), action: "code", code }) } as const;
+  }
+
+  async cancel({ signInId }: rest.AgentSignInsCancelInput, call: Call) {
+    return { status: 200, body: await this.#signIns.handle({ signInId, owner: this.#ownerOf(call), action: "cancel" }) } as const;
+  }
+
+  #ownerOf({ membership: { tenantId, userId } }: Call): Person | null {
+    return this.#isPersonal ? { tenantId, userId } : null;
+  }
 }

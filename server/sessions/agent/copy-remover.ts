@@ -9,8 +9,8 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { onAllGateways } from "../../core/util/on-all-gateways.ts";
 import type { SessionCall } from "../session-call.ts";
 import type { AgentChecks } from "./agent-checks.ts";
-import { readHomeRecord, writeHomeRecord } from "./home-record.ts";
-import { MemoryFile } from "./memory-file.ts";
+import { MemoryFile } from "./agent-files.ts";
+import { readHomeRecord, writeHomeRecord } from "./prepare-home.ts";
 import type { SessionHomes } from "./session-homes.ts";
 
 interface Deletion {

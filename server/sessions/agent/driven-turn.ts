@@ -10,7 +10,7 @@ import { limitEvent } from "../state/limit-event.ts";
 import type { Input, ProfileInput } from "../state/session-machine.ts";
 import { SYSTEM_USER } from "../state/session-state.ts";
 import type { UsageEvent } from "./proxy-meter.ts";
-import { type OutputWriter, RedactedWriter } from "./redacted-writer.ts";
+import { type OutputWriter, RedactedWriter } from "./redaction.ts";
 import { TurnWriter } from "./turn-writer.ts";
 
 /** Maximum number of uncommitted events. Beyond it, the agent is throttled. */

@@ -11,7 +11,7 @@ import { BoundedMap } from "../../core/util/bounded-map.ts";
 import type { PersonalSummary } from "../credential-scope.ts";
 import type { AgentChecks } from "./agent-checks.ts";
 import { NO_CHOICES, wantedSettings } from "./chosen-settings.ts";
-import { redactedContext } from "./redacted-context.ts";
+import { redactedContext } from "./redaction.ts";
 import { SettingsRestorer } from "./settings-restorer.ts";
 
 /** Time for which the settings of an agent are kept, in ms. */

@@ -1,3 +1,4 @@
+import { readFile, writeFile } from "node:fs/promises";
 import { isDeepStrictEqual } from "node:util";
 import { readStoredSession } from "../../agents/acp/session/agent-memory.ts";
 import { copyConversations } from "../../agents/home/conversation-files.ts";
@@ -9,8 +10,9 @@ import { copySettings, copySignInFields } from "../../agents/home/settings-files
 import type { Isolation } from "../../agents/process/isolation.ts";
 import { linkSetup, NO_SETUP, type UserSetup } from "../../agents/user-setup/user-setup.ts";
 import type { Layout } from "../../core/storage/layout.ts";
-import { readHomeRecord, writeHomeRecord } from "./home-record.ts";
-import { MemoryFile } from "./memory-file.ts";
+import { parsedRecord } from "../../core/util/parsed-json.ts";
+import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
+import { MemoryFile } from "./agent-files.ts";
 
 export interface HomePreparation {
   readonly layout: Layout;
@@ -62,4 +64,25 @@ export async function prepareHome(preparation: HomePreparation): Promise<void> {
 export async function prepareHomeForTerminal({ plan, ...preparation }: HomePreparation): Promise<void> {
   if ((await readHomeRecord(preparation.layout, preparation.sessionId)) !== null) return;
   await prepareHome({ ...preparation, plan: { ...plan, settings: [], signIns: [], signInFields: [] }, setup: NO_SETUP });
+}
+
+/** State of a private home. It is stored beside the home, where the session's programs cannot change it. */
+interface HomeRecord {
+  /** Identifies the situation for which the links in the home were made. */
+  readonly links: string;
+  /** Paths of the settings and sign-ins that were copied into it, and of the links to the user's set-up. */
+  readonly settings: readonly string[];
+  /** Whether the agent has stored conversations of the session in the gateway's home, or in a folder that its entry names. */
+  readonly hasOutsideCopies: boolean;
+}
+
+/** Returns null if the session has no private home. */
+export async function readHomeRecord(layout: Layout, sessionId: string): Promise<HomeRecord | null> {
+  const text = await readFile(layout.homeRecord(sessionId), "utf8").catch(nullIfMissing);
+  return parsedRecord(text ?? "") as HomeRecord | null;
+}
+
+/** Does not wait for the disk: without a record, the next start prepares the home again. */
+export function writeHomeRecord(layout: Layout, sessionId: string, record: HomeRecord): Promise<void> {
+  return writeFile(layout.homeRecord(sessionId), JSON.stringify(record));
 }

@@ -3,12 +3,22 @@ import type { AgentEvent, TurnOutput } from "../../agents/runtime/agent-runtime.
 import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
 import type { ExceededLimit } from "../../agents/sandbox/limits/exceeded-limit.ts";
 import { truncate } from "../../core/security/error-message.ts";
-import { isRejectedHost, type Notice, RejectedHosts } from "./rejected-hosts.ts";
 
 /** Maximum number of events that wait for a turn. */
 const MAX_HELD_EVENTS = 20;
 /** Time in ms after a kill because of a limit in which a failure of the agent is attributed to it. */
 const CONSEQUENCE_MS = 10_000;
+
+/** Maximum number of rejected hosts that a turn or command names. */
+const MAX_HOSTS = 5;
+
+const FURTHER_HOSTS: AgentEvent = {
+  type: "agent.notice",
+  severity: "warning",
+  code: "HOST_NOT_PERMITTED",
+  title: "The sandbox rejected connections to further hosts.",
+  description: `Only the first ${MAX_HOSTS} are shown.`,
+};
 
 /** Passes the events of a sandbox to the running turn. If none is running, reports exceeded limits at once, and holds the latest notices. */
 export class SandboxReports {
@@ -71,5 +81,53 @@ export class SandboxReports {
     const isCrash = failure.code === "AGENT_FAILED" || failure.code === "AGENT_UNAVAILABLE";
     if (kill === undefined || !isCrash || performance.now() - kill.at > CONSEQUENCE_MS) return failure;
     return { ...failure, message: truncate(`${kill.message} ${failure.message}`, LIMITS.errorMessageLength) };
+  }
+}
+
+type Notice = Extract<AgentEvent, { type: "agent.notice" }>;
+
+function isRejectedHost(event: AgentEvent): event is Notice & { code: string } {
+  return event.type === "agent.notice" && event.code === "HOST_NOT_PERMITTED";
+}
+
+/** Returns an event of a sandbox as a line, for a command that has only its output to show it. Null if it has no text. Pure. */
+function eventLine(event: AgentEvent): string | null {
+  if (event.type === "agent.notice") return `[${[event.title, event.description].filter(Boolean).join(" ")}]`;
+  return "message" in event ? `[${event.message}]` : null;
+}
+
+/** Returns a receiver for the events of a command's sandbox, which passes them on as lines. */
+export function reportAsLines(write: (line: string) => void): (event: AgentEvent) => void {
+  const hosts = new RejectedHosts();
+  return (event) => {
+    const shown = hosts.filter(event);
+    const line = shown && eventLine(shown);
+    if (line !== null) write(line);
+  };
+}
+
+/** The hosts whose rejection one turn or command has shown. Programs retry, and may try any number of hosts. */
+export class RejectedHosts {
+  readonly #shown = new Set<string | undefined>();
+  /** The latest host that was shown. */
+  #latest: Notice | undefined;
+  /** The latest host that only a failure shows. */
+  withheld: Notice | undefined;
+
+  /** Returns the event to show in place of the given one; null for none. */
+  filter(event: AgentEvent): AgentEvent | null {
+    if (!isRejectedHost(event)) return event;
+    if (this.#shown.has(event.host) || this.#shown.size > MAX_HOSTS) return null;
+    if (this.#shown.add(event.host).size > MAX_HOSTS) return FURTHER_HOSTS;
+    this.#latest = event;
+    return event;
+  }
+
+  /** Adds the latest host to the failure of a start or a check, which has no turn to show it. The agent may have needed the host. */
+  explain<Failure extends TurnFailure>(failure: Failure): Failure {
+    const notice = this.#latest ?? this.withheld;
+    if (notice === undefined) return failure;
+    const host = truncate(`${notice.title} ${notice.description}`, LIMITS.errorMessageLength / 2);
+    return { ...failure, message: `${truncate(failure.message, LIMITS.errorMessageLength - host.length - 1)} ${host}` };
   }
 }

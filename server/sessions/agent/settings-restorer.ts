@@ -3,7 +3,7 @@ import { AgentError, type AgentInstance } from "../../agents/runtime/agent-runti
 import { type AgentSettings, modeOptionOf } from "../../agents/runtime/agent-settings.ts";
 import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
 import { truncate } from "../../core/security/error-message.ts";
-import { describeOffer, offeredValues } from "../state/offered-values.ts";
+import { describeOffer, offeredValues } from "../state/setting-checks.ts";
 import { currentSettings, latestSettings, type Setting, type WantedSetting } from "./chosen-settings.ts";
 
 /** Timeout for changing a setting of the agent, in ms. */

@@ -4,8 +4,7 @@ import type { AgentEvent, TextDetail } from "../../agents/runtime/agent-runtime.
 import { splitText } from "../../core/util/split-text.ts";
 import { limitEvent } from "../state/limit-event.ts";
 import type { TurnEventBody } from "../state/session-state.ts";
-import { PacedOutput, type TerminalOutput } from "./paced-output.ts";
-import { PacedUpdates, type ToolCallChange } from "./paced-updates.ts";
+import { PacedOutput, PacedUpdates, type TerminalOutput, type ToolCallChange } from "./pacing.ts";
 import { TextBuffer } from "./text-buffers.ts";
 
 /** Maximum length of the text of one event, in UTF-16 units. */

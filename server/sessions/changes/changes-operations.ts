@@ -16,10 +16,15 @@ import type { ChangeTracker } from "./change-tracker.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
 import { type Diff, type Diffs, noRepository, reportingGitErrors } from "./diffs.ts";
 import { diffPaths, pathDiff } from "./file-diff.ts";
-import { isHook } from "./hook-paths.ts";
 import { NO_PERSONAL_FILES, type PersonalFiles } from "./personal-files.ts";
 import { commitsBetween, MAX_NAMED_PATHS, resolveRevisions } from "./store-queries.ts";
 import { changedFiles, changedPaths, changeTotals, streamPatch } from "./tree-diff.ts";
+
+/** Folders in which hook managers and conventions keep hooks. */
+const HOOK_FOLDER = /(^|\/)\.(husky|githooks|git-hooks|git_hooks|hooks|lefthook|lefthook-local|cargo-husky)(\/|$)/i;
+/** Files that configure hook managers. */
+const HOOK_CONFIG =
+  /(^|\/)(\.?(lefthook(-local)?|simple-git-hooks)\.\w+|\.pre-commit-config\.ya?ml|\.overcommit\.yml|\.(husky|lintstaged)rc(\.\w+)?|(husky|lint-staged)\.config\.\w+)$/i;
 
 export interface ChangesOperationsOptions {
   readonly checkpoints: Checkpoints;
@@ -173,4 +178,14 @@ function decodePosition(cursor: string, scope: string): Position {
 function invalidCursor(): GatewayError {
   const summary = "The cursor is invalid for this list. Use nextCursor of the previous page.";
   return invalidField("/cursor", "must be a cursor returned by this list", summary);
+}
+
+/**
+ * Whether a file is a git hook or configures hooks. Ignores case, as some file systems do. Pure.
+ *
+ * @param hooksPath `core.hooksPath` of the repository's folder, relative to it; null if there is none
+ */
+function isHook(path: string, hooksPath: string | null): boolean {
+  if (HOOK_FOLDER.test(path) || HOOK_CONFIG.test(path)) return true;
+  return hooksPath !== null && `${path}/`.toLowerCase().startsWith(`${hooksPath.toLowerCase()}/`);
 }

@@ -1,7 +1,7 @@
 import type { CheckpointCreated, CommitDelivered } from "../../../generated/gateway/types.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { CheckpointedSession } from "../git/checkpoints.ts";
-import { upToDateQuery } from "../history/session-query.ts";
+import { upToDateQuery } from "../history/history.ts";
 
 const FIRST = `SELECT json ->> '$.checkpoint' AS checkpoint FROM events WHERE type = 'checkpoint.created' ORDER BY seq LIMIT 1`;
 const OPENING = `

@@ -5,7 +5,7 @@ import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { pauseIfLarge, yieldIfBusy } from "../../core/util/time-slice.ts";
 import { normalizePath } from "../../files/workspace/workspace-path.ts";
 import type { Git } from "../git/git.ts";
-import { decodeLines } from "../git/git-text.ts";
+import { decodeLines } from "../git/git.ts";
 import { changedPaths, SUBMODULE, type TreeFile } from "./tree-diff.ts";
 
 /** Git treats a file as binary if it has a NUL among this many first bytes. */

@@ -2,8 +2,7 @@ import { PassThrough } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ChangedFile, ChangeTotals } from "../../../generated/gateway/types.ts";
 import { EMPTY_TREE } from "../git/checkpoint.ts";
-import { configVariables, expectSuccess, type Git } from "../git/git.ts";
-import { decodePath, splitBytes } from "../git/git-text.ts";
+import { configVariables, decodePath, expectSuccess, type Git, splitBytes } from "../git/git.ts";
 
 /** A file in a tree. */
 export interface TreeFile {

@@ -1,8 +1,17 @@
 import type { DurableEvent, FileChanged, FileRestored, FileSaved } from "../../../generated/gateway/types.ts";
 import { addEvent, type CountedEvent, EMPTY_TOTALS, isCounted, type SessionTotals } from "../../core/storage/session-totals.ts";
+import type { Storage } from "../../core/storage/storage.ts";
 import { addLoggedEvent, type Choices, NO_CHOICES } from "../agent/chosen-settings.ts";
 import { absentPaths } from "../git/checkpoint.ts";
+import { upToDateQuery } from "../history/history.ts";
 import { type ReadTurn, trackTurn } from "../state/open-turn.ts";
+
+/** Finds the two events with which `forkSettingsEvents` changes the agent. */
+const AGENT_CHANGE = `
+  SELECT reset.seq FROM events AS reset JOIN events AS next ON next.seq = reset.seq + 1
+  WHERE reset.seq > ? AND reset.type = 'settings.updated' AND reset.json ->> 'isReset' AND reset.json ->> 'modes' IS NULL
+    AND next.type = 'commands.updated'
+  LIMIT 1`;
 
 export type FileEvent = FileChanged | FileRestored | FileSaved;
 
@@ -52,4 +61,10 @@ export class ForkedLog {
   setNewest(id: string | undefined): void {
     this.newest = id === undefined ? null : { id, skipped: this.checkpoints.get(id) ?? [], changed: new Set() };
   }
+}
+
+/** Whether an event of a fork was copied from a session with another agent. */
+export async function isOfFormerAgent(storage: Storage, sessionId: string, seq: number): Promise<boolean> {
+  const query = await upToDateQuery(storage, sessionId);
+  return (await query(AGENT_CHANGE, [seq])).length > 0;
 }

@@ -7,17 +7,14 @@ import { nullIfAbsent } from "../../core/util/missing-files.ts";
 import { prependExclusions } from "../../files/workspace/git-exclusions.ts";
 import { writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { nullIfOutside, openInside } from "../../files/workspace/workspace-path.ts";
-import { adoptSessionBranch } from "../git/adopt-branch.ts";
 import type { Checkpoint } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import { expectSuccess, Git } from "../git/git.ts";
 import { globalIgnoreRules } from "../git/global-ignore-rules.ts";
-import { sessionBranch } from "../git/session-branch.ts";
+import { adoptSessionBranch, sessionBranch } from "../git/session-branch.ts";
 import type { SessionGit } from "../git/session-git.ts";
 import { isBelow } from "../git/work-tree.ts";
-import type { SessionRecord } from "../session-record.ts";
-import { workspaceOf } from "../workspace-of.ts";
-import { earlierHead } from "./earlier-head.ts";
+import { type SessionRecord, workspaceOf } from "../session-record.ts";
 import type { NewestCheckpoint } from "./forked-log.ts";
 
 /** Files with objects, below `objects`. Temporary ones have other names. */
@@ -25,6 +22,11 @@ const OBJECT_FILE = /^([0-9a-f]{2}\/[0-9a-f]{38}|pack\/pack-[0-9a-f]{40}\.(pack|
 
 /** Rules by which a clone ignores attachments and copied files, and the maximum size that is copied of them. */
 const [EXCLUDE, EXCLUDE_BYTES] = [".git/info/exclude", 1024 * 1024];
+
+const REFLOG_BYTES = 16 * 1024 * 1024;
+const REFLOG_ENTRY = /^[0-9a-f]{40} ([0-9a-f]{40}) [^\t\n]*> (\d+) [+-]\d{4}/gm;
+/** Maximum number of entries that are tried. The store lacks the commits that were discarded. */
+const MAX_REFLOG_CANDIDATES = 20;
 
 export interface RepositoryFork {
   readonly git: SessionGit;
@@ -127,4 +129,26 @@ async function linkObjects(from: string, to: string): Promise<boolean> {
     if ((await link(join(from, name), join(to, name)).catch(nullIfAbsent)) === null) return false;
   }
   return true;
+}
+
+/**
+ * Estimates the commit that a workspace had checked out at a time for which there is no checkpoint. It prefers an older one: later
+ * commits then appear as uncommitted changes, whereas a newer one would make the files look as if they reverted it.
+ *
+ * @param store git on the store of the session
+ * @param head a later HEAD, which the store has
+ * @param time in Unix milliseconds
+ * @returns `head` or one of its ancestors
+ */
+async function earlierHead(store: Git, workspace: string, head: string, time: number): Promise<string> {
+  const seconds = Math.floor(time / 1000);
+  const reflog = await openInside(workspace, ".git/logs/HEAD").catch(nullIfOutside);
+  const entries = [...((await reflog?.read(REFLOG_BYTES))?.toString() ?? "").matchAll(REFLOG_ENTRY)];
+  const earlier = entries.filter(([, , at], index) => index === 0 || Number(at) < seconds);
+  const firstLine = async (...args: string[]) => (await store.run(args)).output.toString().trim();
+  let found = "";
+  for (const [, commit = ""] of earlier.reverse().slice(0, MAX_REFLOG_CANDIDATES)) found ||= await firstLine("merge-base", commit, head);
+  found ||= head;
+  // The reflog of a fork or an import begins later.
+  return (await firstLine("rev-list", "--max-count=1", "--first-parent", `--min-age=${seconds}`, found)) || found;
 }

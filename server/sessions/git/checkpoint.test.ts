@@ -7,9 +7,9 @@ import { writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { absentPaths, type Checkpoint, decodeCheckpoint, encodeCheckpoint } from "./checkpoint.ts";
 import { alternatesLine } from "./checkpoint-store.ts";
-import { replaceRepository } from "./damaged-repository.ts";
 import { storedLfsHashes } from "./lfs-content.ts";
 import { readHead } from "./read-head.ts";
+import { replaceRepository } from "./restore-checkpoint.ts";
 import { classifyFiles, isBelow, toBytes } from "./work-tree.ts";
 
 const id = (digit: string) => digit.repeat(40);

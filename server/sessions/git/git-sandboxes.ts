@@ -12,9 +12,9 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import { namesIn, nullIfAbsent } from "../../core/util/missing-files.ts";
-import { reportAsLines } from "../agent/rejected-hosts.ts";
+import { reportAsLines } from "../agent/sandbox-reports.ts";
 import type { SessionRecord } from "../session-record.ts";
-import { workspaceOf } from "../workspace-of.ts";
+import { workspaceOf } from "../session-record.ts";
 import { globalIgnoreRules } from "./global-ignore-rules.ts";
 import { existingMirror } from "./session-base.ts";
 

@@ -10,8 +10,7 @@ import { type Command, ProcessGroup } from "../../agents/process/process-group.t
 import { AgentError } from "../../agents/runtime/agent-runtime.ts";
 import { stub } from "../../core/request/testing/access-checks.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { Git, GitError } from "./git.ts";
-import { decodeLines, decodePath, joinRecords, splitBytes } from "./git-text.ts";
+import { decodeLines, decodePath, Git, GitError, joinRecords, splitBytes } from "./git.ts";
 import { globalIgnoreRules } from "./global-ignore-rules.ts";
 
 /** Returns git that writes these pieces to standard error, and ends. */

@@ -1,10 +1,10 @@
+import { rename } from "node:fs/promises";
 import { join } from "node:path";
-import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
+import { listFolder, removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { withFolder } from "../../files/workspace/workspace-path.ts";
 import { absentPaths, type Checkpoint, EMPTY_TREE } from "./checkpoint.ts";
 import { ALTERNATES, alternatesLine, type CheckpointStore } from "./checkpoint-store.ts";
 import { copyObjects } from "./copy-objects.ts";
-import { replaceRepository } from "./damaged-repository.ts";
 import { configVariables, expectSuccess, Git, GitError, NO_HOOKS } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
 import { restoreLfsContent } from "./lfs-content.ts";
@@ -20,6 +20,10 @@ import {
   untrackedFiles,
   updateIndex,
 } from "./work-tree.ts";
+
+/** Entries of `.git` that stay in place: they cannot make a restore fail, or were set aside earlier. */
+const KEPT_GIT_ENTRIES = /^(hooks|info|lfs|modules|damaged-\d+)$/;
+const MAX_GIT_ENTRIES = 100_000;
 
 export interface Restore {
   readonly place: GitPlace;
@@ -170,4 +174,38 @@ async function restoreHead(git: Git, { head, branch }: Checkpoint, signal: Abort
 function workspaceGit({ sandbox, workspace }: GitPlace): Git {
   const settings = configVariables(NO_HOOKS);
   return new Git(sandbox, workspace, { GIT_DIR: join(workspace, ".git"), GIT_ALLOW_PROTOCOL: "none", ...settings, ...COMMITTER });
+}
+
+/**
+ * Moves the repository of a workspace to a folder within `.git`, and calls a function that creates a new one. If that fails, the cause was
+ * not the damage, and the repository is moved back.
+ *
+ * @returns path of the folder
+ */
+export async function replaceRepository(workspace: string, create: () => Promise<void>): Promise<string> {
+  const aside = `.git/damaged-${Date.now()}`;
+  await moveEntries(workspace, ".git", aside);
+  try {
+    await create();
+    return aside;
+  } catch (error) {
+    for (const name of await movableEntries(workspace, ".git")) await removeTreeInside(workspace, `.git/${name}`);
+    await moveEntries(workspace, aside, ".git");
+    await removeTreeInside(workspace, aside);
+    throw error;
+  }
+}
+
+async function moveEntries(workspace: string, from: string, to: string): Promise<void> {
+  const names = await movableEntries(workspace, from);
+  await withFolder(workspace, from, {}, (source) =>
+    withFolder(workspace, to, { createsFolders: true }, async (target) => {
+      for (const name of names) await rename(source.entry(name), target.entry(name));
+    }),
+  );
+}
+
+async function movableEntries(workspace: string, folder: string): Promise<string[]> {
+  const entries = await listFolder(workspace, folder, 1, MAX_GIT_ENTRIES);
+  return entries.map(({ path }) => path.slice(folder.length + 1)).filter((name) => !KEPT_GIT_ENTRIES.test(name));
 }

@@ -1,3 +1,7 @@
+import type { SessionRecord } from "../session-record.ts";
+import { Git } from "./git.ts";
+import type { GitSandboxes } from "./git-sandboxes.ts";
+
 /** Maximum length of the part of a branch that comes from a name. */
 const MAX_NAME_LENGTH = 40;
 
@@ -15,4 +19,24 @@ export function sessionBranch(name: string, sessionId: string): string {
   const plain = name.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase();
   const words = (plain.match(/[a-z0-9]+/g) ?? []).join("-").slice(0, MAX_NAME_LENGTH).replace(/-$/, "");
   return `diminuendo/${words || "session"}-${sessionId.slice(0, 8)}`;
+}
+
+/**
+ * Gives the branch of another session, which a fork or an import has checked out, the name of its own branch. The configuration of the
+ * repository must name no programs.
+ *
+ * @param current the branch that is checked out; null if HEAD is detached
+ * @throws GitError
+ */
+export async function adoptSessionBranch(
+  sandboxes: GitSandboxes,
+  tenantId: string,
+  record: SessionRecord,
+  current: string | null,
+): Promise<void> {
+  const { source } = record;
+  if (source === null || current === null || current === source.branch || !isSessionBranch(current)) return;
+  await sandboxes.reuse(tenantId, record, ({ sandbox, workspace }) =>
+    new Git(sandbox, workspace).bytes(["branch", "-M", "--", source.branch]),
+  );
 }

@@ -7,10 +7,9 @@ import { outcomeOf, pass, stub } from "../../core/request/testing/access-checks.
 import { Layout } from "../../core/storage/layout.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { newRecord } from "../session-record.ts";
-import { adoptSessionBranch } from "./adopt-branch.ts";
 import { type GitPlace, GitSandboxes } from "./git-sandboxes.ts";
 import { sessionBase } from "./session-base.ts";
-import { isSessionBranch, sessionBranch } from "./session-branch.ts";
+import { adoptSessionBranch, isSessionBranch, sessionBranch } from "./session-branch.ts";
 import { gitFieldSetter } from "./session-git.ts";
 
 test.each([

@@ -4,9 +4,8 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { SkippedPath } from "../../../generated/gateway/types.ts";
 import { statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside, withFolder } from "../../files/workspace/workspace-path.ts";
-import { Git } from "./git.ts";
+import { Git, joinRecords, splitBytes } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
-import { joinRecords, splitBytes } from "./git-text.ts";
 
 /* Paths from git are bytes in any encoding. Here they are strings with one character for each byte. */
 

@@ -4,8 +4,8 @@ import type { DurableEvent, HistoryMessage } from "../../../generated/gateway/ty
 import { payloads } from "../../../packages/event-log/text-frame.ts";
 import type { Call, SessionRef } from "../../core/request/call.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { unlessDeleted } from "../errors.ts";
 import type { SessionCall } from "../session-call.ts";
-import { unlessDeleted } from "../session-not-found.ts";
 import {
   type LogRange,
   type Query,
@@ -15,8 +15,8 @@ import {
   readTurnEnd,
   readTurnStartAt,
   type TurnEnd,
+  upToDateQuery,
 } from "./history.ts";
-import { upToDateQuery } from "./session-query.ts";
 
 /** Reads the log of a session, as events and as a conversation. */
 export class HistoryService implements HistoryHandlers<SessionCall> {

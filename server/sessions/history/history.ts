@@ -10,6 +10,7 @@ import type {
   TurnStopped,
 } from "../../../generated/gateway/types.ts";
 import type { SqlValue } from "../../core/storage/requests.ts";
+import type { Storage } from "../../core/storage/storage.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { limitTurnText } from "../state/limit-event.ts";
 import { SEPARATORS_SQL, separate, TEXT_COLUMNS } from "../state/turn-text.ts";
@@ -243,4 +244,10 @@ function isEnd(event: ConversationEvent): event is TurnEnd {
 
 function parse<Event extends DurableEvent>(rows: readonly { json: string }[]): Event[] {
   return rows.map(({ json }) => JSON.parse(json) as Event);
+}
+
+/** Returns a function that reads the database of a session, once it contains all committed events. */
+export async function upToDateQuery(storage: Pick<Storage, "applyWal" | "query">, sessionId: string): Promise<Query> {
+  await storage.applyWal({ sessionId });
+  return (sql, params) => storage.query({ kind: "session", sessionId }, sql, params);
 }

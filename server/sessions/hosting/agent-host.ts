@@ -8,7 +8,7 @@ import { type FromHost, HOST_PROTOCOL, inputMessage, portsSocket, type ToHost, t
 import { HostedSession, type HostServices } from "./hosted-session.ts";
 import { JsonChannel } from "./json-channel.ts";
 import { createTunnelServer } from "./port-tunnel.ts";
-import { ProcessHost } from "./process-host.ts";
+import { ProcessHost } from "./session-terminals.ts";
 
 /** In a cluster: lets the agents of an agent host work only while no other gateway can have taken their sessions over. */
 export interface HostGuard {

@@ -13,8 +13,7 @@ import type { RequestAnswer } from "../../agents/runtime/turn-outcome.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import type { Query } from "../history/history.ts";
-import { retryIn } from "../state/active-turn.ts";
-import { usageIn } from "../state/open-turn.ts";
+import { retryIn, usageIn } from "../state/open-turn.ts";
 import { SEPARATORS_SQL, TEXT_COLUMNS, type TextEvent, type TurnText, trackText } from "../state/turn-text.ts";
 
 /** The part of a running turn that is not in `OpenTurn`, as its log has it. */

@@ -1,7 +1,14 @@
 import { resolve } from "node:path";
 import type { Duplex } from "node:stream";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { AgentConfig, HostedProcesses, ScreenUpdate, SessionProcess } from "../../../generated/gateway/types.ts";
+import type {
+  AgentConfig,
+  HostedProcesses,
+  HostProcessCall,
+  HostProcessResult,
+  ScreenUpdate,
+  SessionProcess,
+} from "../../../generated/gateway/types.ts";
 import { minimalEnvironment } from "../../agents/process/process-environment.ts";
 import type { Sandbox } from "../../agents/process/sandbox.ts";
 import type { AgentEvent, AgentProvisions } from "../../agents/runtime/agent-runtime.ts";
@@ -12,7 +19,8 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { found } from "../../core/request/resource.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
-import { RejectedHosts } from "../agent/rejected-hosts.ts";
+import { RejectedHosts } from "../agent/sandbox-reports.ts";
+import { callOutcome } from "./calls.ts";
 import type { FromHost } from "./host-protocol.ts";
 import { entryDigest } from "./start-digests.ts";
 
@@ -200,5 +208,55 @@ export class SessionTerminals {
         return drained();
       },
     });
+  }
+}
+
+/** The processes of all sessions of an agent host. */
+export class ProcessHost {
+  readonly #gateway: GatewayChannel;
+  readonly #sessions = new Map<string, SessionTerminals>();
+
+  constructor(gateway: GatewayChannel) {
+    this.#gateway = gateway;
+  }
+
+  get all(): HostedProcesses[] {
+    return [...this.#sessions.values()].flatMap(({ summary }) => (summary.items.length > 0 ? [summary] : []));
+  }
+
+  get isEmpty(): boolean {
+    return !this.#sessions.values().some(({ isInUse }) => isInUse);
+  }
+
+  sharingOf(sessionId: string): SandboxSharing {
+    return this.#of(sessionId).sharing;
+  }
+
+  /** See `SessionTerminals`. */
+  async connect(sessionId: string, port: number): Promise<Duplex | null> {
+    return this.#sessions.get(sessionId)?.connect(port) ?? null;
+  }
+
+  /** Never rejects. */
+  async answer({ sessionId, id, method, args }: HostProcessCall): Promise<HostProcessResult> {
+    const terminals = this.#of(sessionId);
+    const outcome = await callOutcome(async () => Reflect.apply(terminals[method as keyof ProcessMethods], terminals, args));
+    return { type: "process_result", sessionId, id, outcome };
+  }
+
+  /** Begins to end all processes, as no gateway needs them any more. */
+  endAll(): void {
+    for (const terminals of this.#sessions.values()) if (terminals.summary.items.length > 0) void terminals.end();
+  }
+
+  /** Drops the sessions that have neither processes nor an agent. */
+  removeUnused(hasAgent: (sessionId: string) => boolean): void {
+    for (const [sessionId, { isInUse }] of this.#sessions) if (!isInUse && !hasAgent(sessionId)) this.#sessions.delete(sessionId);
+  }
+
+  #of(sessionId: string): SessionTerminals {
+    const terminals = this.#sessions.get(sessionId) ?? new SessionTerminals(sessionId, this.#gateway);
+    this.#sessions.set(sessionId, terminals);
+    return terminals;
   }
 }

@@ -2,7 +2,7 @@ import type { ErrorCode } from "../../../generated/gateway/types.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { SessionRef } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { unlessDeleted } from "../session-not-found.ts";
+import { unlessDeleted } from "../errors.ts";
 
 const REPLAY_FAILURE = {
   code: "INTERNAL",

@@ -3,8 +3,8 @@ import type { Catalogues } from "../../agents/catalogue.ts";
 import type { Call } from "../../core/request/call.ts";
 import { pageByKey } from "../../core/request/paging.ts";
 import { created, versioned } from "../../core/request/resource.ts";
+import { sessionNotFound } from "../errors.ts";
 import type { SessionCall } from "../session-call.ts";
-import { sessionNotFound } from "../session-not-found.ts";
 import type { McpServers, McpTarget } from "./mcp-servers.ts";
 import type { TenantMcpServers } from "./tenant-mcp-servers.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { EventSource } from "../../../packages/event-log/replay.ts";
 import { testLog } from "../../core/observability/testing/test-log.ts";
-import { sessionNotFound } from "../session-not-found.ts";
+import { sessionNotFound } from "../errors.ts";
 import { RemoteLog } from "./remote-log.ts";
 
 test("the log of another gateway is read in pages after the last delivered event, until its session is deleted", async () => {

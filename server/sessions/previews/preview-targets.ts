@@ -5,11 +5,11 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
-import type { Download } from "../../files/workspace/download.ts";
-import { sessionArchived } from "../session-archived.ts";
+import { type Download, openDownload } from "../../files/workspace/download.ts";
+import { normalizePath } from "../../files/workspace/workspace-path.ts";
+import { sessionArchived } from "../errors.ts";
 import type { SessionParts } from "../session-parts.ts";
-import { workspaceOf } from "../workspace-of.ts";
-import { openPreviewFile } from "./preview-files.ts";
+import { workspaceOf } from "../session-record.ts";
 import type { PreviewGrant } from "./preview-grants.ts";
 
 /** Number of sessions whose last request is remembered. */
@@ -76,4 +76,14 @@ export class PreviewTargets {
     if (count === 0) this.#open.delete(sessionId);
     else this.#open.set(sessionId, count);
   }
+}
+
+/**
+ * Opens a file for a preview. Hidden files such as `.env` and `.git` are left out, because a page can send elsewhere what it has read.
+ *
+ * @throws GatewayError FORBIDDEN, and those of `openDownload`
+ */
+export async function openPreviewFile(workspace: string, path: string, closed: AbortSignal): Promise<Download> {
+  if (/(?:^|\/)\./.test(normalizePath(path))) throw new GatewayError("FORBIDDEN", "Previews do not show hidden files and folders.");
+  return openDownload(workspace, path, closed);
 }

@@ -2,12 +2,12 @@ import type * as rest from "../../../generated/gateway/operations.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { normalizePath } from "../../files/workspace/workspace-path.ts";
-import { sessionArchived } from "../session-archived.ts";
+import { sessionArchived } from "../errors.ts";
 import type { SessionCall } from "../session-call.ts";
-import { workspaceOf } from "../workspace-of.ts";
-import { openPreviewFile } from "./preview-files.ts";
+import { workspaceOf } from "../session-record.ts";
 import type { PreviewGrants } from "./preview-grants.ts";
 import type { PreviewHosts } from "./preview-hosts.ts";
+import { openPreviewFile } from "./preview-targets.ts";
 
 /** Path of links on the host of a preview. The secret follows it. */
 export const LINK_PATH = "/.diminuendo/open/";

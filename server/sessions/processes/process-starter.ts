@@ -2,21 +2,28 @@ import { mkdir } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { LIVE_SESSION_STATUS } from "../../../generated/gateway/state-machines.ts";
 import type { SessionProcess } from "../../../generated/gateway/types.ts";
+import { waitAtMost } from "../../../packages/async/timeout.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
-import { AgentError, type AgentProvisions } from "../../agents/runtime/agent-runtime.ts";
+import { AgentError, type AgentProvisions, type BackgroundResult } from "../../agents/runtime/agent-runtime.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { type Actor, eventEntry } from "../../core/storage/journal-entry.ts";
+import { type Actor, BY_GATEWAY, eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import { sessionArchived, sessionNotFound } from "../errors.ts";
+import type { AgentHosts } from "../hosting/agent-hosts.ts";
 import type { ProcessOrder } from "../hosting/session-terminals.ts";
-import { sessionArchived } from "../session-archived.ts";
-import { sessionNotFound } from "../session-not-found.ts";
 import type { SessionParts } from "../session-parts.ts";
+import { workspaceOf } from "../session-record.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
-import { workspaceOf } from "../workspace-of.ts";
+import type { ProcessesService } from "./processes-service.ts";
 
 /** Maximum time in ms for which a start waits for the clone of the session's repository. */
 const CLONE_MS = 20_000;
+
+/** Time in ms for which the agent waits for the first output, unless the command exits, and then for the screen. */
+const FIRST_OUTPUT_MS = 3_000;
+const SNAPSHOT_MS = 5_000;
+const BACKGROUND_SIZE = { columns: 120, rows: 30 };
 
 export interface ProcessStarterOptions
   extends Pick<ModuleContext, "storage">,
@@ -119,4 +126,40 @@ function checkOpen({ record, deletion, state: { closing } }: SessionRuntime): vo
   if (deletion !== null || closing === "deleted") throw sessionNotFound(record.id);
   if (record.archived || closing === "archived") throw sessionArchived();
   if (closing !== null) throw new GatewayError("INVALID_STATE", "The session is being rewound or closed. Try again.");
+}
+
+interface BackgroundCommandsOptions extends Pick<ModuleContext, "now"> {
+  readonly hosts: Pick<AgentHosts, "processesOf">;
+  readonly starter: ProcessStarter;
+  readonly service: ProcessesService;
+}
+
+/** Starts a command of an agent as a process of the user whose turn it is. Returns its screen after a short time. @throws GatewayError */
+export async function startInBackground(
+  { hosts, starter, service, now }: BackgroundCommandsOptions,
+  session: SessionRuntime,
+  processId: string,
+  command: string,
+): Promise<BackgroundResult> {
+  const { id: sessionId, agentType } = session.record;
+  const turn = session.state.active?.turn;
+  if (turn === undefined) throw new GatewayError("NO_ACTIVE_TURN", "No turn is running.");
+  const process: SessionProcess = { id: processId, command, createdBy: turn.chargedTo ?? turn.userId, createdAt: now() };
+  const [exit, screen] = [Promise.withResolvers<number | null>(), Promise.withResolvers<string>()];
+  let isAsked = false;
+  const stop = service.observe(sessionId, (message) => {
+    if (message.type === "processes") {
+      const exitCode = message.items.find(({ id }) => id === processId)?.exitCode;
+      if (exitCode !== undefined) exit.resolve(exitCode);
+    } else if (isAsked && message.processId === processId && message.update.snapshot) screen.resolve(message.update.data);
+  });
+  try {
+    await starter.start(process, BACKGROUND_SIZE, { session, actor: { ...BY_GATEWAY, actor: `agent:${agentType}` } });
+    const exitCode = await waitAtMost(exit.promise, FIRST_OUTPUT_MS);
+    isAsked = true;
+    await hosts.processesOf(sessionId)?.call(sessionId, "requestSnapshot", processId);
+    return { output: (await waitAtMost(screen.promise, SNAPSHOT_MS)) ?? "", exitCode };
+  } finally {
+    stop();
+  }
 }

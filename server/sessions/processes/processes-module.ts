@@ -4,9 +4,8 @@ import type { PortWatcher } from "../previews/port-watcher.ts";
 import type { PreviewTargets } from "../previews/preview-targets.ts";
 import type { SessionHooks } from "../session-hooks.ts";
 import type { SessionParts } from "../session-parts.ts";
-import { startInBackground } from "./background-commands.ts";
 import { ProcessReaper } from "./process-reaper.ts";
-import { ProcessStarter } from "./process-starter.ts";
+import { ProcessStarter, startInBackground } from "./process-starter.ts";
 import { SessionProcessesOperations } from "./processes-operations.ts";
 import { ProcessesService } from "./processes-service.ts";
 

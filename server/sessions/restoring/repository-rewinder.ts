@@ -5,10 +5,10 @@ import { removeTreeInside } from "../../files/workspace/workspace.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
 import { GitError } from "../git/git.ts";
-import { upToDateQuery } from "../history/session-query.ts";
+import { upToDateQuery } from "../history/history.ts";
+import { workspaceOf } from "../session-record.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
 import type { SessionServices } from "../session-services.ts";
-import { workspaceOf } from "../workspace-of.ts";
 import { isRewoundAfter } from "./rewind-queries.ts";
 
 /** The step of a rewind that follows the versions of files. */

@@ -9,8 +9,8 @@ import type { RestoreTarget } from "../../files/workspace/versions/staged-restor
 import { findObstacles } from "../../files/workspace/versions/staged-restore.ts";
 import { normalizePath } from "../../files/workspace/workspace-path.ts";
 import type { SessionCall } from "../session-call.ts";
+import { workspaceOf } from "../session-record.ts";
 import type { SessionServices } from "../session-services.ts";
-import { workspaceOf } from "../workspace-of.ts";
 import { persisted } from "./persisted.ts";
 import type { RewindService } from "./rewind-service.ts";
 

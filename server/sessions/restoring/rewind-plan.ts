@@ -10,7 +10,7 @@ import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { Query } from "../history/history.ts";
 import type { SessionRecord } from "../session-record.ts";
-import { workspaceOf } from "../workspace-of.ts";
+import { workspaceOf } from "../session-record.ts";
 import { type ChangedFile, filesChangedAfter, hadSkippedFiles, type TurnStart } from "./rewind-queries.ts";
 
 /** Changes that bring a workspace back to the start of a turn. */

@@ -1,5 +1,6 @@
 import type { RewindSessionReceived } from "../../../generated/gateway/handlers.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type * as rest from "../../../generated/gateway/operations.ts";
 import type { RewindPreview, SessionRewound } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { KeepAnswer } from "../../core/storage/kept-answer.ts";
@@ -8,12 +9,11 @@ import type { Checkpoints } from "../git/checkpoints.ts";
 import { GitError } from "../git/git.ts";
 import { globalIgnoreRules } from "../git/global-ignore-rules.ts";
 import { sessionBase } from "../git/session-base.ts";
-import type { Query } from "../history/history.ts";
-import { upToDateQuery } from "../history/session-query.ts";
+import { type Query, upToDateQuery } from "../history/history.ts";
 import type { SessionCall } from "../session-call.ts";
+import { workspaceOf } from "../session-record.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
 import type { SessionServices } from "../session-services.ts";
-import { workspaceOf } from "../workspace-of.ts";
 import { CheckpointScope } from "./checkpoint-scope.ts";
 import { persisted } from "./persisted.ts";
 import { planRepository } from "./repository-plan.ts";
@@ -175,4 +175,16 @@ function leftFields(paths: readonly string[], unnamed: number): Pick<SessionRewo
   const named = [...new Set(paths)].sort();
   if (named.length + unnamed === 0) return {};
   return { filesLeft: named.length + unnamed, ...(named.length === 0 ? {} : { pathsLeft: named.slice(0, LIMITS.rewindPaths) }) };
+}
+
+export class RewindsOperations implements rest.SessionRewindsOperations<SessionCall> {
+  readonly #rewinds: RewindService;
+
+  constructor(rewinds: RewindService) {
+    this.#rewinds = rewinds;
+  }
+
+  async preview({ turnId }: rest.SessionRewindsPreviewInput, call: SessionCall) {
+    return { status: 200 as const, body: await this.#rewinds.preview(turnId, call) };
+  }
 }

@@ -1,10 +1,13 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { serializeSessionCreated, serializeSessionUpdated } from "../../../generated/gateway/serializers.ts";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
-import { type Readers, readersOf } from "../../core/request/session-access.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { isReader, maySee, type Readers, readersOf } from "../../core/request/session-access.ts";
 import type { ChangeNotification } from "../../core/storage/change-notifications.ts";
-import { type Actor, BY_GATEWAY } from "../../core/storage/journal-entry.ts";
+import { type Actor, BY_GATEWAY, type StoredEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import type { Storage } from "../../core/storage/storage.ts";
 import type { Queue } from "../../core/util/serial-queue.ts";
 import { changeEntry } from "../audited-session.ts";
 import { audienceOf, type Broadcaster } from "../log/broadcaster.ts";
@@ -13,8 +16,6 @@ import type { SessionList } from "../session-list.ts";
 import { type AccessState, changesAccess, type SessionRecord } from "../session-record.ts";
 import { readAttempts, readSession, setSessionFields } from "../session-store.ts";
 import type { AccessChanges } from "./access-changes.ts";
-import { checkAttemptAccess, inheritedAccess } from "./inherited-access.ts";
-import { hadOwnAccess, hideDeletedAttempts, unsettledAttempts } from "./stored-attempts.ts";
 
 declare module "../../core/storage/change-notifications.ts" {
   interface ChangeNotifications {
@@ -152,4 +153,66 @@ export class AttemptAccess {
 
 function forDeletedAttempts({ id, visibility }: SessionRecord): Statement[] {
   return visibility === "private" ? [hideDeletedAttempts(id)] : [];
+}
+
+type Attempt = Pick<SessionRecord, "createdBy" | "visibility" | "members" | "hasOwnAccess">;
+
+/** Returns the access of an attempt: that of its session, or its own as far as the session permits. Pure. */
+export function inheritedAccess({ createdBy, visibility, members, hasOwnAccess }: Attempt, session: SessionRecord): AccessState {
+  const readers = readersOf(session);
+  const common = { attemptOf: session.id, hasOwnAccess, excludesCreator: !isReader(readers, createdBy) };
+  if (hasOwnAccess) return { ...common, visibility: "private", members: members.filter((userId) => isReader(readers, userId)) };
+  if (readers === null) return { ...common, visibility: "tenant", members: visibility === "tenant" ? members : [] };
+  // The creator of the session takes a place, so a full session has one reader too many.
+  const others = [...new Set(readers)].filter((userId) => userId !== createdBy).slice(0, LIMITS.sessionMembers);
+  return { ...common, visibility: "private", members: others };
+}
+
+/** Checks that an attempt has no readers that its session lacks. @throws GatewayError INVALID_STATE */
+function checkAttemptAccess(attempt: SessionRecord, session: SessionRecord): void {
+  const isWithin = readersOf(attempt)?.every((userId) => maySee(userId, session)) ?? readersOf(session) === null;
+  if (isWithin) return;
+  throw new GatewayError(
+    "INVALID_STATE",
+    `This is an attempt of the private session ${session.id}, and cannot have more readers. Share that session, or a fork of the attempt.`,
+  );
+}
+
+type RegistryReader = Pick<Storage, "query">;
+
+/** Lists the attempts that a gateway of an earlier version has created or may have left behind, each before its own attempts. */
+function unsettledAttempts(storage: RegistryReader, tenantId: string): Promise<{ attemptId: string; sessionId: string }[]> {
+  // @reads comparisons, comparison_attempts: earlier versions have recorded only there which sessions are attempts.
+  const sql = `SELECT attempt.id AS "attemptId", origin.id AS "sessionId" FROM comparisons
+    JOIN comparison_attempts ON comparison_id = comparisons.id
+    JOIN sessions AS attempt ON attempt.id = comparison_attempts.session_id
+    JOIN sessions AS origin ON origin.id = comparisons.session_id
+    WHERE attempt.attempt_of IS NULL OR (origin.visibility = 'private' AND (attempt.visibility = 'tenant' OR attempt.members <> origin.members))
+    ORDER BY comparisons.number`;
+  return storage.query({ kind: "registry", tenantId }, sql, []);
+}
+
+/**
+ * Whether an attempt of an earlier version is private for another reason than that its session is or was. If the journal no longer shows
+ * that, it counts as such, so that an upgrade publishes nothing that somebody has chosen to hide.
+ */
+async function hadOwnAccess(storage: RegistryReader, tenantId: string, attempt: SessionRecord, session: SessionRecord): Promise<boolean> {
+  if (attempt.visibility === "tenant") return false;
+  const sql = "SELECT type, time, change FROM journal WHERE subject = ? AND type IN ('session.created', 'session.access_changed')";
+  const entriesOf = ({ id }: SessionRecord) =>
+    storage.query<Pick<StoredEntry, "type" | "time" | "change">>({ kind: "registry", tenantId }, sql, [`sessions/${id}`]);
+  const isUnchanged = attempt.version === 1 || (await entriesOf(attempt)).map(({ type }) => type).join() === "session.created";
+  if (!isUnchanged) return true;
+  if (session.visibility === "private") return false;
+  const wasPrivate = (change: string | null) => JSON.parse(change ?? "{}").before?.visibility === "private";
+  return !(await entriesOf(session)).some(({ time, change }) => time >= attempt.createdAt && wasPrivate(change));
+}
+
+/** Returns the statement that hides the journal entries and uploaded files of a session's attempts that were deleted while it was shared. */
+function hideDeletedAttempts(sessionId: string): Statement {
+  // @reads comparisons, comparison_attempts: only they know of attempts that were deleted.
+  const sql = `INSERT OR IGNORE INTO deleted_private_sessions (id, created_by)
+    SELECT comparison_attempts.session_id, '' FROM comparisons JOIN comparison_attempts ON comparison_id = comparisons.id
+    WHERE comparisons.session_id = ? AND (SELECT 1 FROM sessions WHERE sessions.id = comparison_attempts.session_id) IS NULL`;
+  return { sql, params: [sessionId] };
 }

@@ -3,7 +3,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { memberWithout, outcomeOf, stub } from "../../core/request/testing/access-checks.ts";
 import { openTestStorage, registerSession } from "../../core/storage/testing/test-storage.ts";
-import { sessionNotFound } from "../session-not-found.ts";
+import { sessionNotFound } from "../errors.ts";
 import { PrivateSessionsOperations, SessionInvitationsOperations } from "./sharing-operations.ts";
 
 /** Returns the requests of `bob` about a session of `ada`. Everybody but `stranger` is a member of the tenant. */

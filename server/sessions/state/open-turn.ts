@@ -1,9 +1,11 @@
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
-import type { TurnUsage, UsageUpdated } from "../../../generated/gateway/types.ts";
+import type { ModelRetry, StateSnapshot, TurnUsage, UsageUpdated } from "../../../generated/gateway/types.ts";
 import type { LogBody } from "../../../generated/runtime/handler-types.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { limitTurnText } from "./limit-event.ts";
 import { NO_WORK, type OpenWork, trackWork } from "./open-work.ts";
-import type { OpenRequest } from "./session-state.ts";
+import type { ActiveTurn, OpenRequest } from "./session-state.ts";
+import { separate, textParts } from "./turn-text.ts";
 
 /** A turn without an end in the log, with everything that is unfinished in it. */
 export interface OpenTurn {
@@ -57,4 +59,16 @@ export function trackTurn(turn: ReadTurn | null, event: DurableEventBody): ReadT
       return work === turn.work ? turn : { ...turn, work };
     }
   }
+}
+
+/** Returns the wait that an event `agent.retrying` reports, without the other fields of the event. */
+export function retryIn({ reason, retryAt, message }: ModelRetry): ModelRetry {
+  return { reason, retryAt, ...omitUndefined({ message }) };
+}
+
+/** Returns the running turn as a snapshot shows it. Pure. */
+export function turnSnapshot(active: ActiveTurn, now: number): StateSnapshot["activeTurn"] {
+  const { turn, startedAt, text, retry } = active;
+  const optional = { separatedText: separate(textParts(active)), retry: retry !== undefined && retry.retryAt > now ? retry : undefined };
+  return { turnId: turn.turnId, startedAt, text: limitTurnText(text), ...omitUndefined(optional) };
 }

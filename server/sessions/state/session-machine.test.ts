@@ -16,7 +16,7 @@ import {
 } from "../testing/machine-inputs.ts";
 import type { Input } from "./session-machine.ts";
 import { initialState } from "./session-state.ts";
-import { controlRejection, turnRejection } from "./turn-admission.ts";
+import { controlRejection, turnRejection } from "./turn-checks.ts";
 
 test("a turn starts before its agent is activated, and is prompted when the agent is ready", () => {
   const { types, effects, state } = play(running);

@@ -3,7 +3,6 @@ import type { AgentCommand } from "../../../generated/gateway/types.ts";
 import type { AgentEvent } from "../../agents/runtime/agent-runtime.ts";
 import type { RequestAnswer, TurnFailure, TurnOutcome } from "../../agents/runtime/turn-outcome.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
-import { retryIn } from "./active-turn.ts";
 import {
   abandonStart,
   activate,
@@ -17,6 +16,7 @@ import {
   updateCommands,
   updateSettings,
 } from "./agent-steps.ts";
+import { retryIn } from "./open-turn.ts";
 import { trackWork } from "./open-work.ts";
 import { changeTurn, closeWithdrawn, insert, type TurnChange, withdrawTurn } from "./queue-steps.ts";
 import { answer, ask, dismissRequests } from "./request-steps.ts";

@@ -2,8 +2,8 @@ import type { CancelNotification, PromptRequest, PromptResponse } from "@agentcl
 import type { AcpPromptResultMeta } from "../../../generated/gateway/types.ts";
 import { canonicalId } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { sessionArchived } from "../../sessions/errors.ts";
 import type { TurnEnd } from "../../sessions/history/history.ts";
-import { sessionArchived } from "../../sessions/session-archived.ts";
 import type { AcpCaller, AcpConnection } from "./acp-connection.ts";
 import type { AcpSession } from "./acp-session.ts";
 import { toTurnPrompt } from "./mapping/prompt.ts";

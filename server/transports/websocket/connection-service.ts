@@ -12,9 +12,9 @@ import { isDelayed, StorageError } from "../../../packages/event-log/storage-err
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Authenticator } from "../../identity/people/auth/authenticator.ts";
+import { visibleTo } from "../../sessions/errors.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import { replayFailure } from "../../sessions/log/replay-failure.ts";
-import { visibleTo } from "../../sessions/session-not-found.ts";
 import type { Admission } from "./admission.ts";
 import type { ClientCall, ClientConnection } from "./client-connection.ts";
 

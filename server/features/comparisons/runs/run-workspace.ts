@@ -12,8 +12,7 @@ import { changedPaths, type TreeChange } from "../../../sessions/changes/tree-di
 import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import { copyObjects } from "../../../sessions/git/copy-objects.ts";
-import { GitError } from "../../../sessions/git/git.ts";
-import { joinRecords } from "../../../sessions/git/git-text.ts";
+import { GitError, joinRecords } from "../../../sessions/git/git.ts";
 import { pointersAmong } from "../../../sessions/git/lfs-content.ts";
 import { restoreCheckpoint } from "../../../sessions/git/restore-checkpoint.ts";
 import { openWorkTree } from "../../../sessions/git/work-tree.ts";

@@ -6,7 +6,7 @@ import { AgentError } from "../../../agents/runtime/agent-runtime.ts";
 import { createSandbox, type SandboxOptions } from "../../../agents/sandbox/create-sandbox.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import { SecretValues } from "../../../core/security/secret-values.ts";
-import { reportAsLines } from "../../../sessions/agent/rejected-hosts.ts";
+import { reportAsLines } from "../../../sessions/agent/sandbox-reports.ts";
 import type { SetupOutput } from "./setup-output.ts";
 
 export interface CommandPlace extends Pick<SandboxOptions, "entry" | "workspace" | "provisions"> {

@@ -2,7 +2,7 @@ import { constants } from "node:fs";
 import { access, lstat, readdir } from "node:fs/promises";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
 import { SUBMODULE, type TreeChange } from "../../../sessions/changes/tree-diff.ts";
-import { decodePath } from "../../../sessions/git/git-text.ts";
+import { decodePath } from "../../../sessions/git/git.ts";
 
 /** A link is a `file`. `repository` is a folder with its own `.git`. */
 type Kind = "absent" | "file" | "folder" | "repository";

@@ -1,7 +1,6 @@
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { TreeChange } from "../../../sessions/changes/tree-diff.ts";
-import { expectSuccess, type Git } from "../../../sessions/git/git.ts";
-import { decodePath, joinRecords, splitBytes } from "../../../sessions/git/git-text.ts";
+import { decodePath, expectSuccess, type Git, joinRecords, splitBytes } from "../../../sessions/git/git.ts";
 
 type IndexEntry = Pick<TreeChange, "bytes" | "after">;
 

@@ -4,8 +4,7 @@ import { join } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { TreeChange } from "../../../sessions/changes/tree-diff.ts";
-import { GitError, type GitExit, gitFailure } from "../../../sessions/git/git.ts";
-import { decodePath } from "../../../sessions/git/git-text.ts";
+import { decodePath, GitError, type GitExit, gitFailure } from "../../../sessions/git/git.ts";
 import { FolderFiles } from "./folder-files.ts";
 import { fileDetails, type Staging } from "./staging.ts";
 

@@ -1,8 +1,7 @@
 import { homedir } from "node:os";
 import { join } from "node:path";
 import type { Command } from "../../../agents/process/process-group.ts";
-import { Git, NO_HOOKS, OUTSIDE } from "../../../sessions/git/git.ts";
-import { decodePath, splitBytes } from "../../../sessions/git/git-text.ts";
+import { decodePath, Git, NO_HOOKS, OUTSIDE, splitBytes } from "../../../sessions/git/git.ts";
 
 type Setting = readonly [key: string, value: string];
 

@@ -6,8 +6,8 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { SessionKey } from "../../../sessions/owners/owner-calls.ts";
+import type { SessionRecords } from "../../../sessions/session-directory.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
-import type { SessionRecords } from "../../../sessions/session-records.ts";
 
 interface Watched {
   readonly sessionId: string;

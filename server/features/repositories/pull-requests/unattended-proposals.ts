@@ -6,10 +6,10 @@ import type { MemberDirectory } from "../../../identity/people/members/member-di
 import { type Diffs, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import { treeOf } from "../../../sessions/changes/store-queries.ts";
 import { changedPaths } from "../../../sessions/changes/tree-diff.ts";
+import { sessionMadePrivate } from "../../../sessions/errors.ts";
 import { requireMember } from "../../../sessions/owners/background-sessions.ts";
 import type { OwnerCalls, SessionKey, SessionOperation } from "../../../sessions/owners/owner-calls.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
-import { sessionMadePrivate } from "../../../sessions/session-not-found.ts";
 import type { SessionRuntime } from "../../../sessions/session-runtime.ts";
 import { abbreviatedPaths } from "../clones/git-data.ts";
 import type { CommitsOperations } from "../deliveries/commits-operations.ts";

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import { truncate } from "../../../../core/security/error-message.ts";
-import { promptTitle } from "../../../../sessions/session-title.ts";
+import { promptTitle } from "../../../../sessions/session-naming.ts";
 import { joinedText, type Message, type Part } from "../conversations/conversation.ts";
 import { COMPACTION, callsOf } from "./agent-log.ts";
 

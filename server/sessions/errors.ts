@@ -1,6 +1,7 @@
 import type { SessionRef } from "../core/request/call.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import { maySee, type SessionAccess } from "../core/request/session-access.ts";
+import type { ClosingReason } from "./state/session-state.ts";
 
 /** The error for a session that does not exist, belongs to another tenant or is hidden from the caller. All look the same to the client. */
 export function sessionNotFound(sessionId: string): GatewayError {
@@ -29,4 +30,16 @@ export async function unlessDeleted(error: unknown, session: SessionRef | null):
 /** Returns the error for an automation or a room that would publish the work of a private session. */
 export function sessionMadePrivate(): GatewayError {
   return new GatewayError("INVALID_STATE", "The session has become private, so its result is not published.");
+}
+
+/** The error for a request that an archived session does not take. */
+export function sessionArchived(sessionId?: string): GatewayError {
+  return new GatewayError("SESSION_ARCHIVED", "The session is archived. Unarchive it first.", sessionId === undefined ? {} : { sessionId });
+}
+
+/** Returns the error for a request that needs the agent of a session that is closing. Clients repeat it after `SHUTTING_DOWN`. */
+export function closingError(reason: ClosingReason): GatewayError {
+  return reason === "shutdown"
+    ? new GatewayError("SHUTTING_DOWN", "The gateway is shutting down. Send the request again later.")
+    : new GatewayError("INVALID_STATE", "The session is closing.");
 }
