@@ -85,7 +85,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/session-store.ts: WHERE repository LIKE",
       "server/sessions/session-store.ts: GROUP BY source",
       "server/sessions/session-store.ts: WHERE agent_type = ? LIMIT 1",
-      "server/sessions/sharing/attempt-access.ts: attempt.attempt_of IS NULL",
+      "server/sessions/api/sharing/attempt-access.ts: attempt.attempt_of IS NULL",
       "server/core/jobs/job-store.ts: owner IS NOT NULL",
       "server/features/audit/retention.ts: DELETE FROM journal",
       "server/files/uploads/quota.ts: SELECT id FROM quota_items",
@@ -115,7 +115,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     reason: "The request is about everything that the statement reads: an export, a report, a whole conversation or workspace.",
     statements: [
       "server/billing/usage-report.ts: FROM usage",
-      "server/sessions/forking/forked-log.ts: FROM events",
+      "server/sessions/api/forking/forked-log.ts: FROM events",
       "server/sessions/changes/checkpoint-history.ts: AS moment",
       "server/sessions/changes/checkpoint-history.ts: 'commit.created'",
       "server/sessions/changes/checkpoint-history.ts: 'commit.delivered'",
@@ -158,7 +158,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/history/turn-report.ts",
       "server/sessions/hosting/read-running-turn.ts",
       "server/sessions/restoring/rewind-queries.ts: 'session_rewound' LIMIT 1",
-      "server/sessions/session-loader.ts: 'file_restored') LIMIT 1",
+      "server/sessions/directory/session-loader.ts: 'file_restored') LIMIT 1",
       "server/features/import-export/archive/session-export.ts: ORDER BY seq DESC LIMIT 1)",
     ],
   },
@@ -285,7 +285,7 @@ export const SHARED_EXCEPTIONS: readonly Exception[] = [
   },
   {
     reason: "Runs once when a gateway opens a tenant, and scans in SQLite too.",
-    statements: ["server/sessions/sharing/attempt-access.ts: attempt.attempt_of IS NULL"],
+    statements: ["server/sessions/api/sharing/attempt-access.ts: attempt.attempt_of IS NULL"],
   },
   {
     reason: "Deletes each row that it reads.",

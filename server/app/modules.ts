@@ -32,7 +32,7 @@ import { type UploadsHooks, uploadsModule } from "../files/uploads/uploads-modul
 import { DEVELOPER } from "../identity/people/auth/authenticator.ts";
 import { peopleModule } from "../identity/people/people-module.ts";
 import { EditorProjects } from "../sessions/editor-projects.ts";
-import { leaversModule } from "../sessions/leavers/leavers-module.ts";
+import { leaversModule } from "../sessions/leavers-module.ts";
 import { previewsModule } from "../sessions/previews/previews-module.ts";
 import { processesModule } from "../sessions/processes/processes-module.ts";
 import type { SessionCall } from "../sessions/session-call.ts";

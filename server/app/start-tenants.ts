@@ -1,6 +1,6 @@
 import type { NamedModule } from "../core/modules/module.ts";
 import type { Logger } from "../core/observability/logger.ts";
-import type { SessionDirectory } from "../sessions/session-directory.ts";
+import type { SessionDirectory } from "../sessions/directory/session-directory.ts";
 
 /** Calls `startTenant` of each module for the tenants that need it. Logs failures, so that they do not affect other tenants. */
 export async function startTenants(

@@ -1,7 +1,7 @@
 import type { AcpRelay } from "../cluster/acp/acp-relay.ts";
 import type { Relay } from "../cluster/relay/relay.ts";
 import { signInWith } from "../identity/people/auth/sign-in.ts";
-import { NOT_RELAYED } from "../sessions/event-streams.ts";
+import { NOT_RELAYED } from "../sessions/api/event-streams.ts";
 import type { AcpGateway, AcpGatewayOptions } from "../transports/acp/acp-gateway.ts";
 import { AcpHttpBinding } from "../transports/acp/transport/http-binding.ts";
 import { AcpOnDemand } from "../transports/acp/transport/on-demand.ts";

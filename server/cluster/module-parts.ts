@@ -7,7 +7,7 @@ import type { SessionStore } from "../features/import-export/session-store.ts";
 import type { SharedRooms } from "../features/rooms/room-directory.ts";
 import type { Indexes } from "../features/search/index/indexes.ts";
 import type { ConnectStore } from "../features/settings/store-connection.ts";
-import type { SessionDirectory } from "../sessions/session-directory.ts";
+import type { SessionDirectory } from "../sessions/directory/session-directory.ts";
 import type { SessionParts } from "../sessions/session-parts.ts";
 import type { Cluster } from "./cluster.ts";
 import { ClusterDrain, type GatewayConnections } from "./drain/cluster-drain.ts";

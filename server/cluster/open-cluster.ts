@@ -13,7 +13,7 @@ import { removeTree } from "../core/storage/remove-tree.ts";
 import { startStorage } from "../core/storage/start-storage.ts";
 import type { StartThread } from "../core/storage/thread-client.ts";
 import { MIGRATIONS } from "../features/migrations.ts";
-import type { SessionDirectory } from "../sessions/session-directory.ts";
+import type { SessionDirectory } from "../sessions/directory/session-directory.ts";
 import { Cluster } from "./cluster.ts";
 import { prepareDatabase } from "./database/checks/check-database.ts";
 import { CONNECTIONS, Database } from "./database/database.ts";

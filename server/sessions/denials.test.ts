@@ -4,9 +4,9 @@ import type { Member } from "../core/request/membership.ts";
 import { expectNeedsMember, memberWithout, outcomeOf, pass, stub } from "../core/request/testing/access-checks.ts";
 import { AccessTenant, type ApiRequest } from "../test/fixtures/access-tenant.ts";
 import { RawClient } from "../transports/acp/testing/raw-client.ts";
-import { EffectRunner } from "./effect-runner.ts";
+import { backgroundSessions } from "./api/background/background-sessions.ts";
 import { TenantMcpServers } from "./mcp/tenant-mcp-servers.ts";
-import { backgroundSessions } from "./owners/background-sessions.ts";
+import { EffectRunner } from "./runtime/effect-runner.ts";
 
 test("only its creator directs a session with a personal key, on every interface", async () => {
   const agents = new ScriptedAgents(["TOKEN"]);

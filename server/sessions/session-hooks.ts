@@ -1,10 +1,10 @@
 import type { Session } from "../../generated/gateway/types.ts";
 import type { Committed } from "../../packages/event-log/event-log.ts";
 import type { Readers } from "../core/request/session-access.ts";
-import type { Activity, ActivityQuery } from "./activity/session-activity.ts";
 import type { ApproverSources } from "./approvers.ts";
 import type { ProcessListener } from "./hosting/process-link.ts";
-import type { RuntimeHooks, SessionRuntime } from "./session-runtime.ts";
+import type { Activity, ActivityQuery } from "./runtime/session-activity.ts";
+import type { RuntimeHooks, SessionRuntime } from "./runtime/session-runtime.ts";
 import type { SessionServices } from "./session-services.ts";
 
 /** Calls from `SessionParts` to the modules that are created after them. `app/modules.ts` completes them. */

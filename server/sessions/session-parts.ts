@@ -8,20 +8,20 @@ import type { SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
 import type { CreditLedger } from "../billing/credit-ledger.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
 import type { Uploads } from "../files/uploads/uploads.ts";
-import { ActivityFeed } from "./activity/activity-feed.ts";
-import { agentOutdater, type OutdateAgents } from "./agent/outdate-agents.ts";
 import { type ProvisionSource, Provisions } from "./agent/provisions.ts";
 import { Approvers } from "./approvers.ts";
+import { ActivityFeed } from "./directory/activity-feed.ts";
+import { agentOutdater, type OutdateAgents } from "./directory/outdate-agents.ts";
+import { OwnerCalls } from "./directory/owner-calls.ts";
+import { SessionDirectory, SessionRecords } from "./directory/session-directory.ts";
+import { SessionList } from "./directory/session-list.ts";
 import { Checkpoints } from "./git/checkpoints.ts";
 import { GitSandboxes } from "./git/git-sandboxes.ts";
-import { gitFieldSetter, type SessionGit } from "./git/session-git.ts";
 import { AgentHosts, type HostKeeper } from "./hosting/agent-hosts.ts";
 import { Broadcaster } from "./log/broadcaster.ts";
 import { McpServerStore } from "./mcp/mcp-server-store.ts";
-import { OwnerCalls } from "./owners/owner-calls.ts";
-import { SessionDirectory, SessionRecords } from "./session-directory.ts";
+import { gitFieldSetter, type SessionGit } from "./session-git.ts";
 import type { SessionHooks } from "./session-hooks.ts";
-import { SessionList } from "./session-list.ts";
 import type { SessionOwners } from "./session-services.ts";
 
 const UNENFORCEABLE_HOSTS =

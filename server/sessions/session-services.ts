@@ -6,12 +6,12 @@ import type { ModuleContext } from "../core/modules/module.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import type { HydratedSession } from "../core/storage/session-database.ts";
 import type { Uploads } from "../files/uploads/uploads.ts";
-import type { ActiveSession } from "./activity/session-activity.ts";
 import type { Provisions } from "./agent/provisions.ts";
 import type { Approvers } from "./approvers.ts";
 import type { Checkpoints } from "./git/checkpoints.ts";
 import type { AgentHosts } from "./hosting/agent-hosts.ts";
 import type { Broadcaster } from "./log/broadcaster.ts";
+import type { ActiveSession } from "./runtime/session-activity.ts";
 
 /** Services that all sessions share. The directory passes this object to each session, whose parts call them. */
 export interface SessionServices extends Pick<ModuleContext, "storage" | "gate" | "metrics" | "tracing" | "now"> {

@@ -1,5 +1,5 @@
 import type { Socket } from "node:net";
-import type { EventStreams } from "../../sessions/event-streams.ts";
+import type { EventStreams } from "../../sessions/api/event-streams.ts";
 import { Lifecycle } from "../../transports/pipeline/lifecycle.ts";
 import type { MessagePipelineOptions } from "../../transports/pipeline/message-pipeline.ts";
 import type { OperationPipeline } from "../../transports/rest/operation-pipeline.ts";

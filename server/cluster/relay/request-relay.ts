@@ -5,7 +5,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { type Peer, Unreachable } from "../../core/util/gateways.ts";
 import type { Authenticated } from "../../identity/people/access/open-access.ts";
-import { type EventStreams, SSE_TYPE } from "../../sessions/event-streams.ts";
+import { type EventStreams, SSE_TYPE } from "../../sessions/api/event-streams.ts";
 import type { HttpReply } from "../../transports/rest/http-reply.ts";
 import type { HandledRequest, HttpRequest, OperationPipeline } from "../../transports/rest/operation-pipeline.ts";
 import { syncBefore } from "../configuration/sync-before.ts";

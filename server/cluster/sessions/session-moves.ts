@@ -1,7 +1,7 @@
 import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Claim } from "../../core/util/gateways.ts";
-import type { SessionDirectory } from "../../sessions/session-directory.ts";
+import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 import { tenantsWithLiveSessions } from "../../sessions/session-store.ts";
 import type { Cluster } from "../cluster.ts";
 import { SESSION, sessionKey, sessionOf } from "./session-ownership.ts";

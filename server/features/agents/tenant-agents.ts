@@ -12,7 +12,7 @@ import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { checkPreconditions, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
 import { permittedHost } from "../../core/security/restricted-fetch.ts";
-import type { OutdateAgents } from "../../sessions/agent/outdate-agents.ts";
+import type { OutdateAgents } from "../../sessions/directory/outdate-agents.ts";
 import type { CredentialUsers } from "../credentials/credential-users.ts";
 import type { Credentials } from "../credentials/credentials.ts";
 import { storeActor } from "../settings/config-caller.ts";

@@ -2,7 +2,7 @@ import type * as rest from "../../../generated/gateway/operations.ts";
 import { serializeAuditEntry, serializeJournalEntry } from "../../../generated/gateway/serializers.ts";
 import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
 import { limitPageBytes } from "../../core/request/limit-page-bytes.ts";
-import { SSE_TYPE } from "../../sessions/event-streams.ts";
+import { SSE_TYPE } from "../../sessions/api/event-streams.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { exportCsv, exportJsonLines } from "./audit-export.ts";
 import type { EntryRun, EntryScope, JournalReader, JournalRow } from "./journal-reader.ts";

@@ -1,6 +1,6 @@
 import { setImmediate as nextTick } from "node:timers/promises";
 import { expect, test } from "vitest";
-import { EventStreams } from "../../sessions/event-streams.ts";
+import { EventStreams } from "../../sessions/api/event-streams.ts";
 import type { JournalReader, JournalRow, ReadOptions } from "./journal-reader.ts";
 import { JournalStreams } from "./journal-streams.ts";
 

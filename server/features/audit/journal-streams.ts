@@ -2,8 +2,8 @@ import type { HttpContext } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { ALONE, type Gateways } from "../../core/util/gateways.ts";
-import { type EventStream, sse } from "../../sessions/event-stream.ts";
-import type { EventStreams } from "../../sessions/event-streams.ts";
+import { type EventStream, sse } from "../../sessions/api/event-stream.ts";
+import type { EventStreams } from "../../sessions/api/event-streams.ts";
 import type { EntryFilter, EntryScope, JournalReader, JournalRow } from "./journal-reader.ts";
 
 const PAGE = 200;

@@ -2,7 +2,7 @@ import { addJob } from "../../core/jobs/add-job.ts";
 import type { JobDefinition, JobType } from "../../core/jobs/job.ts";
 import type { ReaderDefinition } from "../../core/jobs/journal-readers.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { type BackgroundSessions, nullIfDeleted } from "../../sessions/owners/background-sessions.ts";
+import { type BackgroundSessions, nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
 import { turnsOfCancelledRun } from "./run-store.ts";
 
 const STOP_JOB: JobType<{ readonly runId: string }> = "automation.stop";

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { Comparison, SessionPage } from "../../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
-import { SessionForker } from "../../sessions/session-forker.ts";
+import { SessionForker } from "../../sessions/api/forking/session-forker.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { comparisonClient } from "./testing/test-comparisons.ts";
 

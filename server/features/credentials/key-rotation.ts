@@ -7,7 +7,7 @@ import { SealedSecretError, type SealedSecrets } from "../../core/security/seale
 import { type Actor, eventEntry } from "../../core/storage/journal-entry.ts";
 import { Unreachable } from "../../core/util/gateways.ts";
 import { onAllGateways } from "../../core/util/on-all-gateways.ts";
-import type { SessionDirectory } from "../../sessions/session-directory.ts";
+import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 
 /** A secret that cannot be decrypted, and so keeps its key. */
 export interface UnreadableSecret {

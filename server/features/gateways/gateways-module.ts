@@ -3,7 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { JobRunner } from "../../core/jobs/job-runner.ts";
 import type { Jobs } from "../../core/modules/jobs-module.ts";
 import type { Dependency, Module, ModuleContext } from "../../core/modules/module.ts";
-import type { SessionDirectory } from "../../sessions/session-directory.ts";
+import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import { Drain } from "./drain.ts";
 import type { GatewayRegister } from "./gateway-register.ts";

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import type { GatewayClaim } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
-import type { SessionDirectory } from "../../sessions/session-directory.ts";
+import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 import type { Drain } from "./drain.ts";
 import { claimKey, type GatewayRegister, type OwnedQuery, type RegisteredGateway } from "./gateway-register.ts";
 

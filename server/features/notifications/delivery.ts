@@ -4,7 +4,7 @@ import type { JobContext, JobDefinition, JobType } from "../../core/jobs/job.ts"
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
-import type { BackgroundSessions } from "../../sessions/owners/background-sessions.ts";
+import type { BackgroundSessions } from "../../sessions/api/background/background-sessions.ts";
 import type { Channel, Message } from "./channels/message.ts";
 import type { PushChannel } from "./channels/push-channel.ts";
 import { type InboxStore, insertItem, type NewItem, type StoredItem } from "./inbox/inbox-store.ts";

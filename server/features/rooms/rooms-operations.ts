@@ -6,7 +6,7 @@ import { listed, pageByKey } from "../../core/request/paging.ts";
 import { created, versioned } from "../../core/request/resource.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import type { OpenAccess } from "../../identity/people/access/open-access.ts";
-import { type EventStreams, SSE_TYPE } from "../../sessions/event-streams.ts";
+import { type EventStreams, SSE_TYPE } from "../../sessions/api/event-streams.ts";
 import type { RoomAgents } from "./agents/room-agents.ts";
 import type { RoomChanges } from "./room-changes.ts";
 import type { RoomDirectory } from "./room-directory.ts";

@@ -7,8 +7,8 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Call } from "../../core/request/call.ts";
 import { checkPreconditions, versioned } from "../../core/request/resource.ts";
 import type { Queue } from "../../core/util/serial-queue.ts";
+import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
-import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import { enabledFlags, normalizeFlags } from "./flag-rules.ts";
 import type { FlagStore, StoredFlags } from "./flag-store.ts";
 

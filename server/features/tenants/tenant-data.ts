@@ -12,7 +12,7 @@ import { trashedSession } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
-import type { SessionDirectory } from "../../sessions/session-directory.ts";
+import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 import { allSessionIds } from "../../sessions/session-store.ts";
 
 export interface TenantDataOptions extends Pick<ModuleContext, "storage" | "platform"> {

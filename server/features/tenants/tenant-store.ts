@@ -7,7 +7,7 @@ import { type Columns, fromRows, json, toSql } from "../../core/storage/columns.
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { firstJoin } from "../../identity/people/members/member-store.ts";
-import type { SessionDirectory } from "../../sessions/session-directory.ts";
+import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 
 /** A tenant as `platform.db` has it. */
 export interface StoredTenant {

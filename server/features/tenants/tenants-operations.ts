@@ -9,7 +9,7 @@ import { GatewayError, invalidField } from "../../core/request/gateway-error.ts"
 import { listed, pageByKey } from "../../core/request/paging.ts";
 import { checkPreconditions, created, found, rejectFixedFields, versioned } from "../../core/request/resource.ts";
 import { BY_OPERATOR, type Invitations } from "../../identity/people/invitations/invitations.ts";
-import type { SessionDirectory } from "../../sessions/session-directory.ts";
+import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 import { enabledFlags } from "./flag-rules.ts";
 import type { FlagStore } from "./flag-store.ts";
 import type { Purges } from "./purges.ts";

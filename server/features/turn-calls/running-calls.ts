@@ -2,9 +2,9 @@ import type { TurnResult } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { type AccessHolder, accessError, type OpenAccess } from "../../identity/people/access/open-access.ts";
+import type { OwnerCalls } from "../../sessions/directory/owner-calls.ts";
 import { sessionNotFound } from "../../sessions/errors.ts";
 import type { Restriction } from "../../sessions/log/broadcaster.ts";
-import type { OwnerCalls } from "../../sessions/owners/owner-calls.ts";
 import type { CallStart } from "./turn-result.ts";
 
 interface RunningCall {

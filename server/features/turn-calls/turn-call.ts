@@ -2,14 +2,14 @@ import type { ErrorCode, TurnRequest, TurnResult } from "../../../generated/gate
 import { startTimeout } from "../../../packages/async/timeout.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { TurnFollower } from "../../sessions/api/background/turn-follower.ts";
+import type { TurnsService } from "../../sessions/api/turns-service.ts";
 import { sessionNotFound, unlessDeleted } from "../../sessions/errors.ts";
 import { readTurnId, type TurnEnd, upToDateQuery } from "../../sessions/history/history.ts";
 import { readTurnReport, type TurnReport } from "../../sessions/history/turn-report.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
+import { stopTurn } from "../../sessions/runtime/stop-turns.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
-import { stopTurn } from "../../sessions/stop-turns.ts";
-import { TurnFollower } from "../../sessions/turn-follower.ts";
-import type { TurnsService } from "../../sessions/turns-service.ts";
 import { errorMessage, type OutputChecker } from "./output/output-checker.ts";
 import { correctionPrompt } from "./output/prompts.ts";
 import { answerRequests, type RequestPolicy } from "./request-policy.ts";

@@ -1,5 +1,5 @@
 import type { MembershipIndex } from "../../core/platform/membership-index.ts";
-import type { SessionDirectory } from "../../sessions/session-directory.ts";
+import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 import type { MemberDirectory } from "../people/members/member-directory.ts";
 import type { TenantOfPerson } from "../provider/protocol.ts";
 

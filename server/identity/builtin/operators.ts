@@ -5,7 +5,7 @@ import type { NewOperator, OperatorInvitations, Person } from "../../core/platfo
 import { predefinedGrant } from "../../core/request/role-grant.ts";
 import { BY_GATEWAY, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { Queue } from "../../core/util/serial-queue.ts";
-import type { SessionDirectory } from "../../sessions/session-directory.ts";
+import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 import type { MemberDirectory } from "../people/members/member-directory.ts";
 import { makeOwner } from "../people/members/member-store.ts";
 import type { RoleChanges } from "../people/members/role-changes.ts";

@@ -1,6 +1,6 @@
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { type Actor, BY_GATEWAY, type EntryDraft, eventEntry } from "../../core/storage/journal-entry.ts";
-import type { SessionDirectory } from "../../sessions/session-directory.ts";
+import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 import type { SignInEvent } from "../provider/protocol.ts";
 import type { Memberships } from "./memberships.ts";
 

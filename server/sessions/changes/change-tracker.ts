@@ -3,7 +3,7 @@ import type { ChangeTotals } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { type Checkpoint, EMPTY_TREE } from "../git/checkpoint.ts";
 import type { CheckpointedSession } from "../git/checkpoints.ts";
-import type { SessionGit } from "../git/session-git.ts";
+import type { SessionGit } from "../session-git.ts";
 import type { BranchBases } from "./branch-bases.ts";
 import { changedFiles, changeTotals } from "./tree-diff.ts";
 

@@ -1,5 +1,5 @@
 import type { ModuleContext } from "../../core/modules/module.ts";
-import type { SessionGit } from "../git/session-git.ts";
+import type { SessionGit } from "../session-git.ts";
 import { type BaseOrigins, BranchBases } from "./branch-bases.ts";
 import { ChangeTracker } from "./change-tracker.ts";
 import { ChangesOperations } from "./changes-operations.ts";

@@ -5,7 +5,7 @@ import { EMPTY_TREE } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
 import { GitError } from "../git/git.ts";
-import type { SessionRuntime } from "../session-runtime.ts";
+import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { BaseOrigins, BranchBases } from "./branch-bases.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
 import { findPersonalFiles, type PersonalFiles } from "./personal-files.ts";

@@ -3,7 +3,7 @@ import { type Checkpoint, EMPTY_TREE } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { Git } from "../git/git.ts";
 import { decodePath, splitBytes } from "../git/git.ts";
-import type { SessionRuntime } from "../session-runtime.ts";
+import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
 import { changedFiles, changedPaths, type TreeChange } from "./tree-diff.ts";
 

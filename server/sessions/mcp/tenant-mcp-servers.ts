@@ -9,7 +9,7 @@ import { GatewayError, invalidField } from "../../core/request/gateway-error.ts"
 import { checkServerFields } from "../../core/request/known-fields.ts";
 import { checkPreconditions, found, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
-import type { OutdateAgents } from "../agent/outdate-agents.ts";
+import type { OutdateAgents } from "../directory/outdate-agents.ts";
 import { deleteServer, expectVersion, type McpServerStore, putServer, type SealedServer, TENANT } from "./mcp-server-store.ts";
 
 export interface TenantMcpServersOptions {

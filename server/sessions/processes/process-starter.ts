@@ -12,9 +12,9 @@ import type { Statement } from "../../core/storage/requests.ts";
 import { sessionArchived, sessionNotFound } from "../errors.ts";
 import type { AgentHosts } from "../hosting/agent-hosts.ts";
 import type { ProcessOrder } from "../hosting/session-terminals.ts";
+import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { SessionParts } from "../session-parts.ts";
 import { workspaceOf } from "../session-record.ts";
-import type { SessionRuntime } from "../session-runtime.ts";
 import type { ProcessesService } from "./processes-service.ts";
 
 /** Maximum time in ms for which a start waits for the clone of the session's repository. */

@@ -1,5 +1,5 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
-import { type BackgroundSessionsOptions, nullIfDeleted } from "../owners/background-sessions.ts";
+import { type BackgroundSessionsOptions, nullIfDeleted } from "../api/background/background-sessions.ts";
 import type { PortWatcher } from "../previews/port-watcher.ts";
 import type { PreviewTargets } from "../previews/preview-targets.ts";
 import type { SessionHooks } from "../session-hooks.ts";

@@ -9,8 +9,8 @@ import { found } from "../../core/request/resource.ts";
 import type { AgentHosts } from "../hosting/agent-hosts.ts";
 import type { ProcessLink, ProcessListener } from "../hosting/process-link.ts";
 import type { Broadcaster } from "../log/broadcaster.ts";
+import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { SessionCall } from "../session-call.ts";
-import type { SessionRuntime } from "../session-runtime.ts";
 import { type ViewerConnection, Viewers } from "./viewers.ts";
 
 type ViewerCall = Call<SessionRuntime, ViewerConnection>;

@@ -1,4 +1,4 @@
-import type { SessionRuntime } from "../session-runtime.ts";
+import type { SessionRuntime } from "../runtime/session-runtime.ts";
 
 /**
  * Runs a change, and waits until it is complete. If the disk is full after its events were appended, the change continues in the

@@ -6,9 +6,9 @@ import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
 import { GitError } from "../git/git.ts";
 import type { Query } from "../history/history.ts";
+import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { workspaceOf } from "../session-record.ts";
-import type { SessionRuntime } from "../session-runtime.ts";
 import { CLOCK_LAG_MS } from "./rewind-plan.ts";
 import { type CheckpointMark, checkpointMarksAfter, type TurnStart } from "./rewind-queries.ts";
 

@@ -6,8 +6,8 @@ import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
 import { GitError } from "../git/git.ts";
 import { upToDateQuery } from "../history/history.ts";
+import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import { workspaceOf } from "../session-record.ts";
-import type { SessionRuntime } from "../session-runtime.ts";
 import type { SessionServices } from "../session-services.ts";
 import { isRewoundAfter } from "./rewind-queries.ts";
 

@@ -11,12 +11,12 @@ import { openTestStorage, storedEvents, type TestStorage } from "../../core/stor
 import { Uploads } from "../../files/uploads/uploads.ts";
 import { Provisions } from "../agent/provisions.ts";
 import { Approvers } from "../approvers.ts";
+import { SessionDirectory } from "../directory/session-directory.ts";
 import { AgentHosts } from "../hosting/agent-hosts.ts";
 import { Broadcaster } from "../log/broadcaster.ts";
-import { SessionDirectory } from "../session-directory.ts";
+import type { SessionRuntime } from "../runtime/session-runtime.ts";
+import type { TurnAcceptance } from "../runtime/turn-intake.ts";
 import type { SessionHooks } from "../session-hooks.ts";
-import type { SessionRuntime } from "../session-runtime.ts";
-import type { TurnAcceptance } from "../turn-intake.ts";
 
 const FREE: TurnCredits = { step: 0, reserve: async () => null, cost: () => ({ total: 0 }), release: async () => undefined };
 

@@ -9,7 +9,7 @@ import { visibleTo } from "../../sessions/errors.ts";
 import type { LogRange } from "../../sessions/history/history.ts";
 import type { HistoryService } from "../../sessions/history/history-service.ts";
 import type { Broadcaster, Subscriber } from "../../sessions/log/broadcaster.ts";
-import type { SessionRuntime } from "../../sessions/session-runtime.ts";
+import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { SYSTEM_USER } from "../../sessions/state/session-state.ts";
 import type { AcpClient } from "./acp-client.ts";
 import { clientHost } from "./client-host.ts";

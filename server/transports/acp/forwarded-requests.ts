@@ -5,7 +5,7 @@ import type { RequestAnswer } from "../../agents/runtime/turn-outcome.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
-import type { SessionRuntime } from "../../sessions/session-runtime.ts";
+import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { AcpClient } from "./acp-client.ts";
 import { ClientRequestError } from "./client-requests.ts";
 import { choiceAnswer, choiceRequest, elicitation, elicitationAnswer, permissionAnswer } from "./mapping/requests.ts";

@@ -4,7 +4,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { TurnEnd } from "../../sessions/history/history.ts";
 import type { HistoryService } from "../../sessions/history/history-service.ts";
-import type { SessionRuntime } from "../../sessions/session-runtime.ts";
+import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { ClientHost } from "./client-host.ts";
 
 /** Input of a turn. */

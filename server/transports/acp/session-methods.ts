@@ -26,13 +26,13 @@ import { canonicalId, type SessionFinder } from "../../core/request/authorize.ts
 import { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import type { SessionsService } from "../../sessions/api/sessions-service.ts";
 import type { EditorProjects } from "../../sessions/editor-projects.ts";
 import { sessionNotFound } from "../../sessions/errors.ts";
 import type { HistoryService } from "../../sessions/history/history-service.ts";
 import type { Broadcaster, Subscriber } from "../../sessions/log/broadcaster.ts";
+import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
-import type { SessionRuntime } from "../../sessions/session-runtime.ts";
-import type { SessionsService } from "../../sessions/sessions-service.ts";
 import type { AcpCaller } from "./acp-connection.ts";
 import { AcpSession, type OpenOptions, type OpenResult } from "./acp-session.ts";
 import { isAbsoluteFolder } from "./mapping/client-folder.ts";

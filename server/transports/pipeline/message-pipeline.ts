@@ -14,7 +14,7 @@ import { SMALL_JSON } from "../../core/util/sliced-json.ts";
 import type { Denials } from "../../features/audit/denials.ts";
 import { unlessDeleted } from "../../sessions/errors.ts";
 import type { Subscriber } from "../../sessions/log/broadcaster.ts";
-import type { SessionRuntime } from "../../sessions/session-runtime.ts";
+import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { type DecodedMessage, decode, decodeLarge, type Undecodable } from "./decode.ts";
 import type { Lifecycle } from "./lifecycle.ts";
 import type { RateLimitResult } from "./message-rate.ts";

@@ -18,7 +18,7 @@ import type { IdentityAddress } from "../../identity/builtin/builtin-identity.ts
 import type { Authenticated, OpenAccess } from "../../identity/people/access/open-access.ts";
 import type { SignIn } from "../../identity/people/auth/sign-in.ts";
 import type { Scim } from "../../identity/people/directory/directory-parts.ts";
-import { SSE_TYPE } from "../../sessions/event-streams.ts";
+import { SSE_TYPE } from "../../sessions/api/event-streams.ts";
 import { type AcpRequests, addAcp } from "../acp/transport/http-routes.ts";
 import { CorsPolicy } from "../http/cors.ts";
 import { requestIdOf } from "../http/headers.ts";

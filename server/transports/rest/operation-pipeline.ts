@@ -19,8 +19,8 @@ import type { Authenticated } from "../../identity/people/access/open-access.ts"
 import type { Authenticator } from "../../identity/people/auth/authenticator.ts";
 import { unlessDeleted } from "../../sessions/errors.ts";
 import type { Subscriber } from "../../sessions/log/broadcaster.ts";
+import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
-import type { SessionRuntime } from "../../sessions/session-runtime.ts";
 import { STREAM_HEADERS } from "../http/headers.ts";
 import type { Lifecycle } from "../pipeline/lifecycle.ts";
 import type { Answer, HttpReply } from "./http-reply.ts";

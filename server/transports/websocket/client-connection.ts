@@ -13,7 +13,7 @@ import type { RoomConnection, RoomSeat } from "../../features/rooms/rooms-servic
 import type { AccessEnd, AccessHolder } from "../../identity/people/access/open-access.ts";
 import type { Subscriber } from "../../sessions/log/broadcaster.ts";
 import type { SessionLog } from "../../sessions/log/session-log.ts";
-import type { SessionRuntime } from "../../sessions/session-runtime.ts";
+import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { MessageRate, type RateLimitResult } from "../pipeline/message-rate.ts";
 import type { WatchedConnection } from "./heartbeat.ts";
 

@@ -1,5 +1,5 @@
 import type { ModuleContext } from "../../../core/modules/module.ts";
-import { type BackgroundSessions, nullIfDeleted } from "../../../sessions/owners/background-sessions.ts";
+import { type BackgroundSessions, nullIfDeleted } from "../../../sessions/api/background/background-sessions.ts";
 import type { StepStore } from "../steps/step-store.ts";
 import type { AgentTurn, AgentTurns } from "../turns/agent-turns.ts";
 import type { AgentTurnResult } from "../turns/turn-outcome.ts";

@@ -9,7 +9,7 @@ import { checkSignature, type SignatureScheme, type SignedRequest } from "../../
 import type { Statement } from "../../../core/storage/requests.ts";
 import { parseInSlices, SMALL_JSON } from "../../../core/util/sliced-json.ts";
 import { pause } from "../../../core/util/time-slice.ts";
-import type { SessionDirectory } from "../../../sessions/session-directory.ts";
+import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
 import type { StoredAutomation } from "../automation.ts";
 import type { AutomationStore } from "../automation-store.ts";
 import { causeOfRequest, chainAfter } from "../limits/causing-run.ts";

@@ -6,12 +6,12 @@ import { Call } from "../../../core/request/call.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { type Peer, Unreachable } from "../../../core/util/gateways.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
+import { type BackgroundSessions, nullIfDeleted, requireMember } from "../../../sessions/api/background/background-sessions.ts";
+import type { SessionsService } from "../../../sessions/api/sessions-service.ts";
+import type { OwnerCalls, SessionKey } from "../../../sessions/directory/owner-calls.ts";
 import type { Subscriber } from "../../../sessions/log/broadcaster.ts";
-import { type BackgroundSessions, nullIfDeleted, requireMember } from "../../../sessions/owners/background-sessions.ts";
-import type { OwnerCalls, SessionKey } from "../../../sessions/owners/owner-calls.ts";
+import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
-import type { SessionRuntime } from "../../../sessions/session-runtime.ts";
-import type { SessionsService } from "../../../sessions/sessions-service.ts";
 import { type LocalTurn, type LocalTurnOptions, runLocalTurn } from "./local-turn.ts";
 import type { AgentTurnResult } from "./turn-outcome.ts";
 

@@ -5,7 +5,7 @@ import { removeTree } from "../../../core/storage/remove-tree.ts";
 import { nullIfAbsent } from "../../../core/util/missing-files.ts";
 import { SerialQueue } from "../../../core/util/serial-queue.ts";
 import { holdScratchFolders, scratchFolders, scratchSessionId } from "../../../sessions/agent/scratch-sessions.ts";
-import { copyStore } from "../../../sessions/forking/forked-repository.ts";
+import { copyStore } from "../../../sessions/api/forking/forked-repository.ts";
 import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
 import { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import { GitError } from "../../../sessions/git/git.ts";

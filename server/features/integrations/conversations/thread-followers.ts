@@ -1,10 +1,10 @@
 import type { EventSource, ReplayedLog } from "../../../../packages/event-log/replay.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
+import type { BackgroundSessions } from "../../../sessions/api/background/background-sessions.ts";
+import { RemoteLog } from "../../../sessions/api/background/remote-log.ts";
+import type { OwnerCalls } from "../../../sessions/directory/owner-calls.ts";
 import type { Broadcaster } from "../../../sessions/log/broadcaster.ts";
-import type { BackgroundSessions } from "../../../sessions/owners/background-sessions.ts";
-import type { OwnerCalls } from "../../../sessions/owners/owner-calls.ts";
-import { RemoteLog } from "../../../sessions/owners/remote-log.ts";
 import type { Channel } from "./channel.ts";
 import type { Conversation, ConversationStore } from "./conversation-store.ts";
 import type { Participants } from "./participants.ts";

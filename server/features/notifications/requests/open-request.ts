@@ -1,4 +1,4 @@
-import { type BackgroundSessions, nullIfDeleted, type SessionSummary } from "../../../sessions/owners/background-sessions.ts";
+import { type BackgroundSessions, nullIfDeleted, type SessionSummary } from "../../../sessions/api/background/background-sessions.ts";
 import type { Choice, RequestPost } from "../../integrations/conversations/post.ts";
 import { type AskedRequest, requestPost } from "../../integrations/conversations/request-post.ts";
 

@@ -3,7 +3,7 @@ import type { JobContext, JobDefinition, JobType } from "../../../core/jobs/job.
 import { isReader } from "../../../core/request/session-access.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
-import type { BackgroundSessions } from "../../../sessions/owners/background-sessions.ts";
+import type { BackgroundSessions } from "../../../sessions/api/background/background-sessions.ts";
 import type { DeliveryService } from "../delivery.ts";
 import { closeItems } from "../inbox/inbox-store.ts";
 import { recipientsOf } from "../recipients.ts";

@@ -8,9 +8,9 @@ import { AgentError, type AgentProvisions } from "../../../agents/runtime/agent-
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { ProvisionSource, StartingSession } from "../../../sessions/agent/provisions.ts";
+import type { SessionKey } from "../../../sessions/directory/owner-calls.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import { existingMirror } from "../../../sessions/git/session-base.ts";
-import type { SessionKey } from "../../../sessions/owners/owner-calls.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { SessionRepositories } from "../../../sessions/session-repositories.ts";
 import { sessionsUsingRepository } from "../../../sessions/session-store.ts";

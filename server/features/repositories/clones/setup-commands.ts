@@ -10,7 +10,7 @@ import { readIfExists } from "../../../core/util/missing-files.ts";
 import { replaceFile } from "../../../core/util/replace-file.ts";
 import { SerialQueue } from "../../../core/util/serial-queue.ts";
 import type { StartingSession } from "../../../sessions/agent/provisions.ts";
-import type { SessionDirectory } from "../../../sessions/session-directory.ts";
+import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
 import { runCommand } from "./run-command.ts";
 import { SetupOutput } from "./setup-output.ts";
 

@@ -7,8 +7,8 @@ import { CheckpointHistory } from "../../../sessions/changes/checkpoint-history.
 import { isSessionCommit, resolveRevisions } from "../../../sessions/changes/store-queries.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import type { Checkpoints } from "../../../sessions/git/checkpoints.ts";
+import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
-import type { SessionRuntime } from "../../../sessions/session-runtime.ts";
 import type { Author } from "../folders/user-git.ts";
 import { deliverApply } from "./deliver-apply.ts";
 import { deliverBranch } from "./deliver-branch.ts";

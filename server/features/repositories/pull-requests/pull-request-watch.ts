@@ -5,8 +5,8 @@ import { type JobDefinition, type JobType, LaterError } from "../../../core/jobs
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import type { SessionKey } from "../../../sessions/owners/owner-calls.ts";
-import type { SessionRecords } from "../../../sessions/session-directory.ts";
+import type { SessionKey } from "../../../sessions/directory/owner-calls.ts";
+import type { SessionRecords } from "../../../sessions/directory/session-directory.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 
 interface Watched {

@@ -8,10 +8,10 @@ import { expectCloned, reportingGitErrors } from "../../../sessions/changes/diff
 import { sessionArchived, sessionNotFound } from "../../../sessions/errors.ts";
 import { OBJECT_ID } from "../../../sessions/git/checkpoint.ts";
 import { readHead } from "../../../sessions/git/read-head.ts";
-import type { SessionGit } from "../../../sessions/git/session-git.ts";
+import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
+import type { SessionGit } from "../../../sessions/session-git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
-import type { SessionRuntime } from "../../../sessions/session-runtime.ts";
 import type { Origin } from "../origins/origin.ts";
 import type { Origins } from "../origins/origins.ts";
 import type { CodeHost, HostedPullRequest, PullRequestFields } from "./hosts/code-host.ts";

@@ -1,9 +1,9 @@
 import type { Holding, RoomAgentState, Room as RoomResource } from "../../../../generated/gateway/types.ts";
 import type { Room } from "../../../../packages/rooms/src/core/room.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
-import { nullIfDeleted } from "../../../sessions/owners/background-sessions.ts";
-import type { OwnerCalls, SessionOperation } from "../../../sessions/owners/owner-calls.ts";
-import { stopTurn } from "../../../sessions/stop-turns.ts";
+import { nullIfDeleted } from "../../../sessions/api/background/background-sessions.ts";
+import type { OwnerCalls, SessionOperation } from "../../../sessions/directory/owner-calls.ts";
+import { stopTurn } from "../../../sessions/runtime/stop-turns.ts";
 import type { ConfigStore } from "../../settings/config-store.ts";
 import { roomsNamespace } from "../../settings/namespaces.ts";
 import { defineOwnerCall, type OwnerCall } from "../owner-call.ts";

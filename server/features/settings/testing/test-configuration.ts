@@ -5,7 +5,7 @@ import { testLog } from "../../../core/observability/testing/test-log.ts";
 import type { SessionFinder } from "../../../core/request/authorize.ts";
 import { Member } from "../../../core/request/membership.ts";
 import { sessionNotFound } from "../../../sessions/errors.ts";
-import type { SessionRuntime } from "../../../sessions/session-runtime.ts";
+import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import type { ConfigCaller } from "../config-caller.ts";
 import { ConfigStore } from "../config-store.ts";

@@ -8,7 +8,7 @@ import { isSameSecret } from "../../../core/security/is-same-secret.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
 import type { Signer } from "../../../files/uploads/file-links.ts";
-import type { SessionDirectory } from "../../../sessions/session-directory.ts";
+import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
 import type { Authenticated } from "../access/open-access.ts";
 import { AttemptLimiter } from "../auth/attempt-limiter.ts";
 import type { KeyAuthenticator } from "../auth/authenticator.ts";

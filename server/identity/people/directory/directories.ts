@@ -4,7 +4,7 @@ import { isSameSecret } from "../../../core/security/is-same-secret.ts";
 import { hashOfToken } from "../../../core/security/random-token.ts";
 import type { Actor } from "../../../core/storage/journal-entry.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
-import type { SessionDirectory } from "../../../sessions/session-directory.ts";
+import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
 import { AttemptLimiter } from "../auth/attempt-limiter.ts";
 import type { ProviderStore, StoredProvider } from "../providers/provider-store.ts";
 import type { Directory } from "./directory-members.ts";

@@ -9,7 +9,7 @@ import { hashOfToken, newToken } from "../../../core/security/random-token.ts";
 import { type Actor, byUser, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Queue } from "../../../core/util/serial-queue.ts";
-import type { SessionDirectory } from "../../../sessions/session-directory.ts";
+import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
 import type { Grounds } from "../../provider/claim-protocol.ts";
 import { transactAsMember } from "../members/holdings.ts";
 import type { MemberDirectory } from "../members/member-directory.ts";

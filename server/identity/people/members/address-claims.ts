@@ -3,7 +3,7 @@ import type { MembershipIndex } from "../../../core/platform/membership-index.ts
 import { hasJoinedAsOperator, isOperator } from "../../../core/platform/operator-store.ts";
 import { platformEvent } from "../../../core/platform/platform-entry.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
-import type { SessionDirectory } from "../../../sessions/session-directory.ts";
+import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
 import { type ClaimAnswers, type Grounds, placeholderOf } from "../../provider/claim-protocol.ts";
 import type { MemberDirectory } from "./member-directory.ts";
 import { listUnvouched, type MemberRow, releaseEmail, verifiedEmailOf } from "./member-store.ts";

@@ -4,7 +4,7 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
-import { hasLeft } from "../../../sessions/leavers/has-left.ts";
+import { hasLeft } from "../../../sessions/runtime/turn-access.ts";
 
 /*
  * A holding is something that acts in a member's name. No holding escapes a removal: one that would be stored after it is rejected, and one

@@ -7,7 +7,7 @@ import { customGrant, isPredefined, NO_ROLE, predefinedGrant, type RoleGrant } f
 import { byUser, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
-import type { SessionDirectory } from "../../../sessions/session-directory.ts";
+import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
 import { notAMember } from "./member-errors.ts";
 import {
   firstJoin,

@@ -1,6 +1,6 @@
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { EmailDomains } from "../../../core/platform/email-domains.ts";
-import type { SessionDirectory } from "../../../sessions/session-directory.ts";
+import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
 import type { SsoProviders as Found, SignedInPerson, SsoProvider } from "../../provider/protocol.ts";
 import type { AutoJoin } from "../invitations/auto-join.ts";
 import { maxAgeOf, type ProviderStore, type StoredProvider } from "./provider-store.ts";

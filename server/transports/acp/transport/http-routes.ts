@@ -5,7 +5,7 @@ import { SOCKETS } from "../../../../generated/gateway/sockets.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Authenticated } from "../../../identity/people/access/open-access.ts";
-import { SSE_TYPE } from "../../../sessions/event-streams.ts";
+import { SSE_TYPE } from "../../../sessions/api/event-streams.ts";
 import { STREAM_HEADERS } from "../../http/headers.ts";
 import { toProblem } from "../../http/problem.ts";
 import { sendProblemDetails } from "../../http/send-problem.ts";

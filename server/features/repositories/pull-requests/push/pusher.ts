@@ -9,7 +9,7 @@ import type { CheckpointStore } from "../../../../sessions/git/checkpoint-store.
 import type { Checkpoints } from "../../../../sessions/git/checkpoints.ts";
 import { configVariables, Git, GitError, NO_HOOKS } from "../../../../sessions/git/git.ts";
 import type { GitPlace, GitSandboxes } from "../../../../sessions/git/git-sandboxes.ts";
-import type { SessionRuntime } from "../../../../sessions/session-runtime.ts";
+import type { SessionRuntime } from "../../../../sessions/runtime/session-runtime.ts";
 import type { Origin } from "../../origins/origin.ts";
 import type { Remotes } from "../../origins/remotes.ts";
 import { type BranchSources, mayPushTo, ownBranchOf } from "../../origins/session-branches.ts";

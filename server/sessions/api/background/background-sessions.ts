@@ -1,0 +1,154 @@
+import type { AnswerQuestionReceived, RunTurnReceived } from "../../../../generated/gateway/handlers.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
+import { Call } from "../../../core/request/call.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import type { Member } from "../../../core/request/membership.ts";
+import { type Readers, readersOf } from "../../../core/request/session-access.ts";
+import type { OwnerCalls, SessionKey, SessionOperation } from "../../directory/owner-calls.ts";
+import { sessionNotFound, visibleTo } from "../../errors.ts";
+import type { Broadcaster, Subscriber } from "../../log/broadcaster.ts";
+import type { SessionRuntime } from "../../runtime/session-runtime.ts";
+import { stopTurn } from "../../runtime/stop-turns.ts";
+import type { SessionCall } from "../../session-call.ts";
+import type { OpenRequest } from "../../state/session-state.ts";
+import type { TurnsService } from "../turns-service.ts";
+
+export interface BackgroundSessionsOptions extends Pick<ModuleContext, "log"> {
+  readonly owners: Pick<OwnerCalls, "define">;
+  readonly turns: Pick<TurnsService, "runTurn" | "answerQuestion">;
+  readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog" | "participants">;
+  /** Finds a member with their current permissions; null if the user is not a member of the tenant. */
+  readonly members: { current(tenantId: string, userId: string): Promise<Member | null> };
+}
+
+/** State of a session, as far as work in the background needs it. */
+export interface SessionSummary {
+  readonly name: string;
+  readonly createdBy: string;
+  /** Absent if a gateway of an earlier version owns the session. */
+  readonly readers?: Readers;
+  readonly isArchived: boolean;
+  /** Whether it has subscribers. */
+  readonly isWatched: boolean;
+  readonly lastSeq: number;
+  readonly committedSeq: number;
+  /** User who has started the running turn; null if there is none. */
+  readonly runner: string | null;
+  /** Open questions and permission requests, oldest first. */
+  readonly requests: readonly OpenRequest[];
+}
+
+/** Member for whom the gateway acts. The caller has checked their permissions. */
+export interface OnBehalf {
+  readonly userId: string;
+  /** See `CallContext`. */
+  readonly correlationId: string;
+  /** IP address of the member; absent if another service has sent the request. */
+  readonly address?: string;
+}
+
+/** Operations on sessions for people who are not connected. They work on any gateway of a cluster. */
+export interface BackgroundSessions {
+  readonly summary: SessionOperation<object, SessionSummary>;
+  /** The turn needs a `clientTurnId`, so that a repeated call starts no second one. */
+  readonly runTurn: SessionOperation<OnBehalf & { readonly message: RunTurnReceived }, null>;
+  readonly answer: SessionOperation<OnBehalf & { readonly message: AnswerQuestionReceived }, null>;
+  /** See `stopTurn`. */
+  readonly stopTurn: SessionOperation<{ readonly turnId: string; readonly userId: string }, null>;
+  /** Shuts the agent down, unless a turn is running or queued, or somebody has joined the session. */
+  readonly closeUnusedAgent: SessionOperation<object, null>;
+  /** Returns the number of the last committed event once it exceeds `afterSeq`, or after a while in any case. */
+  readonly awaitEvents: SessionOperation<{ readonly afterSeq: number }, number>;
+}
+
+/** Longest time for which `awaitEvents` waits, in ms. Meanwhile the session has a subscriber, and stays with its owner. */
+const AWAIT_MS = 20_000;
+
+export function backgroundSessions(options: BackgroundSessionsOptions): BackgroundSessions {
+  const { owners, turns, broadcaster, members, log } = options;
+  const forMember = <Message>(name: string, handle: (message: Message, call: SessionCall) => Promise<unknown>) =>
+    owners.define<OnBehalf & { readonly message: Message }, null>(name, async (session, request) => {
+      const { correlationId, address = null, message } = request;
+      const membership = await requireMember(members, request);
+      const call = new Call<SessionRuntime, Subscriber>({
+        membership,
+        session: visibleTo(membership.userId, session),
+        connection: null,
+        http: null,
+        address,
+        isAutomatic: true,
+        correlationId,
+        log: () => log,
+      });
+      await handle(message, call);
+      call.replied();
+      return null;
+    });
+  return {
+    summary: owners.define("session.summary", ({ record, state, log: { lastSeq, committedSeq } }) => ({
+      name: record.name,
+      createdBy: record.createdBy,
+      readers: readersOf(record),
+      isArchived: record.archived,
+      isWatched: broadcaster.participants(record.id).size > 0,
+      lastSeq,
+      committedSeq,
+      runner: state.active?.turn.userId ?? null,
+      requests: [...state.requests.values()],
+    })),
+    runTurn: forMember<RunTurnReceived>("session.run-turn", (message, call) => turns.runTurn(message, call)),
+    answer: forMember<AnswerQuestionReceived>("session.answer", (message, call) => turns.answerQuestion(message, call)),
+    stopTurn: owners.define("session.stop-turn", (session, { turnId, userId }) => stopTurn(session, turnId, userId).then(() => null)),
+    closeUnusedAgent: owners.define("session.close-unused-agent", (session) => {
+      if (broadcaster.participants(session.record.id).size === 0) session.closeIdleAgent();
+      return null;
+    }),
+    awaitEvents: owners.define("session.await-events", (session, { afterSeq }, signal) =>
+      awaitEvents(broadcaster, session, afterSeq, signal),
+    ),
+  };
+}
+
+/** Returns the member for whom another gateway acts. @throws GatewayError FORBIDDEN if they have left meanwhile */
+export async function requireMember(
+  members: BackgroundSessionsOptions["members"],
+  { tenantId, userId }: Pick<SessionKey & OnBehalf, "tenantId" | "userId">,
+): Promise<Member> {
+  const member = await members.current(tenantId, userId);
+  if (member === null) throw new GatewayError("FORBIDDEN", "The user is not a member of the tenant any more.");
+  return member;
+}
+
+/** Returns null for the error of a session that does not exist. @throws any other error */
+export function nullIfDeleted(error: unknown): null {
+  if (error instanceof GatewayError && error.code === "SESSION_NOT_FOUND") return null;
+  throw error;
+}
+
+async function awaitEvents(
+  broadcaster: BackgroundSessionsOptions["broadcaster"],
+  { record: { id }, log }: SessionRuntime,
+  afterSeq: number,
+  signal: AbortSignal,
+): Promise<number> {
+  if (log.committedSeq > afterSeq || signal.aborted) return log.committedSeq;
+  const { promise, resolve, reject } = Promise.withResolvers<number>();
+  const end = () => resolve(log.committedSeq);
+  const ignore = () => undefined;
+  const subscriber: Subscriber = {
+    deliverEvents: ({ lastSeq }) => resolve(lastSeq),
+    leave: () => reject(sessionNotFound(id)),
+    deliverMessage: ignore,
+    flush: ignore,
+  };
+  const timer = setTimeout(end, AWAIT_MS).unref();
+  signal.addEventListener("abort", end);
+  broadcaster.joinLog(id, subscriber);
+  try {
+    return await promise;
+  } finally {
+    clearTimeout(timer);
+    signal.removeEventListener("abort", end);
+    broadcaster.leaveLog(id, subscriber);
+  }
+}

@@ -1,0 +1,70 @@
+import type { DurableEvent, FileChanged, FileRestored, FileSaved } from "../../../../generated/gateway/types.ts";
+import { addEvent, type CountedEvent, EMPTY_TOTALS, isCounted, type SessionTotals } from "../../../core/storage/session-totals.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+import { addLoggedEvent, type Choices, NO_CHOICES } from "../../agent/chosen-settings.ts";
+import { absentPaths } from "../../git/checkpoint.ts";
+import { upToDateQuery } from "../../history/history.ts";
+import { type ReadTurn, trackTurn } from "../../state/open-turn.ts";
+
+/** Finds the two events with which `forkSettingsEvents` changes the agent. */
+const AGENT_CHANGE = `
+  SELECT reset.seq FROM events AS reset JOIN events AS next ON next.seq = reset.seq + 1
+  WHERE reset.seq > ? AND reset.type = 'settings.updated' AND reset.json ->> 'isReset' AND reset.json ->> 'modes' IS NULL
+    AND next.type = 'commands.updated'
+  LIMIT 1`;
+
+export type FileEvent = FileChanged | FileRestored | FileSaved;
+
+/** The checkpoint that a workspace had last, and the paths that it does not describe. */
+export interface NewestCheckpoint {
+  readonly id: string;
+  /** Paths that the checkpoint has skipped. */
+  readonly skipped: readonly string[];
+  /** Paths of the files that have changed since. */
+  readonly changed: Set<string>;
+}
+
+/** State accumulated while a log is copied. Pure. */
+export class ForkedLog {
+  totals: SessionTotals = EMPTY_TOTALS;
+  choices: Choices = NO_CHOICES;
+  readonly files: FileEvent[] = [];
+  /** Hashes of the files that events link to. */
+  readonly kept = new Set<string>();
+  readonly turnIds: string[] = [];
+  openTurn: ReadTurn | null = null;
+  /** The skipped paths of all checkpoints, by their IDs. */
+  readonly checkpoints = new Map<string, readonly string[]>();
+  /** Null if no checkpoint describes the workspace. */
+  newest: NewestCheckpoint | null = null;
+  /** Time whose files the workspace has, in Unix milliseconds; 0 before the first turn. */
+  time = 0;
+  readonly #startTimes = new Map<string, number>();
+
+  add(event: DurableEvent): void {
+    if (event.type === "turn_started") this.#startTimes.set(event.turnId, event.ts);
+    if (event.type === "session_rewound") this.time = this.#startTimes.get(event.fromTurnId) ?? this.time;
+    else if (this.openTurn !== null || event.type === "turn_started") this.time = event.ts;
+    if (isCounted(event.type)) this.totals = addEvent(this.totals, event as CountedEvent);
+    this.choices = addLoggedEvent(this.choices, event);
+    this.openTurn = trackTurn(this.openTurn, event);
+    if (event.type === "turn_started") this.turnIds.push(event.turnId);
+    if (event.type === "file_changed" || event.type === "file_restored" || event.type === "file_saved") {
+      this.files.push(event);
+      this.newest?.changed.add(event.path);
+    }
+    if (event.type === "checkpoint.created") this.checkpoints.set(event.checkpoint, absentPaths(event.skipped ?? []));
+    if (event.type === "checkpoint.created" || event.type === "session_rewound") this.setNewest(event.checkpoint);
+  }
+
+  /** Records that the workspace has the state of a checkpoint; undefined for a state that has none. */
+  setNewest(id: string | undefined): void {
+    this.newest = id === undefined ? null : { id, skipped: this.checkpoints.get(id) ?? [], changed: new Set() };
+  }
+}
+
+/** Whether an event of a fork was copied from a session with another agent. */
+export async function isOfFormerAgent(storage: Storage, sessionId: string, seq: number): Promise<boolean> {
+  const query = await upToDateQuery(storage, sessionId);
+  return (await query(AGENT_CHANGE, [seq])).length > 0;
+}

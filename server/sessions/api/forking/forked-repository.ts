@@ -1,0 +1,154 @@
+import { existsSync } from "node:fs";
+import { link, mkdir, readdir } from "node:fs/promises";
+import { join } from "node:path";
+import type { SessionSource } from "../../../../generated/gateway/types.ts";
+import type { Layout } from "../../../core/storage/layout.ts";
+import { nullIfAbsent } from "../../../core/util/missing-files.ts";
+import { prependExclusions } from "../../../files/workspace/git-exclusions.ts";
+import { writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
+import { nullIfOutside, openInside } from "../../../files/workspace/workspace-path.ts";
+import type { Checkpoint } from "../../git/checkpoint.ts";
+import type { CheckpointStore } from "../../git/checkpoint-store.ts";
+import { expectSuccess, Git } from "../../git/git.ts";
+import { globalIgnoreRules } from "../../git/global-ignore-rules.ts";
+import { adoptSessionBranch, sessionBranch } from "../../git/session-branch.ts";
+import { isBelow } from "../../git/work-tree.ts";
+import type { SessionGit } from "../../session-git.ts";
+import { type SessionRecord, workspaceOf } from "../../session-record.ts";
+import type { NewestCheckpoint } from "./forked-log.ts";
+
+/** Files with objects, below `objects`. Temporary ones have other names. */
+const OBJECT_FILE = /^([0-9a-f]{2}\/[0-9a-f]{38}|pack\/pack-[0-9a-f]{40}\.(pack|idx)|lfs\/[0-9a-f]{64})$/;
+
+/** Rules by which a clone ignores attachments and copied files, and the maximum size that is copied of them. */
+const [EXCLUDE, EXCLUDE_BYTES] = [".git/info/exclude", 1024 * 1024];
+
+const REFLOG_BYTES = 16 * 1024 * 1024;
+const REFLOG_ENTRY = /^[0-9a-f]{40} ([0-9a-f]{40}) [^\t\n]*> (\d+) [+-]\d{4}/gm;
+/** Maximum number of entries that are tried. The store lacks the commits that were discarded. */
+const MAX_REFLOG_CANDIDATES = 20;
+
+export interface RepositoryFork {
+  readonly git: SessionGit;
+  readonly layout: Layout;
+  readonly tenantId: string;
+  readonly original: SessionRecord;
+  readonly fork: SessionRecord;
+  /** IDs of all checkpoints that the fork's log names. */
+  readonly checkpoints: readonly string[];
+}
+
+/** Returns the source of a fork, which has its own branch and repeats the set-up. Pure. */
+export function forkedSource({ repositoryId, kind, name, ref, includeUncommitted }: SessionSource, fork: SessionRecord): SessionSource {
+  return { repositoryId, kind, name, ref, branch: sessionBranch(fork.name, fork.id), includeUncommitted, state: "cloning" };
+}
+
+/**
+ * Gives a fork the checkpoints of its log, and restores the newest one.
+ *
+ * @param versioned paths of the files that have versions
+ * @returns those of the paths that the checkpoint does not describe; null if the store lacks the checkpoint
+ * @throws GitError
+ */
+export async function forkRepository(
+  options: RepositoryFork,
+  newest: NewestCheckpoint,
+  versioned: readonly string[],
+): Promise<Set<string> | null> {
+  const restoredFrom = await restoreInFork(options, newest.id);
+  if (restoredFrom === null) return null;
+  const { store, checkpoint } = restoredFrom;
+  const restored = new Set((await store.git.text(["ls-tree", "-r", "-z", "--name-only", checkpoint.tree])).split("\0"));
+  const isSkipped = (path: string) => newest.skipped.some((skipped) => path === skipped || path.startsWith(`${skipped}/`));
+  const wanted = new Set(versioned.filter((path) => newest.changed.has(path) || isSkipped(path)));
+  const absent = versioned.filter((path) => !restored.has(path) && !wanted.has(path) && !isBelow(restored, path));
+  if (absent.length === 0) return wanted;
+  // Files that git does not ignore were deleted before the checkpoint. The prefix turns off pathspec magic.
+  const input = absent.map((path) => `./${path}\0`).join("");
+  const { output, ...exit } = await inFork(options, (git) => git.run(["check-ignore", "--no-index", "--stdin", "-z"], { input }));
+  if (exit.exitCode !== 1) expectSuccess(exit);
+  for (const path of output.toString().split("\0").slice(0, -1)) wanted.add(path.slice(2));
+  return wanted;
+}
+
+/**
+ * Gives a fork the repository as of a time that has no checkpoint, without uncommitted changes. File versions have those.
+ *
+ * @param later ID of a later checkpoint
+ * @param time in Unix milliseconds
+ * @throws GitError
+ */
+export async function forkEarlierRepository(options: RepositoryFork, later: string, time: number): Promise<void> {
+  const restoredFrom = await restoreInFork(options, later);
+  if (restoredFrom === null) return;
+  const { store, checkpoint } = restoredFrom;
+  const head = checkpoint.head && (await earlierHead(store.git, workspaceOf(options.layout, options.original), checkpoint.head, time));
+  await inFork(options, async (git) => {
+    await git.bytes(["reset", "--quiet", "--hard", ...(head === null ? [] : [head])]);
+    await git.bytes(["clean", "--quiet", "--force", "-d"]);
+  });
+}
+
+/** Returns null if the store of the original lacks the checkpoint. */
+async function restoreInFork(options: RepositoryFork, id: string): Promise<{ store: CheckpointStore; checkpoint: Checkpoint } | null> {
+  const { git, layout, tenantId, original, fork } = options;
+  const from = await git.checkpoints.storeOf(tenantId, original);
+  const checkpoint = await from.read(id);
+  if (checkpoint === null) return null;
+  await mkdir(layout.session(fork.id), { recursive: true });
+  const store = await git.checkpoints.storeOf(tenantId, fork);
+  await copyStore(from, store, [...options.checkpoints, id]);
+  await git.checkpoints.restore(tenantId, fork, id);
+  const rules = await openInside(workspaceOf(layout, original), EXCLUDE).catch(nullIfOutside);
+  if (rules !== null) await writeWorkspaceFile(layout.workspace(fork.id), EXCLUDE, await rules.read(EXCLUDE_BYTES));
+  await prependExclusions(layout.workspace(fork.id), [Buffer.from(await globalIgnoreRules(original))]);
+  await adoptSessionBranch(git.sandboxes, tenantId, fork, checkpoint.branch);
+  return { store, checkpoint };
+}
+
+/** Runs git on the workspace of a fork. The gateway has just created the repository, so its configuration names no programs. */
+function inFork<Result>({ git, tenantId, fork }: RepositoryFork, work: (git: Git) => Promise<Result>): Promise<Result> {
+  return git.sandboxes.reuse(tenantId, fork, ({ sandbox, workspace }) => work(new Git(sandbox, workspace)));
+}
+
+/** Shares the objects of a store by hard links, which is safe because only the gateway writes stores. Copies only the named refs. */
+export async function copyStore(from: CheckpointStore, to: CheckpointStore, checkpoints: readonly string[]): Promise<void> {
+  const wanted = new Set(["refs/base", ...checkpoints.map((id) => `refs/checkpoints/${id}`)]);
+  // The refs come first, so that all of their objects are listed afterwards.
+  const refs = (await from.git.text(["for-each-ref", "--format=%(refname) %(objectname)"])).split("\n");
+  while (!(await linkObjects(join(from.path, "objects"), join(to.path, "objects"))));
+  const input = refs.flatMap((line) => (wanted.has(line.split(" ")[0] ?? "") ? [`update ${line}\n`] : [])).join("");
+  await to.git.bytes(["update-ref", "--stdin"], { input });
+}
+
+/** Returns false if a file has disappeared, because the packs were combined meanwhile. */
+async function linkObjects(from: string, to: string): Promise<boolean> {
+  for (const name of (await readdir(from, { recursive: true })).filter((found) => OBJECT_FILE.test(found))) {
+    if (existsSync(join(to, name))) continue;
+    await mkdir(join(to, name, ".."), { recursive: true });
+    if ((await link(join(from, name), join(to, name)).catch(nullIfAbsent)) === null) return false;
+  }
+  return true;
+}
+
+/**
+ * Estimates the commit that a workspace had checked out at a time for which there is no checkpoint. It prefers an older one: later
+ * commits then appear as uncommitted changes, whereas a newer one would make the files look as if they reverted it.
+ *
+ * @param store git on the store of the session
+ * @param head a later HEAD, which the store has
+ * @param time in Unix milliseconds
+ * @returns `head` or one of its ancestors
+ */
+async function earlierHead(store: Git, workspace: string, head: string, time: number): Promise<string> {
+  const seconds = Math.floor(time / 1000);
+  const reflog = await openInside(workspace, ".git/logs/HEAD").catch(nullIfOutside);
+  const entries = [...((await reflog?.read(REFLOG_BYTES))?.toString() ?? "").matchAll(REFLOG_ENTRY)];
+  const earlier = entries.filter(([, , at], index) => index === 0 || Number(at) < seconds);
+  const firstLine = async (...args: string[]) => (await store.run(args)).output.toString().trim();
+  let found = "";
+  for (const [, commit = ""] of earlier.reverse().slice(0, MAX_REFLOG_CANDIDATES)) found ||= await firstLine("merge-base", commit, head);
+  found ||= head;
+  // The reflog of a fork or an import begins later.
+  return (await firstLine("rev-list", "--max-count=1", "--first-parent", `--min-age=${seconds}`, found)) || found;
+}

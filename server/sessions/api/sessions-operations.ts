@@ -1,0 +1,179 @@
+import type * as rest from "../../../generated/gateway/operations.ts";
+import type { Session } from "../../../generated/gateway/types.ts";
+import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
+import { created, rejectFixedFields, versioned } from "../../core/request/resource.ts";
+import type { Layout } from "../../core/storage/layout.ts";
+import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { exportJsonLines, exportMarkdown } from "../history/export.ts";
+import type { HistoryService } from "../history/history-service.ts";
+import type { RestoreService } from "../restoring/restore-service.ts";
+import type { AcceptedReply } from "../runtime/turn-intake.ts";
+import type { SessionCall } from "../session-call.ts";
+import { type SessionRecord, toSession } from "../session-record.ts";
+import { type EventStreams, SSE_TYPE } from "./event-streams.ts";
+import type { SessionForker } from "./forking/session-forker.ts";
+import type { SessionsService } from "./sessions-service.ts";
+import type { TurnsService } from "./turns-service.ts";
+
+const NEW_SESSION = "Create a new session.";
+const MCP_SERVERS = "Use the session's endpoint /mcp-servers.";
+/** Fields of a session, or of its creation, that `update` cannot change. Of a clone only the origin counts: its state changes by itself. */
+const FIXED_FIELDS = {
+  agentType: NEW_SESSION,
+  instructions: NEW_SESSION,
+  branchHint: NEW_SESSION,
+  "source/repositoryId": NEW_SESSION,
+  "source/ref": NEW_SESSION,
+  "repository/owner": NEW_SESSION,
+  "repository/name": NEW_SESSION,
+  "repository/ref": NEW_SESSION,
+  archived: "Use the session's endpoint /archive or /unarchive.",
+  members: "Use the session's endpoint /members.",
+  settings: "Use the session's endpoint /settings.",
+  mcpServers: MCP_SERVERS,
+  mcpServerNames: MCP_SERVERS,
+};
+
+export interface SessionsOperationsOptions {
+  sessions: SessionsService;
+  turns: TurnsService;
+  restoring: RestoreService;
+  history: HistoryService;
+  layout: Layout;
+  forker: SessionForker;
+  streams: EventStreams;
+}
+
+/** REST operations of `/api/v1/sessions`. They use the same services as `/ws`. */
+export class SessionsOperations implements rest.SessionsOperations<SessionCall> {
+  readonly #options: SessionsOperationsOptions;
+
+  constructor(options: SessionsOperationsOptions) {
+    this.#options = options;
+  }
+
+  async list({ limit, cursor, includeArchived, projectId, query, idPrefix }: rest.SessionsListInput, call: SessionCall) {
+    const message = { type: "list_sessions", limit, includeArchived, ...omitUndefined({ cursor, projectId, query }) } as const;
+    const { sessions, nextCursor } = await this.#options.sessions.listSessions({ ...message, idPrefix }, call);
+    return { status: 200, body: { items: sessions, nextCursor } } as const;
+  }
+
+  async create({ body }: rest.SessionsCreateInput, call: SessionCall) {
+    const keep = (record: SessionRecord) => call.keepAnswer(respondCreated(toSession(record)));
+    const { session } = await this.#options.sessions.createSession({ ...body, type: "create_session" }, call, undefined, keep);
+    return respondCreated(session);
+  }
+
+  async read(_input: rest.SessionsReadInput, call: SessionCall) {
+    // Read the version first: a change in between then fails a later If-Match, instead of being overwritten.
+    return versioned(call.session.record.version, await this.#options.sessions.present(call));
+  }
+
+  async update({ sessionId: _, body, ...preconditions }: rest.SessionsUpdateInput, call: SessionCall) {
+    rejectFixedFields(body, { members: [], ...toSession(call.session.record) }, FIXED_FIELDS);
+    const { name, projectId, metadata, visibility } = body;
+    const change = omitUndefined({ name, projectId, metadata, visibility });
+    const { session, version } = await this.#options.sessions.update(call, change, preconditions);
+    return versioned(version, session);
+  }
+
+  async delete({ sessionId, ...preconditions }: rest.SessionsDeleteInput, call: SessionCall) {
+    await this.#options.sessions.deleteSession({ type: "delete_session", sessionId }, call, preconditions);
+    return { status: 204 } as const;
+  }
+
+  async archive({ sessionId }: rest.SessionsArchiveInput, call: SessionCall) {
+    const { session } = await this.#options.sessions.archiveSession({ type: "archive_session", sessionId }, call, keepVersioned(call));
+    return versioned(call.session.record.version, session);
+  }
+
+  async unarchive({ sessionId }: rest.SessionsUnarchiveInput, call: SessionCall) {
+    const { session } = await this.#options.sessions.unarchiveSession({ type: "unarchive_session", sessionId }, call, keepVersioned(call));
+    return versioned(call.session.record.version, session);
+  }
+
+  async messages({ limit, cursor }: rest.SessionsMessagesInput, call: SessionCall) {
+    const [before] = cursor === undefined ? [undefined] : decodeCursor<[number]>(cursor, ["number"]);
+    const { messages, nextBeforeSeq } = await this.#options.history.messages(call.session, before, limit);
+    return { status: 200, body: { items: messages, nextCursor: nextBeforeSeq === null ? null : encodeCursor([nextBeforeSeq]) } } as const;
+  }
+
+  async runTurn({ sessionId, body }: rest.SessionsRunTurnInput, call: SessionCall) {
+    const answer = ({ turnId, duplicate, queued, position }: AcceptedReply) =>
+      accepted({ turnId, ...omitUndefined({ duplicate, queued, position }) });
+    const keep = (reply: AcceptedReply) => call.keptAnswer(answer(reply));
+    return answer(await this.#options.turns.runTurn({ ...body, type: "run_turn", sessionId }, call, keep));
+  }
+
+  async stop({ sessionId }: rest.SessionsStopInput, call: SessionCall) {
+    const keep = (turnId: string) => call.keptAnswer(accepted({ turnId }));
+    const { turnId } = await this.#options.turns.stopTurn({ type: "stop_turn", sessionId }, call, keep);
+    return accepted({ turnId });
+  }
+
+  async steer({ sessionId, body }: rest.SessionsSteerInput, call: SessionCall) {
+    const keep = (turnId: string) => call.keptAnswer(accepted({ turnId }));
+    const { turnId } = await this.#options.turns.steer({ ...body, type: "steer", sessionId }, call, keep);
+    return accepted({ turnId });
+  }
+
+  async answer({ sessionId, body }: rest.SessionsAnswerInput, call: SessionCall) {
+    const answer = accepted({ requestId: body.requestId });
+    await this.#options.turns.answerQuestion({ ...body, type: "answer_question", sessionId }, call, () => call.keptAnswer(answer));
+    return answer;
+  }
+
+  async rewind({ sessionId, body }: rest.SessionsRewindInput, call: SessionCall) {
+    const keep = (turnId: string) => call.keptAnswer(accepted({ turnId }));
+    const { turnId } = await this.#options.restoring.rewindSession({ ...body, type: "rewind_session", sessionId }, call, keep);
+    return accepted({ turnId });
+  }
+
+  async restoreFile({ body: { path, iteration } }: rest.SessionsRestoreFileInput, call: SessionCall) {
+    const answer = (newest: number) => accepted({ path, iteration: newest });
+    return answer(await this.#options.restoring.restoreVersion(path, iteration, call, (newest) => call.keptAnswer(answer(newest))));
+  }
+
+  async events(
+    { limit, cursor, afterSeq, epoch, lastEventId }: rest.SessionsEventsInput,
+    call: SessionCall,
+  ): Promise<rest.SessionsEventsResult> {
+    const { session } = call;
+    if (call.accepts(SSE_TYPE)) {
+      const after = lastEventId ?? afterSeq;
+      const body = this.#options.streams.open(call, omitUndefined({ afterSeq: after, epoch }));
+      return { status: 200, contentType: SSE_TYPE, body };
+    }
+    const isOfThisLog = epoch === undefined || epoch === session.record.epoch;
+    const [after = 0] = cursor === undefined ? [isOfThisLog ? (lastEventId ?? afterSeq) : 0] : decodeCursor<[number]>(cursor, ["number"]);
+    const { events, lastSeq, hasMore } = await this.#options.history.events(session, after, limit);
+    const last = events.at(-1);
+    const nextCursor = hasMore && last !== undefined ? encodeCursor([last.seq]) : null;
+    return { status: 200, body: { items: events, nextCursor, lastSeq, epoch: session.record.epoch } };
+  }
+
+  async export({ format }: rest.SessionsExportInput, call: SessionCall): Promise<rest.SessionsExportResult> {
+    const { history, layout } = this.#options;
+    return format === "markdown"
+      ? { status: 200, contentType: "text/markdown", body: exportMarkdown(history, call.session, call.session.record.name) }
+      : { status: 200, contentType: "application/x-ndjson", body: exportJsonLines(history, call.session, layout) };
+  }
+
+  async fork({ body }: rest.SessionsForkInput, call: SessionCall) {
+    const keep = (record: SessionRecord) => call.keepAnswer(respondCreated(toSession(record)));
+    return respondCreated(await this.#options.forker.fork(call, body, keep));
+  }
+}
+
+function respondCreated(session: Session) {
+  return created(`sessions/${session.id}`, 1, session);
+}
+
+function accepted<Body>(body: Body) {
+  return { status: 202, body } as const;
+}
+
+/** Stores the answer of a request that changes a session with the change. */
+function keepVersioned(call: SessionCall) {
+  return (record: SessionRecord) => call.keepAnswer(versioned(record.version, toSession(record)));
+}

@@ -1,0 +1,445 @@
+import { randomUUID } from "node:crypto";
+import type {
+  ArchiveSessionReceived,
+  CreateSessionReceived,
+  DeleteSessionReceived,
+  ListSessionsReceived,
+  RenameSessionReceived,
+  SessionsHandlers,
+  UnarchiveSessionReceived,
+} from "../../../generated/gateway/handlers.ts";
+import {
+  type DurableEventBody,
+  serializeSessionArchived,
+  serializeSessionCreated,
+  serializeSessionDeleted,
+  serializeSessionUnarchived,
+  serializeSessionUpdated,
+} from "../../../generated/gateway/serializers.ts";
+import type { Session, SessionVisibility } from "../../../generated/gateway/types.ts";
+import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
+import { textFrame } from "../../../packages/event-log/text-frame.ts";
+import type { Catalogues } from "../../agents/catalogue.ts";
+import type { FirstTurn } from "../../agents/model/session-title.ts";
+import type { Podium } from "../../agents/podium/podium.ts";
+import type { CreditLedger } from "../../billing/credit-ledger.ts";
+import { requirePermission } from "../../core/request/authorize.ts";
+import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { checkSettingFields } from "../../core/request/known-fields.ts";
+import { checkPreconditions, hasPreconditions, type Preconditions } from "../../core/request/resource.ts";
+import { readersOf } from "../../core/request/session-access.ts";
+import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
+import type { Statement } from "../../core/storage/requests.ts";
+import { SerialQueue } from "../../core/util/serial-queue.ts";
+import type { CopyRemover } from "../agent/copy-remover.ts";
+import { type Approvers, modeChoices } from "../approvers.ts";
+import { changeEntry, creationEntry } from "../audited-session.ts";
+import type { InitialScope } from "../credential-scope.ts";
+import type { ActivityFeed } from "../directory/activity-feed.ts";
+import type { SessionDirectory } from "../directory/session-directory.ts";
+import { committedSession, type SessionFilter, type SessionList } from "../directory/session-list.ts";
+import { sessionNotFound } from "../errors.ts";
+import { sessionBranch } from "../git/session-branch.ts";
+import { readFirstPrompt, upToDateQuery } from "../history/history.ts";
+import { audienceOf, type Broadcaster } from "../log/broadcaster.ts";
+import type { SessionLog } from "../log/session-log.ts";
+import type { McpServers } from "../mcp/mcp-servers.ts";
+import type { SessionRuntime } from "../runtime/session-runtime.ts";
+import type { SessionCall } from "../session-call.ts";
+import { DEFAULT_NAME, promptTitle } from "../session-naming.ts";
+import { applyChange, changesAccess, type NewSession, type SessionChange, type SessionRecord, toSession } from "../session-record.ts";
+import { chosenRepository, type SessionDefaults, type SessionRepositories } from "../session-repositories.ts";
+import type { SessionServices } from "../session-services.ts";
+import { readSession, replaceName, updateSession } from "../session-store.ts";
+import { initialSettingsEvents } from "./initial-settings.ts";
+import { type AccessChanges, requireSharing } from "./sharing/access-changes.ts";
+import type { AttemptAccess } from "./sharing/attempt-access.ts";
+
+/** Maximum time for a model to name a session, in ms. */
+const TITLE_MS = 10_000;
+
+export interface SessionsServiceOptions extends Pick<SessionServices, "storage" | "logger" | "now"> {
+  sessions: SessionDirectory;
+  list: SessionList;
+  catalogues: Catalogues;
+  broadcaster: Broadcaster;
+  activity: Pick<ActivityFeed, "changed" | "deleted">;
+  /** Asks a model to name a session after its first turn. Returns null if there is no model. */
+  titleFor: (tenantId: string, session: SessionRecord, turn: FirstTurn, signal: AbortSignal) => Promise<string | null>;
+  credits: Pick<CreditLedger, "releaseSession">;
+  repositories: SessionRepositories;
+  scopeOf: InitialScope;
+  approvers: Pick<Approvers, "admit">;
+  mcpServers: Pick<McpServers, "forNewSession">;
+  /** Returns the defaults of a project for its sessions. @throws GatewayError CONFIG_UNAVAILABLE */
+  defaultsOf: (tenantId: string, projectId: string) => Promise<SessionDefaults>;
+  defaultVisibility: (tenantId: string) => Promise<SessionVisibility>;
+  accessChanges: Pick<AccessChanges, "statementsFor" | "announce">;
+  attemptAccess: Pick<AttemptAccess, "exclusively" | "follow">;
+  copies: Pick<CopyRemover, "after">;
+  configuration: { forgetSession(tenantId: string, sessionId: string): Promise<void> };
+  /** Null if no agents run on Podium. */
+  podium: Podium | null;
+}
+
+/** Returns statements for the transaction that stores a session. */
+type AlsoStore = (record: SessionRecord) => Statement[];
+
+/** A session directly after a change. */
+export interface VersionedSession {
+  readonly session: Session;
+  readonly version: number;
+}
+
+/** Lists, creates, changes and deletes sessions, and announces changes to those who can see them. */
+export class SessionsService implements SessionsHandlers<SessionCall> {
+  readonly #options: SessionsServiceOptions;
+  /** Changes by session. One after the other, so that the journal records the state before each. */
+  readonly #changes = new SerialQueue();
+
+  constructor(options: SessionsServiceOptions) {
+    this.#options = options;
+  }
+
+  listSessions(message: ListSessionsReceived & Pick<SessionFilter, "idPrefix">, call: SessionCall) {
+    return this.#options.list.page(call.membership, message);
+  }
+
+  /**
+   * @param preset the ID of the session, its restrictions, or the folder on the client's machine that it is opened for
+   * @param also returns further statements of the same transaction
+   */
+  async createSession(
+    { name, branchHint, projectId, metadata, settings, instructions, ...given }: CreateSessionReceived,
+    call: SessionCall,
+    preset?: Partial<Pick<SessionRecord, "id" | "cwd" | "inPlaceFolder" | "restrictions">>,
+    also: AlsoStore = () => [],
+  ) {
+    checkSettingFields(settings);
+    const { tenantId, userId } = call.membership;
+    const { catalogues, repositories, defaultsOf, approvers } = this.#options;
+    if (modeChoices(settings).length > 0) await approvers.admit({ tenantId, userId, creator: userId, action: "choose the mode" });
+    const defaults = projectId === undefined ? {} : await defaultsOf(tenantId, projectId);
+    const agentType = given.agentType ?? defaults.agentType;
+    if (agentType === undefined) throw invalidField("/agentType", "is required");
+    (await catalogues.of(tenantId, agentType)).check(agentType);
+    const id = preset?.id ?? randomUUID();
+    const wanted = chosenRepository(given, defaults);
+    const repository = wanted.repository == null ? null : await repositories.find(tenantId, wanted.repository);
+    const branch = sessionBranch(branchHint ?? (name === DEFAULT_NAME ? "" : name), id);
+    const source = wanted.source == null ? null : await repositories.findSource(tenantId, wanted.source, branch);
+    const storeServers = await this.#options.mcpServers.forNewSession(call, agentType, given);
+    const about = {
+      id,
+      source,
+      name,
+      projectId: projectId ?? null,
+      metadata: metadata ?? {},
+      instructions: instructions ?? null,
+      cwd: null,
+      visibility: given.visibility ?? (await this.#options.defaultVisibility(tenantId)),
+      ...preset,
+    };
+    const session = { agentType, repository, ...about, createdBy: userId, credentialScope: await this.#options.scopeOf(call, agentType) };
+    const withServers: AlsoStore = (record) => [...storeServers(record.id), ...also(record)];
+    const runtime = await this.#create(call, session, initialSettingsEvents({ agentType, settings, userId }, defaults), withServers);
+    return { session: await this.announceCreation(call, runtime) };
+  }
+
+  /** Returns the agent of a session that the gateway creates for somebody who has named none: that of the project, or the default one. */
+  async defaultAgent(tenantId: string, projectId: string | undefined): Promise<string> {
+    const { catalogues, defaultsOf } = this.#options;
+    const defaults = projectId === undefined ? {} : await defaultsOf(tenantId, projectId);
+    return defaults.agentType ?? (await catalogues.of(tenantId)).defaultType();
+  }
+
+  /** Creates a session together with the first events of its log and its uncommitted files, so that a crash cannot leave it without them. */
+  #create(call: SessionCall, session: NewSession, events: readonly DurableEventBody[], also: AlsoStore): Promise<SessionRuntime> {
+    const { sessions, storage, repositories } = this.#options;
+    const { tenantId } = call.membership;
+    const audit: AlsoStore = (record) => [creationEntry(call.actor, record)];
+    const { source } = session;
+    if (events.length === 0 && !source?.includeUncommitted) {
+      return sessions.create(tenantId, session, (record) => [...audit(record), ...also(record)]);
+    }
+    const fill = async (record: SessionRecord, log: SessionLog) => {
+      if (source?.includeUncommitted) await repositories.keepUncommitted(tenantId, record.id, source);
+      if (events.length === 0) return null;
+      for (const event of events) record.updatedAt = log.append(event).ts;
+      record.lastSeq = log.lastSeq;
+      await log.whenPersisted();
+      await storage.applyWal({ sessionId: record.id });
+      return null;
+    };
+    return sessions.createFrom(tenantId, session, audit, fill, also);
+  }
+
+  /** Announces a new session to the other connections of the tenant, and begins to clone its repository. */
+  async announceCreation(call: SessionCall, session: SessionRuntime): Promise<Session> {
+    const { id, repository, source } = session.record;
+    if (repository !== null || source !== null) this.#options.repositories.begin(call.membership.tenantId, id);
+    return (await this.#announced(call, serializeSessionCreated, toSession(session.record))).session;
+  }
+
+  async renameSession({ name }: RenameSessionReceived, call: SessionCall) {
+    return this.#announced(call, serializeSessionUpdated, (await this.#change(call, { name }, {})).session);
+  }
+
+  /**
+   * Names a session after its first prompt, unless it has a name. Does not change its version, which counts the changes of users. The name
+   * is part of the next `session_activity`. Never rejects.
+   */
+  async nameAfter(prompt: string, session: SessionRuntime, tenantId: string): Promise<void> {
+    const name = session.naming.nameFrom(prompt);
+    if (name === null) return;
+    const answer = session.nextAnswer();
+    if (await this.#setName(name, session, tenantId)) void this.#improveName(prompt, answer, session, tenantId);
+  }
+
+  /** Replaces an automatic name by the title that the agent has reported. Never rejects. */
+  async takeTitle(title: string, session: SessionRuntime, tenantId: string): Promise<void> {
+    const { storage, activity, logger } = this.#options;
+    const sessionId = session.record.id;
+    session.runningRequests++;
+    try {
+      await session.naming.recall(async () => readFirstPrompt(await upToDateQuery(storage, sessionId)));
+      const name = session.naming.nameFromTitle(title);
+      if (name !== null && (await this.#setName(name, session, tenantId))) activity.changed(tenantId, session);
+    } catch (error) {
+      logger.warn({ tenantId, sessionId, error }, "naming a session failed");
+    } finally {
+      session.runningRequests--;
+    }
+  }
+
+  /** Replaces the name from the first prompt by that of a model, if there is one and no user has named the session meanwhile. */
+  async #improveName(prompt: string, answered: Promise<string | null>, session: SessionRuntime, tenantId: string): Promise<void> {
+    const { titleFor, activity, logger } = this.#options;
+    const answer = await answered;
+    if (answer === null || !session.naming.isNamedByPrompt) return;
+    session.runningRequests++;
+    try {
+      const written = await titleFor(tenantId, session.record, { prompt, answer }, AbortSignal.timeout(TITLE_MS));
+      const name = promptTitle(written?.trim().replace(/^["'“„«]+|(?<!["'”“».])["'”“».]+$/g, "") ?? "");
+      if (name === null || !session.naming.isNamedByPrompt) return;
+      if (await this.#setName(name, session, tenantId)) activity.changed(tenantId, session);
+    } catch (error) {
+      logger.warn({ tenantId, sessionId: session.record.id, error }, "no model has named a session");
+    } finally {
+      session.runningRequests--;
+    }
+  }
+
+  /** Names a session, unless a user has named it in the meantime. Never rejects. */
+  async #setName(name: string, session: SessionRuntime, tenantId: string): Promise<boolean> {
+    const { record } = session;
+    const { storage, broadcaster, logger } = this.#options;
+    try {
+      const isChanged = await this.#changes.run(record.id, async () => {
+        if (!session.naming.isAutomatic || name === record.name) return false;
+        const naming = replaceName(record, name);
+        await storage.transact({ kind: "registry", tenantId }, [naming, changeEntry(BY_GATEWAY, record, { ...record, name })]);
+        record.name = name;
+        return true;
+      });
+      if (!isChanged) return false;
+    } catch (error) {
+      // The session was deleted or renamed in the meantime.
+      if (!isConditionFailure(error)) logger.warn({ tenantId, sessionId: record.id, error }, "naming a session failed");
+      return false;
+    }
+    void broadcaster.announceEverywhere(textFrame(serializeSessionUpdated({ session: toSession(record) })), {
+      ...audienceOf(tenantId, record),
+      showsNames: true,
+    });
+    return true;
+  }
+
+  /** @param also see `createSession` */
+  async archiveSession(_message: ArchiveSessionReceived, call: SessionCall, also?: AlsoStore) {
+    const { session } = call;
+    if (session.record.archived) return { session: toSession(session.record) };
+    if (session.isBusy) throw new GatewayError("TURN_IN_PROGRESS", "A turn is running or queued. Stop it before archiving the session.");
+    await session.close("archived");
+    await this.#options.repositories.end(session.record.id);
+    try {
+      return await this.#announced(call, serializeSessionArchived, (await this.#change(call, { archived: true }, {}, also)).session);
+    } catch (error) {
+      session.reopen();
+      throw error;
+    }
+  }
+
+  /** @param also see `createSession` */
+  async unarchiveSession(_message: UnarchiveSessionReceived, call: SessionCall, also?: AlsoStore) {
+    const { session } = call;
+    if (!session.record.archived) return { session: toSession(session.record) };
+    const changed = await this.#change(call, { archived: false }, {}, also);
+    session.reopen();
+    return this.#announced(call, serializeSessionUnarchived, changed.session);
+  }
+
+  async deleteSession({ sessionId }: DeleteSessionReceived, call: SessionCall, preconditions: Preconditions = {}) {
+    const { session, membership } = call;
+    if (session.record.createdBy !== membership.userId) {
+      requirePermission(membership, "session:delete", "Somebody else has created the session. ");
+    }
+    const begin = () => {
+      checkSession(preconditions, session);
+      session.deletion ??= this.#remove(call).catch((error: unknown) => {
+        session.deletion = null;
+        throw error;
+      });
+      return { deletion: session.deletion };
+    };
+    // Preconditions refer to the version after the changes that are under way.
+    const { deletion } = hasPreconditions(preconditions) ? await this.#changes.run(sessionId, async () => begin()) : begin();
+    // `/acp` does not count its requests.
+    session.runningRequests++;
+    await deletion.finally(() => session.runningRequests--);
+    this.#options.activity.deleted(call.membership.tenantId, sessionId);
+    const frame = textFrame(serializeSessionDeleted({ sessionId }));
+    const { broadcaster } = this.#options;
+    const announced = broadcaster.announceEverywhere(
+      frame,
+      { ...audienceOf(call.membership.tenantId, session.record), sessionId },
+      call.connection,
+    );
+    broadcaster.removeLog(sessionId);
+    await announced;
+    return { sessionId };
+  }
+
+  /** The committed state of a session, as sent to clients. */
+  async present({ session, membership: { tenantId } }: SessionCall): Promise<Session> {
+    const { id } = session.record;
+    return committedSession(session, async () => {
+      const row = await readSession(this.#options.storage, tenantId, id);
+      if (row === null) throw sessionNotFound(id);
+      return row;
+    });
+  }
+
+  /**
+   * Changes a session, and announces the change to the tenant.
+   *
+   * @returns the session and its version directly after this change
+   * @throws GatewayError VERSION_CONFLICT, PRECONDITION_FAILED
+   */
+  async update(call: SessionCall, change: SessionChange, preconditions: Preconditions): Promise<VersionedSession> {
+    const changed = await this.#change(call, change, preconditions);
+    await this.#announced(call, serializeSessionUpdated, changed.session);
+    return changed;
+  }
+
+  /**
+   * Changes who is invited to a session, and announces it.
+   *
+   * @param decide returns the new members; the same array for no change
+   * @param isOpening whether an administrator adds themselves
+   */
+  async changeMembers(
+    call: SessionCall,
+    decide: (record: SessionRecord) => readonly string[],
+    isOpening = false,
+  ): Promise<VersionedSession> {
+    const { record } = call.session;
+    return this.#changeAccess(call, async () => {
+      const members = decide(record);
+      if (members === record.members) return { session: toSession(record), version: record.version };
+      const changed = await this.#changeNow(call, { members }, () => [], isOpening);
+      await this.#announced(call, serializeSessionUpdated, changed.session);
+      return changed;
+    });
+  }
+
+  /**
+   * Changes the row and the record of a session.
+   *
+   * @param also see `createSession`
+   * @throws GatewayError VERSION_CONFLICT
+   */
+  #change(call: SessionCall, change: SessionChange, preconditions: Preconditions, also: AlsoStore = () => []): Promise<VersionedSession> {
+    const { session } = call;
+    const run = () => {
+      checkSession(preconditions, session);
+      if ((change.visibility ?? session.record.visibility) !== session.record.visibility) requireSharing(call);
+      if (change.name !== undefined) session.naming.keepName();
+      return this.#changeNow(call, change, also);
+    };
+    return change.visibility === undefined ? this.#changes.run(session.record.id, run) : this.#changeAccess(call, run);
+  }
+
+  /** Runs a change that may affect who sees the session, and so its attempts. */
+  #changeAccess({ membership, session: { record } }: SessionCall, run: () => Promise<VersionedSession>): Promise<VersionedSession> {
+    return this.#changes.run(record.id, () => this.#options.attemptAccess.exclusively(membership.tenantId, record, run));
+  }
+
+  async #changeNow(call: SessionCall, change: SessionChange, also: AlsoStore, isOpening = false): Promise<VersionedSession> {
+    const { record } = call.session;
+    const { tenantId } = call.membership;
+    const { storage, accessChanges, attemptAccess } = this.#options;
+    const now = this.#options.now();
+    const changed = { ...record };
+    applyChange(changed, change, now);
+    const isAboutAccess = changesAccess(record, changed);
+    const readers = readersOf(record);
+    const following = isAboutAccess ? await accessChanges.statementsFor(tenantId, changed) : [];
+    const attempts = isAboutAccess ? await attemptAccess.follow(tenantId, call.actor, changed) : null;
+    try {
+      await storage.transact({ kind: "registry", tenantId }, [
+        updateSession(record.id, change, now),
+        changeEntry(call.actor, record, changed, isOpening),
+        ...following,
+        ...(attempts?.statements ?? []),
+        ...also(changed),
+      ]);
+    } catch (error) {
+      throw isConditionFailure(error) ? sessionNotFound(record.id) : error;
+    }
+    applyChange(record, change, now);
+    const result = { session: toSession(record), version: record.version };
+    if (isAboutAccess) await Promise.all([accessChanges.announce(tenantId, call.session, readers), attempts?.announce()]);
+    return result;
+  }
+
+  async #remove(call: SessionCall): Promise<void> {
+    const { session, actor } = call;
+    const { tenantId } = call.membership;
+    const { storage, sessions, repositories, copies, credits, configuration, podium, logger } = this.#options;
+    const { id } = session.record;
+    await session.close("deleted");
+    await repositories.end(id);
+    // The end of its turn is charged, and must precede the deletion in the journal.
+    await session.log.whenPersisted();
+    // Record the deletion first, so that a gateway that is killed here completes it after its restart.
+    await copies.after(call, "deleted", () => session.log.recordDeletion(actor));
+    await credits
+      .releaseSession(tenantId, id)
+      .catch((error: unknown) => logger.warn({ tenantId, sessionId: id, error }, "releasing credits failed"));
+    sessions.forget(tenantId, id);
+    void configuration.forgetSession(tenantId, id);
+    podium?.records.releaseSession(id).catch((error: unknown) => {
+      logger.warn({ tenantId, sessionId: id, error }, "deleting the instance of a session on Podium failed");
+    });
+    await storage.release({ kind: "session", sessionId: id });
+    await storage.applyWal({ sessionId: id });
+  }
+
+  /** Sends an event about a session to the other connections that can see it. */
+  async #announced(call: SessionCall, serialize: (event: { session: Session }) => string, session: Session): Promise<{ session: Session }> {
+    const { membership, connection } = call;
+    await this.#options.broadcaster.announceEverywhere(
+      textFrame(serialize({ session })),
+      audienceOf(membership.tenantId, session),
+      connection,
+    );
+    return { session };
+  }
+}
+
+/** Checks the preconditions of a write. A session that is being deleted has no version that they could name. */
+function checkSession(preconditions: Preconditions, { record, deletion }: SessionRuntime): void {
+  if (deletion !== null && hasPreconditions(preconditions)) throw sessionNotFound(record.id);
+  checkPreconditions(preconditions, record.version, "session");
+}

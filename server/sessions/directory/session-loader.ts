@@ -1,0 +1,161 @@
+import { LIVE_SESSION_STATUS } from "../../../generated/gateway/state-machines.ts";
+import type { PendingRequest } from "../../../generated/gateway/types.ts";
+import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
+import { StagedRestore } from "../../files/workspace/versions/staged-restore.ts";
+import { sessionNotFound } from "../errors.ts";
+import type { Query } from "../history/history.ts";
+import { readOpenTurn } from "../history/read-open-turn.ts";
+import { readRunningTurn } from "../hosting/read-running-turn.ts";
+import { readUnloggedUsage } from "../hosting/usage-record.ts";
+import { SessionLog } from "../log/session-log.ts";
+import { SessionRuntime, type SessionRuntimeOptions } from "../runtime/session-runtime.ts";
+import type { DirectoryServices } from "../session-hooks.ts";
+import type { SessionRecord } from "../session-record.ts";
+import { incompleteForks, readSession, type StoredSession } from "../session-store.ts";
+import type { OpenTurn } from "../state/open-turn.ts";
+
+/** Loads stored sessions. */
+export class SessionLoader {
+  readonly #services: DirectoryServices;
+  readonly #builder: SessionBuilder;
+
+  constructor(services: DirectoryServices, builder: SessionBuilder) {
+    this.#services = services;
+    this.#builder = builder;
+  }
+
+  /** Deletes incomplete forks, and releases the credits of turns that will never end. No turn of the tenant may be running. */
+  async settleAll(tenantId: string): Promise<void> {
+    await this.#deleteIncomplete(tenantId);
+    await this.#releaseCredits(tenantId);
+  }
+
+  /**
+   * Reads a session, and ends or continues what an earlier process has left open.
+   *
+   * @throws GatewayError SESSION_NOT_FOUND; OwnedElsewhereError
+   */
+  async load(tenantId: string, sessionId: string): Promise<SessionRuntime> {
+    const { storage, eventLog, catalogues, sandboxPolicy, hosts, owners } = this.#services;
+    const stored = await readSession(storage, tenantId, sessionId);
+    if (stored === null) throw sessionNotFound(sessionId);
+    const entry = (await catalogues.of(tenantId, stored.agentType)).outliving(stored.agentType);
+    const hydrated = await (owners ?? storage).hydrate(tenantId, sessionId);
+    if (hydrated !== null) await this.#finishRestore(tenantId, stored);
+    const row = await readSession(storage, tenantId, sessionId);
+    if (hydrated === null || row === null) throw sessionNotFound(sessionId);
+    if (owners !== undefined) await this.#settleClaimed(tenantId, row, hydrated.row.lastSeq);
+    const { running } = hydrated;
+    const { status, lastSeq, inputTokens, outputTokens, cost, epoch } = hydrated.row;
+    const isDenied = row.inPlaceFolder !== null && !(await this.#services.hooks.permitsProject(tenantId, row.inPlaceFolder));
+    const record = { ...row, status, lastSeq, inputTokens, outputTokens, cost, epoch, ...(isDenied && { isProjectDenied: true }) };
+    const runtime = this.#builder.build(record, new SessionLog(eventLog, tenantId, sessionId, lastSeq), hydrated, false);
+    const wasInterrupted = running !== null || LIVE_SESSION_STATUS.has(status);
+    const query: Query = (sql, params) => storage.query({ kind: "session", sessionId }, sql, params);
+    const open = wasInterrupted ? await readOpenTurn(query) : null;
+    // The entry of the agent may have changed since the former gateway started it.
+    const canContinue = LIVE_SESSION_STATUS.has(status) && entry !== null;
+    if (!canContinue) {
+      if (hosts.has(sessionId)) await owners?.endInherited(sessionId);
+      hosts.discard(sessionId);
+    }
+    const former = hosts.take(sessionId, entry, sandboxPolicy.isolationOf(record.agentType, record.restrictions?.hosts, tenantId));
+    // In a cluster, an agent on another machine may have received the prompt.
+    if (former !== null || (owners === undefined && canContinue && status === "activating")) {
+      const turn =
+        open === null ? null : { ...(await readRunningTurn(query)), work: open.work, requests: open.requests as PendingRequest[] };
+      await runtime.continue(former, turn);
+    } else {
+      runtime.recover(open && (await this.#withUnloggedUsage(runtime, open)));
+    }
+    await this.#services.hooks.onLoaded(tenantId, runtime);
+    runtime.resume();
+    return runtime;
+  }
+
+  /** Adds what the key proxy has counted after the loss of the turn's gateway. */
+  async #withUnloggedUsage(runtime: SessionRuntime, turn: OpenTurn): Promise<OpenTurn> {
+    const { storage, logger } = this.#services;
+    const sessionId = runtime.record.id;
+    const usage = await readUnloggedUsage(storage.layout.usageRecord(sessionId), turn).catch((error: unknown) => {
+      logger.warn({ sessionId, error }, "reading the recorded usage of a turn failed");
+      return null;
+    });
+    return usage === null ? turn : { ...turn, usage: await runtime.priced(turn.turnId, usage) };
+  }
+
+  /** Does for a session that was claimed what `settleAll` does for all. @throws GatewayError SESSION_NOT_FOUND for an incomplete fork */
+  async #settleClaimed(tenantId: string, row: StoredSession, lastSeq: number): Promise<void> {
+    if (!row.isCopying) return this.#releaseCredits(tenantId, row.id);
+    await new SessionLog(this.#services.eventLog, tenantId, row.id, lastSeq).recordDeletion(BY_GATEWAY);
+    throw sessionNotFound(row.id);
+  }
+
+  /** Completes a restore of files that an earlier process has begun. */
+  async #finishRestore(tenantId: string, session: StoredSession): Promise<void> {
+    const sessionId = session.id;
+    const { storage, logger } = this.#services;
+    const isCommitted = async (afterSeq: number) => {
+      const sql = "SELECT seq FROM events WHERE seq > ? AND type IN ('session_rewound', 'file_restored') LIMIT 1";
+      return (await storage.query({ kind: "session", sessionId }, sql, [afterSeq])).length > 0;
+    };
+    await StagedRestore.finish(
+      storage.layout,
+      { sessionId, workspace: session.inPlaceFolder ?? storage.layout.workspace(sessionId) },
+      isCommitted,
+      logger.child({ tenantId, sessionId }),
+    );
+  }
+
+  /** Deletes the forks that an earlier process has begun. Nobody was notified of them. */
+  async #deleteIncomplete(tenantId: string): Promise<void> {
+    const { storage, eventLog, logger } = this.#services;
+    for (const { id } of await incompleteForks(storage, tenantId)) {
+      const deleting = new SessionLog(eventLog, tenantId, id, 0).recordDeletion(BY_GATEWAY);
+      await deleting.catch((error: unknown) => logger.warn({ tenantId, sessionId: id, error }, "deleting an incomplete fork failed"));
+    }
+  }
+
+  /** Releases credits of turns that are no longer open. On failure the credits stay reserved, and the tenant is opened all the same. */
+  async #releaseCredits(tenantId: string, only?: string): Promise<void> {
+    const { storage, hosts, credits, logger } = this.#services;
+    const openTurns = async (sessionId: string) => {
+      try {
+        const { queued = [] } = (await storage.hydrate(tenantId, sessionId)) ?? {};
+        // Only the log has a turn that the agent has started.
+        const continued = hosts.has(sessionId)
+          ? await readOpenTurn((sql, params) => storage.query({ kind: "session", sessionId }, sql, params))
+          : null;
+        return new Set([...queued, ...(continued === null ? [] : [continued])].map(({ turnId }) => turnId));
+      } catch (error) {
+        logger.warn({ tenantId, sessionId, error }, "reading the open turns of a session failed");
+        return null;
+      }
+    };
+    await credits
+      .releaseOrphans(tenantId, openTurns, only)
+      .catch((error: unknown) => logger.warn({ tenantId, error }, "releasing credits failed"));
+  }
+}
+
+/** Creates the sessions in memory. */
+export class SessionBuilder {
+  readonly #services: DirectoryServices;
+  #isDraining = false;
+
+  constructor(services: DirectoryServices) {
+    this.#services = services;
+  }
+
+  /** Lets no session that is built from now on start a turn. */
+  drain(): void {
+    this.#isDraining = true;
+  }
+
+  /** @param isNew whether its log is empty */
+  build(record: SessionRecord, log: SessionLog, openTurns: SessionRuntimeOptions["openTurns"], isNew: boolean): SessionRuntime {
+    const runtime = new SessionRuntime({ services: this.#services, record, log, openTurns, isNew });
+    if (this.#isDraining) runtime.drain();
+    return runtime;
+  }
+}

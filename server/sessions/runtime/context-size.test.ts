@@ -1,0 +1,31 @@
+import { expect, test } from "vitest";
+import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+
+test("the size of the context is in snapshots after a restart, and no longer after a rewind", async () => {
+  const agents = new ScriptedAgents();
+  const { catalogue } = agents;
+  const context = { used: 1200, size: 200_000 };
+  let gateway = await startTestGateway({ catalogue });
+  const restart = async () => {
+    await gateway.close();
+    gateway = await startTestGateway({ catalogue, dataDir: gateway.dataDir });
+    return gateway.connect();
+  };
+  let client = await gateway.connect();
+  const sessionId = await client.createSession("scripted");
+  await client.join(sessionId);
+  const ended = client.runTurn(sessionId, "go");
+  const turn = await agents.next();
+  turn.output.emit({ type: "usage.updated", inputTokens: 1, outputTokens: 2, context });
+  turn.complete();
+  const { turnId, usage } = await ended;
+  expect(usage).toEqual({ inputTokens: 1, outputTokens: 2 });
+
+  client = await restart();
+  expect((await client.join(sessionId)).context).toEqual(context);
+  await client.request({ type: "rewind_session", sessionId, turnId }, "ack");
+  expect(await (await gateway.connect()).join(sessionId)).not.toHaveProperty("context");
+  client = await restart();
+  expect(await client.join(sessionId)).not.toHaveProperty("context");
+});

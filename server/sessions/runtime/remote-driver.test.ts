@@ -1,0 +1,49 @@
+import { randomUUID } from "node:crypto";
+import { setImmediate as nextTick } from "node:timers/promises";
+import { expect, test } from "vitest";
+import { EventLog } from "../../../packages/event-log/event-log.ts";
+import type { CaptureReport } from "../../files/workspace/versions/file-versions.ts";
+import type { FormerAgent } from "../hosting/agent-hosts.ts";
+import { SessionLog } from "../log/session-log.ts";
+import { RemoteDriver, type RemoteDriverOptions } from "./remote-driver.ts";
+
+const CHANGE = { path: "a.txt", iteration: 1, size: 1, hash: "0".repeat(64), change: "created" } as const;
+
+test.each(["captureOne", "captureAll"])("the host gets the result of %s only when the new version is committed", async (method) => {
+  const [committing, disk, answered] = [Promise.withResolvers<void>(), Promise.withResolvers<void>(), Promise.withResolvers<number>()];
+  const commit = async (drafts: readonly unknown[]) => {
+    committing.resolve();
+    await disk.promise;
+    return drafts.map(() => Buffer.alloc(0));
+  };
+  const events = new EventLog({ target: { commit }, publish: () => undefined, onStall: () => undefined, now: Date.now });
+  const log = new SessionLog(events, "acme", randomUUID(), 0);
+  const driver = new RemoteDriver({
+    log,
+    loop: { state: {}, dispatch: () => log.append({ type: "file_changed", turnId: randomUUID(), ...CHANGE }) },
+    workspace: { captureOne: async () => CHANGE, captureAll: async (_stop: AbortSignal, report: CaptureReport) => report.changed(CHANGE) },
+  } as unknown as RemoteDriverOptions);
+  const send = ({ type }: { type: string }) => type === "result" && answered.resolve(log.committedSeq);
+  driver.resume({ agent: {}, link: { listen: () => undefined, send } } as unknown as FormerAgent);
+
+  driver.receive([{ type: "call", sessionId: log.id, id: 1, method, args: [CHANGE.path] }]);
+  await committing.promise;
+  await nextTick();
+  disk.resolve();
+  expect(await answered.promise).toBe(1);
+});
+
+test.each([
+  [{ isolation: {} }, false, "error"],
+  [{ home: {} }, false, "error"],
+  [{}, false, "value"],
+  [{ isolation: {}, home: {} }, true, "value"],
+])("a start with %j in a host that can isolate (%s) gets a result with %s", async (provisions, canIsolate, expected) => {
+  const sent = Promise.withResolvers<object>();
+  const options = { log: { id: randomUUID() }, workspace: { prepare: async () => ({ provisions }) } } as unknown as RemoteDriverOptions;
+  const driver = new RemoteDriver(options);
+  const send = ({ outcome }: { outcome?: object }) => outcome && sent.resolve(outcome);
+  driver.resume({ agent: {}, link: { listen: () => undefined, send, canIsolate } } as unknown as FormerAgent);
+  driver.receive([{ type: "call", sessionId: options.log.id, id: 1, method: "prepareWorkspace", args: [] }]);
+  expect(Object.keys(await sent.promise)).toEqual([expected]);
+});

@@ -1,0 +1,79 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
+import type { FailedTurn, PendingRequest } from "../../../generated/gateway/types.ts";
+import { jsonBytes } from "../../../generated/runtime/validation.ts";
+import { addCost, isUpdate } from "../../core/storage/session-totals.ts";
+import type { Appended } from "../log/session-log.ts";
+import type { SessionRecord } from "../session-record.ts";
+
+/** Applies the events of a session to its record. */
+export class SessionProjection {
+  readonly #record: SessionRecord;
+  readonly #requests = new Map<string, PendingRequest>();
+  #failure: FailedTurn | null = null;
+
+  constructor(record: SessionRecord) {
+    this.#record = record;
+  }
+
+  /** Failure of the latest turn, if it ended since the session was loaded; otherwise null. */
+  get failure(): FailedTurn | null {
+    return this.#failure;
+  }
+
+  /** The open questions and permission requests, oldest first. */
+  get allRequests(): PendingRequest[] {
+    return [...this.#requests.values()];
+  }
+
+  /**
+   * The open questions and permission requests. If they exceed the size limit of a reply, later permission requests omit `input` and
+   * `content`; the log has both.
+   */
+  get pendingRequests(): PendingRequest[] {
+    let room = LIMITS.listBytes;
+    return this.allRequests.map((request) => {
+      room -= jsonBytes(request);
+      if (room >= 0 || request.type !== "permission_requested") return request;
+      const { input, content, ...rest } = request;
+      return rest;
+    });
+  }
+
+  /** Continues with the open requests of a turn whose start is in the log already. */
+  resume(requests: readonly PendingRequest[]): void {
+    for (const request of requests) this.#requests.set(request.requestId, request);
+  }
+
+  /** Applies an event that was appended to the log. */
+  apply(event: DurableEventBody, { sessionId, seq, ts }: Appended): void {
+    const record = this.#record;
+    record.lastSeq = seq;
+    if (isUpdate(event)) record.updatedAt = ts;
+    switch (event.type) {
+      case "session_state":
+        record.status = event.status;
+        break;
+      case "turn_started":
+        this.#failure = null;
+        break;
+      case "turn_error":
+        this.#failure = { turnId: event.turnId, code: event.code, message: event.message };
+        break;
+      case "turn_complete":
+      case "turn_stopped":
+        record.inputTokens += event.usage.inputTokens;
+        record.outputTokens += event.usage.outputTokens;
+        record.cost = addCost(record.cost, event.usage.cost);
+        break;
+      case "question_requested":
+      case "permission_requested":
+        this.#requests.set(event.requestId, { ...event, sessionId, seq, ts });
+        break;
+      case "question_answered":
+      case "approval_resolved":
+        this.#requests.delete(event.requestId);
+        break;
+    }
+  }
+}

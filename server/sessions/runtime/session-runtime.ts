@@ -1,0 +1,455 @@
+import type { McpServer } from "@agentclientprotocol/sdk";
+import type { RunTurnReceived } from "../../../generated/gateway/handlers.ts";
+import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
+import type { AgentCommand, StateSnapshot, TurnUsage } from "../../../generated/gateway/types.ts";
+import type { DrivenAgent } from "../../agents/driven-agent.ts";
+import type { BackgroundResult } from "../../agents/runtime/agent-runtime.ts";
+import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
+import { uncoveredAgents } from "../../billing/budget.ts";
+import { TurnCharges, type TurnCredits } from "../../billing/turn-charges.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { OpenTurns } from "../../core/storage/session-database.ts";
+import { FileVersions } from "../../files/workspace/versions/file-versions.ts";
+import type { FileSave, SaveResult } from "../../files/workspace/versions/save-file.ts";
+import { AgentDriver } from "../agent/agent-driver.ts";
+import { LastSettings } from "../agent/last-settings.ts";
+import type { SessionDriver } from "../agent/session-driver.ts";
+import { TurnHosts } from "../agent/turn-hosts.ts";
+import { CredentialScopeGuard } from "../credential-scope.ts";
+import { sessionArchived, sessionNotFound } from "../errors.ts";
+import type { FormerAgent } from "../hosting/agent-hosts.ts";
+import { type ContinuedTurn, continuedState, passOn } from "../hosting/continue-session.ts";
+import type { Subscriber } from "../log/broadcaster.ts";
+import type { SessionLog } from "../log/session-log.ts";
+import { SessionNaming } from "../session-naming.ts";
+import { type SessionRecord, toSession } from "../session-record.ts";
+import type { SessionServices } from "../session-services.ts";
+import { setSessionFields } from "../session-store.ts";
+import { isDown } from "../state/agent-steps.ts";
+import type { OpenTurn, ReadTurn } from "../state/open-turn.ts";
+import { turnSnapshot } from "../state/open-turn.ts";
+import { resume } from "../state/session-machine.ts";
+import { endForkedTurn, recover } from "../state/session-recovery.ts";
+import { type ClosingReason, initialState, type SessionState } from "../state/session-state.ts";
+import { turnsBefore } from "../state/turn-checks.ts";
+import { AgentControl } from "./agent-control.ts";
+import { EffectRunner } from "./effect-runner.ts";
+import { RemoteDriver } from "./remote-driver.ts";
+import { type Activity, activityOf } from "./session-activity.ts";
+import { SessionLoop } from "./session-loop.ts";
+import { SessionProjection } from "./session-projection.ts";
+import { SessionTelemetry } from "./session-telemetry.ts";
+import { SessionWorkspace } from "./session-workspace.ts";
+import { TurnControl } from "./turn-control.ts";
+import { type AcceptTerms, type TurnAcceptance, TurnIntake } from "./turn-intake.ts";
+import { TurnQueue } from "./turn-queue.ts";
+
+/** The `SessionHooks` that a session calls. */
+export interface RuntimeHooks {
+  /** Receives the titles that agents report. */
+  readonly onTitle: (title: string, session: SessionRuntime, tenantId: string) => void;
+  /** Starts a command that an agent runs in the background. */
+  readonly startInBackground: (session: SessionRuntime, processId: string, command: string) => Promise<BackgroundResult>;
+}
+
+export interface SessionRuntimeOptions {
+  readonly services: SessionServices & { readonly hooks: RuntimeHooks };
+  readonly record: SessionRecord;
+  readonly log: SessionLog;
+  /** Turns that had not ended when the session was loaded. */
+  readonly openTurns: Pick<OpenTurns, "queued" | "withdrawn" | "hadTurns" | "hasRunTurns">;
+  /** Whether the session was created with an empty log, instead of being loaded. */
+  readonly isNew: boolean;
+}
+
+/** A session in memory: connects its parts, and leads it from loading or recovery to closing. */
+export class SessionRuntime {
+  readonly record: SessionRecord;
+  readonly log: SessionLog;
+  readonly queue: TurnQueue;
+  readonly turn: TurnControl;
+  readonly agent: AgentControl;
+  readonly naming: SessionNaming;
+  readonly scope: CredentialScopeGuard;
+  /** The settings that the agent reported last, for clients. */
+  readonly lastSettings: LastSettings;
+  /** Number of requests that have found the session and may still change it. It stays in memory, and with this gateway, meanwhile. */
+  runningRequests = 0;
+  /** Resolves when the session is deleted. Null if nobody deletes it. */
+  deletion: Promise<void> | null = null;
+  /** Resolves when the events of `recover` are committed, or delayed by a full disk. Null from then on, and if there are none. */
+  recovering: Promise<void> | null = null;
+  /** Whether a terminal may have changed files since the last turn has begun. */
+  hadProcesses = false;
+  readonly #services: SessionServices;
+  readonly #logger: Logger;
+  /** The agent if it runs in the gateway; null if it runs in an agent host. */
+  readonly #localAgent: DrivenAgent | null;
+  readonly #files: FileVersions;
+  readonly #telemetry: SessionTelemetry;
+  readonly #driver: SessionDriver;
+  readonly #projection: SessionProjection;
+  readonly #intake: TurnIntake;
+  readonly #loop: SessionLoop;
+  readonly #effects: EffectRunner;
+  readonly #charges: TurnCharges;
+  #mcpServers: readonly McpServer[] = [];
+  readonly #hosts = new TurnHosts((turnId) => this.#driver.clientChanged?.(turnId));
+  /** Resolves when a change between two turns is complete; null if there is none. */
+  #change: Promise<void> | null = null;
+
+  constructor({ services, record, log, openTurns, isNew }: SessionRuntimeOptions) {
+    const { storage, catalogues, broadcaster, approvers, hooks, now } = services;
+    const { tenantId, id: sessionId } = log;
+    const { agentType } = record;
+    const { queued, withdrawn, hadTurns, hasRunTurns } = openTurns;
+    const logger = services.logger.child({ tenantId, sessionId });
+    this.record = record;
+    this.log = log;
+    this.#services = services;
+    this.#logger = logger;
+    // The agents of a tenant can change while a session is loaded. All of them outlive the gateway.
+    const { operator } = catalogues;
+    this.#localAgent = operator.entries.has(agentType) && operator.outliving(agentType) === null ? operator.driven(agentType) : null;
+    this.#files = new FileVersions(storage, sessionId, { isNew, hasRunTurns, project: record });
+    this.#telemetry = new SessionTelemetry(services, tenantId, record);
+    this.#projection = new SessionProjection(record);
+    this.lastSettings = new LastSettings({ storage, sessionId, isNew, logger });
+    this.naming = new SessionNaming(record, hadTurns);
+    this.scope = new CredentialScopeGuard(record, (credentialScope) =>
+      storage.transact({ kind: "registry", tenantId }, [setSessionFields(sessionId, { credentialScope })]),
+    );
+    const charges = new TurnCharges({
+      credits: () => this.#credits(),
+      onUnfunded: (turnId, { code, message }) => this.#loop.dispatch({ kind: "revoke", turnId, code, message }),
+      log: logger,
+    });
+    this.#charges = charges;
+    const loop = new SessionLoop(initialState(record.status, queued, record.archived ? "archived" : null, withdrawn), {
+      log,
+      projection: this.#projection,
+      lastSettings: this.lastSettings,
+      charges,
+      files: this.#files,
+      telemetry: this.#telemetry,
+      onActivity: () => services.onActivity(tenantId, this),
+      onEffects: (effects) => this.#effects.run(effects),
+      now,
+    });
+    this.#loop = loop;
+    const hosts = this.#hosts;
+    for (const { turnId } of queued) hosts.open(turnId);
+    this.turn = new TurnControl({ record, loop, log, hosts, approvers });
+    this.queue = new TurnQueue({ loop, log, control: this.turn, broadcaster });
+    this.#intake = new TurnIntake({ services, loop, log, charges, hosts, logger, isNew, change: () => this.#change });
+    const workspace = new SessionWorkspace({ services, session: this, files: this.#files, lastSettings: this.lastSettings, logger });
+    const mcpServers = () => this.#mcpServers;
+    const startInBackground = (processId: string, command: string) => hooks.startInBackground(this, processId, command);
+    const driver =
+      this.#localAgent === null
+        ? new RemoteDriver({ services, agentType, loop, log, workspace, charges, turnHosts: hosts, logger, mcpServers, startInBackground })
+        : this.#localDriver(this.#localAgent, workspace);
+    this.#driver = driver;
+    this.agent = new AgentControl({ record, loop, log, driver, approvers });
+    const onTitle = (title: string) => hooks.onTitle(title, this, log.tenantId);
+    this.#effects = new EffectRunner({ storage, loop, log, driver, charges, hosts, workspace, access: record, onTitle, logger });
+  }
+
+  /** Creates the driver of an agent in the gateway. It takes functions, because it also runs in agent hosts, which have no services. */
+  #localDriver(agent: DrivenAgent, workspace: SessionWorkspace): AgentDriver {
+    return new AgentDriver({
+      agent,
+      log: this.log,
+      files: workspace,
+      prepareWorkspace: (signal) => workspace.prepare(signal),
+      pathOf: (hash) => this.#services.storage.layout.blob(this.record.id, hash),
+      report: (input) => this.#loop.dispatch(input),
+      state: () => this.#loop.state,
+      mcpServers: () => this.#mcpServers,
+      hostOf: (turnId) => this.#hosts.of(turnId),
+      whenFunded: (turnId, next) => this.#charges.whenFunded(turnId, next),
+      cover: (turnId, need) => this.#charges.cover(turnId, need),
+      warn: (message, error) => this.#logger.warn({ error }, message),
+    });
+  }
+
+  /** Returns the credits of the session with the current price of its agent. */
+  async #credits(): Promise<TurnCredits> {
+    const { catalogues, credits } = this.#services;
+    const { id, agentType } = this.record;
+    const agents = await catalogues.of(this.log.tenantId, agentType);
+    // The key proxy reserves credits by the price in this entry. An agent host receives it when the agent starts.
+    if (this.#localAgent !== null) this.#localAgent.entry = agents.entries.get(agentType);
+    const uncovered = uncoveredAgents(agents.entries).find((one) => one === agentType);
+    return credits.forSession(this.log.tenantId, id, agents.pricing(agentType), uncovered);
+  }
+
+  get state(): SessionState {
+    return this.#loop.state;
+  }
+
+  /** The agent's latest settings; null if no agent has reported any since the session was loaded. */
+  get settings(): AgentSettings | null {
+    return this.#loop.state.settings;
+  }
+
+  /** The latest commands that the agent has reported. */
+  get commands(): readonly AgentCommand[] {
+    return this.#loop.state.commands;
+  }
+
+  /** MCP servers for the next start of the agent. Kept in memory only, as they may contain secrets. */
+  set mcpServers(servers: readonly McpServer[]) {
+    this.#mcpServers = servers;
+  }
+
+  /** Whether the agent runs in a process that outlives the gateway. */
+  get outlivesGateway(): boolean {
+    return this.#localAgent === null;
+  }
+
+  /** Whether a turn started by a user is running, queued or being recorded, or the session is changed between two turns. */
+  get isBusy(): boolean {
+    const { active } = this.#loop.state;
+    const ofAgent = active?.turn.startedBy === "agent" ? 1 : 0;
+    return this.#change !== null || turnsBefore(this.#loop.state, this.#intake.recording) > ofAgent;
+  }
+
+  /** Whether the session can be dropped from memory without losing state. */
+  get canUnload(): boolean {
+    return this.#loop.state.queue.length === 0 && this.runningRequests === 0 && this.isSettled;
+  }
+
+  /** Whether nothing runs, and everything is committed, including the queued turns. */
+  get isSettled(): boolean {
+    const idle = isDown(this.#loop.state) && this.#loop.state.active === null;
+    return idle && this.#change === null && this.#intake.recording === 0 && this.log.committedSeq === this.log.lastSeq;
+  }
+
+  /** See `TurnCharges.priced`. */
+  priced(turnId: string, usage: TurnUsage): Promise<TurnUsage> {
+    return this.#charges.priced(turnId, usage);
+  }
+
+  /** Ends the turn that a restart of the gateway interrupted. */
+  recover(interrupted: OpenTurn | null): void {
+    const step = recover(this.#loop.state, interrupted);
+    this.#loop.apply(step);
+    if (step.events.length === 0) return;
+    const end = () => {
+      this.recovering = null;
+    };
+    this.recovering = this.log.whenPersisted().then(end, end);
+  }
+
+  /**
+   * Continues with the agent of a former gateway, and with the turn that it was running.
+   *
+   * @param former null if the gateway ended before it had started the agent
+   */
+  async continue(former: FormerAgent | null, turn: ContinuedTurn | null): Promise<void> {
+    await this.lastSettings.load();
+    this.#loop.continueFrom(continuedState(this.#loop.state, former?.agent ?? null, turn, this.lastSettings.current));
+    if (turn !== null) {
+      const { turnId } = turn.turn;
+      this.#hosts.open(turnId);
+      this.#files.noteTurnStart();
+      this.#telemetry.turnStarted(turnId);
+      this.#projection.resume(turn.requests);
+      const charging = this.#charges.resume(turn.turn, turn.usage);
+      await charging.catch((error: unknown) => this.#logger.warn({ error }, "reserving credits failed"));
+      if (this.#loop.state.active?.phase !== "starting") this.#charges.prompted(turnId, turn.turn.startedBy === "agent");
+    }
+    if (former === null) {
+      void this.#driver.activate();
+    } else if (this.#driver instanceof RemoteDriver) {
+      this.#driver.resume(former);
+      passOn(this.#driver, this.#loop.state, former.agent, turn);
+    }
+  }
+
+  /** Ends the turn that was open at the event from which this session was forked. */
+  endForkedTurn(cut: ReadTurn | null): void {
+    this.#loop.apply(endForkedTurn(this.#loop.state, cut));
+  }
+
+  /** Starts the turns that were queued when the session was loaded. */
+  resume(): void {
+    this.#loop.apply(resume(this.#loop.state, this.#services.now()));
+  }
+
+  /**
+   * Accepts a turn. Resolves once the turn is recorded.
+   *
+   * @param sender connection that learns from the reply that the turn is queued
+   */
+  async accept(
+    request: RunTurnReceived,
+    userId: string,
+    sender: Subscriber | null = null,
+    terms: AcceptTerms = {},
+  ): Promise<TurnAcceptance> {
+    const acceptance = await this.#intake.accept(request, userId, terms);
+    const begin = () => {
+      acceptance.begin();
+      if (!acceptance.duplicate) this.queue.announce(acceptance.turnId, sender);
+    };
+    return { ...acceptance, begin };
+  }
+
+  /**
+   * Changes the session while no turn is running. Turns that are accepted in the meantime start afterwards.
+   *
+   * @param withoutAgent whether the agent is shut down first
+   * @throws GatewayError SESSION_NOT_FOUND, SESSION_ARCHIVED, TURN_IN_PROGRESS
+   */
+  async betweenTurns(withoutAgent: boolean, change: () => Promise<void>): Promise<void> {
+    this.assertBetweenTurns();
+    await this.#runChange(withoutAgent, change);
+  }
+
+  /** Like `betweenTurns`, but also while a turn runs. Waits for other changes. @throws GatewayError SESSION_NOT_FOUND, SESSION_ARCHIVED */
+  async besideTurns(change: () => Promise<void>): Promise<void> {
+    while (this.#change !== null) await this.#change;
+    this.assertChangeable();
+    await this.#runChange(false, change);
+  }
+
+  async #runChange(withoutAgent: boolean, change: () => Promise<void>): Promise<void> {
+    this.log.assertNotStalled();
+    const complete = Promise.withResolvers<void>();
+    this.#change = complete.promise;
+    try {
+      if (withoutAgent) await this.close("rewound");
+      await change();
+    } finally {
+      this.#change = null;
+      if (this.#loop.state.closing === "rewound") this.reopen();
+      complete.resolve();
+    }
+  }
+
+  /** @throws GatewayError SESSION_NOT_FOUND, SESSION_ARCHIVED */
+  assertChangeable(): void {
+    // A change would create the folder of the session again.
+    if (this.deletion !== null) throw sessionNotFound(this.record.id);
+    if (this.record.archived) throw sessionArchived();
+  }
+
+  /** Checks that the session can be changed now. @throws GatewayError SESSION_NOT_FOUND, SESSION_ARCHIVED, TURN_IN_PROGRESS */
+  assertBetweenTurns(): void {
+    this.assertChangeable();
+    if (this.isBusy || this.#loop.state.active !== null) {
+      throw new GatewayError("TURN_IN_PROGRESS", "A turn is running or queued. Wait for its end, or stop it.");
+    }
+  }
+
+  /** Appends events that are not part of a turn. */
+  append(events: readonly DurableEventBody[]): void {
+    for (const event of events) {
+      this.#projection.apply(event, this.log.append(event));
+      this.lastSettings.apply(event);
+    }
+  }
+
+  /**
+   * Records that another program than the agent has placed, changed or removed files in a folder of the workspace (`""` for the whole), so
+   * that no turn reports them as its own changes.
+   */
+  filesPlaced(folder: string): Promise<void> {
+    return this.#files.captureBaseline(folder);
+  }
+
+  /** Records that a clone has filled the workspace. Before the first turn, the start of the agent reads all files anyway. */
+  async cloned(stop: AbortSignal): Promise<void> {
+    if (this.#files.hasRunTurns) await this.#files.captureBaseline("", stop);
+  }
+
+  /** Restores files of the workspace. See `FileVersions`. */
+  restoreFiles(...restore: Parameters<FileVersions["restore"]>): Promise<void> {
+    return this.#files.restore(...restore);
+  }
+
+  /** Saves a user's content as a file of the workspace, and appends the events. See `FileVersions`. */
+  saveFile(save: FileSave, userId: string): Promise<SaveResult> {
+    const turnId = () => this.#loop.state.active?.turn.turnId;
+    return this.#files.save(save, {
+      isInTurn: () => turnId() !== undefined,
+      changed: (change) => this.append([{ type: "file_changed", turnId: turnId() ?? "", ...change }]),
+      saved: (file) => this.append([{ type: "file_saved", ...file, userId }]),
+    });
+  }
+
+  /** Returns the files of the workspace that differ from their newest version. */
+  unrecordedFiles(): Promise<string[]> {
+    return this.#files.unrecordedPaths();
+  }
+
+  /** Shuts down an idle agent. No-op while the agent is starting or a turn is running or queued. */
+  closeIdleAgent(): void {
+    if (!this.isBusy) this.#loop.dispatch({ kind: "idle" });
+  }
+
+  /** Returns the complete answer of the next turn that ends; null if it does not complete. */
+  nextAnswer(): Promise<string | null> {
+    return this.#loop.nextAnswer();
+  }
+
+  /** Closes the session: ends its turn and shuts down its agent. Resolves when the agent has exited. */
+  async close(reason: ClosingReason): Promise<void> {
+    while (this.#change !== null && reason !== "rewound") await this.#change;
+    // Only a shutdown lets the turn continue.
+    const flushing = this.#driver.flush(reason !== "shutdown");
+    if (flushing !== undefined) await flushing;
+    this.#loop.dispatch({ kind: "close", reason });
+    while (!isDown(this.#loop.state)) await this.#loop.nextStatusChange();
+    if (reason !== "rewound") await this.#services.checkpoints.stop(this);
+    // A change of settings closes the session as a rewind does, and the next gateway may continue after a shutdown.
+    if (reason !== "rewound" && reason !== "shutdown") await this.endProcesses();
+  }
+
+  /** Ends the terminals of the session. Never rejects. */
+  endProcesses(): Promise<void> {
+    return this.#services.hosts.endProcesses(this.record.id);
+  }
+
+  /** Starts no further turn. Queued turns wait for the next gateway. */
+  drain(): void {
+    this.#loop.dispatch({ kind: "drain" });
+  }
+
+  /** Resolves when no turn is running. */
+  async whenNoTurnRuns(): Promise<void> {
+    while (this.#loop.state.active !== null) await this.nextAnswer();
+  }
+
+  /** Reopens a closed session, for example after it was unarchived. */
+  reopen(): void {
+    this.#loop.dispatch({ kind: "reopen" });
+  }
+
+  /**
+   * The session as of `lastSeq`, which may not be committed yet. Wait until it is before sending the snapshot to a client. Load
+   * `lastSettings` before.
+   */
+  snapshot(): Omit<StateSnapshot, "type" | "ref" | "resume" | "replayFrom" | "participants"> {
+    const { active } = this.#loop.state;
+    const { context } = this.lastSettings;
+    return {
+      session: toSession(this.record),
+      epoch: this.record.epoch,
+      lastSeq: this.log.lastSeq,
+      activeTurn: active === null ? null : turnSnapshot(active, Date.now()),
+      pendingRequests: this.#projection.pendingRequests,
+      queuedTurns: this.queue.turns,
+      settings: this.lastSettings.current,
+      ...(context === undefined ? {} : { context }),
+    };
+  }
+
+  /** The activity of the session as of the last event, which may not be committed yet. */
+  activity(): Activity {
+    return activityOf(toSession(this.record), this.#loop.state, this.#projection.allRequests, this.#projection.failure);
+  }
+}

@@ -1,0 +1,99 @@
+import { mkdir } from "node:fs/promises";
+import type { Logger } from "../../core/observability/logger.ts";
+import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
+import { keepFileOfAgent } from "../../files/workspace/kept-files.ts";
+import type { CaptureReport, FileChange, FileVersions } from "../../files/workspace/versions/file-versions.ts";
+import type { AgentEnvironment } from "../agent/agent-driver.ts";
+import { MemoryFile, transcriptFiles } from "../agent/agent-files.ts";
+import { NO_CHOICES, type WantedSetting, wantedSettings } from "../agent/chosen-settings.ts";
+import type { LastSettings } from "../agent/last-settings.ts";
+import { readChoices } from "../agent/read-choices.ts";
+import type { CheckpointedSession } from "../git/checkpoints.ts";
+import { EarlierConversation } from "../history/earlier-conversation.ts";
+import { workspaceOf } from "../session-record.ts";
+import type { SessionServices } from "../session-services.ts";
+
+export interface SessionWorkspaceOptions {
+  readonly services: SessionServices;
+  readonly session: CheckpointedSession & { hadProcesses: boolean };
+  readonly files: FileVersions;
+  readonly lastSettings: LastSettings;
+  readonly logger: Logger;
+}
+
+/** Prepares the workspace of a session for its agent, and records it before and after each turn, as file versions and checkpoints. */
+export class SessionWorkspace {
+  readonly #options: SessionWorkspaceOptions;
+
+  constructor(options: SessionWorkspaceOptions) {
+    this.#options = options;
+  }
+
+  /** Creates the workspace, and collects all that the agent starts with. */
+  async prepare(signal: AbortSignal): Promise<AgentEnvironment> {
+    const { services, session, files, logger } = this.#options;
+    const { storage, provisions } = services;
+    const { layout } = storage;
+    const { tenantId, id: sessionId } = session.log;
+    const workspace = workspaceOf(layout, session.record);
+    await mkdir(layout.workspace(sessionId), { recursive: true });
+    const filesPlaced = (folder: string) => files.captureBaseline(folder, signal);
+    const provided = await provisions.collect({ tenantId, session: session.record, workspace, filesPlaced, signal });
+    // Without a baseline, the first turn reports the files as created.
+    await files.prepareForAgent(signal).catch((error: unknown) => logger.warn({ error }, "storing the first versions of files failed"));
+    const warn = (message: string, error: unknown) => logger.warn({ error }, message);
+    return {
+      sessionId,
+      tenantId,
+      provisions: provided,
+      workspace,
+      signal,
+      memory: new MemoryFile(layout, sessionId),
+      transcripts: transcriptFiles(layout, sessionId),
+      conversation: new EarlierConversation(storage, sessionId),
+      keepFile: (bytes) => keepFileOfAgent(layout, sessionId, bytes, warn),
+      warn,
+      chosenSettings: await this.#chosenSettings(),
+    };
+  }
+
+  /**
+   * Takes the checkpoint before a turn, and stores what users have edited since the last one. Resolves when the agent may get the turn;
+   * null if it may at once.
+   */
+  beforeTurn(turn: AcceptedTurn, stop: AbortSignal): Promise<void> | null {
+    const { services, session, files, logger } = this.#options;
+    const { record, log } = session;
+    const taken = services.checkpoints.beforeTurn(log.tenantId, session, turn, stop);
+    const hasProcesses = services.hosts.processesOf(record.id) !== undefined;
+    if ((record.inPlaceFolder === null && !hasProcesses && !session.hadProcesses) || turn.startedBy === "agent") return taken;
+    session.hadProcesses = hasProcesses;
+    const stored = files.captureUsersEdits(stop).catch((error: unknown) => logger.warn({ error }, "storing the user's edits failed"));
+    return Promise.all([taken, stored]).then(() => undefined);
+  }
+
+  /** Stores the version of a file that the agent has written during a turn. */
+  captureOne(path: string): Promise<FileChange | null> {
+    return this.#options.files.captureOne(path);
+  }
+
+  /** Stores the versions of all files that a turn has changed, and takes the checkpoint at its end. */
+  async captureAll(stop: AbortSignal, report: CaptureReport): Promise<void> {
+    const { services, session, files } = this.#options;
+    const checkpoint = services.checkpoints.afterTurn(session.log.tenantId, session, stop);
+    const capturing = files.captureAll(stop, report).finally(() => checkpoint);
+    // The end of the turn follows.
+    session.log.deferCommit(capturing);
+    await capturing;
+  }
+
+  /** Rejects if the log cannot be read, so that the agent does not start with its defaults. */
+  async #chosenSettings(): Promise<WantedSetting[]> {
+    const { services, session, lastSettings, logger } = this.#options;
+    const { record, log } = session;
+    await lastSettings.load();
+    const until = { epoch: record.epoch, seq: log.committedSeq };
+    const choices = lastSettings.mayBeLogged ? await readChoices(services.storage, record.id, until, logger) : NO_CHOICES;
+    return wantedSettings(choices, (await services.catalogues.of(log.tenantId, record.agentType)).settings(record.agentType));
+  }
+}

@@ -1,0 +1,138 @@
+import type { TurnHost } from "../../agents/runtime/turn-host.ts";
+import type { RequestAnswer } from "../../agents/runtime/turn-outcome.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { type KeepAnswer, keepNothing } from "../../core/storage/kept-answer.ts";
+import type { TurnHosts } from "../agent/turn-hosts.ts";
+import type { Approval, Approvers } from "../approvers.ts";
+import type { SessionLog } from "../log/session-log.ts";
+import type { SessionRecord } from "../session-record.ts";
+import { type OpenRequest, SYSTEM_USER } from "../state/session-state.ts";
+import { checkAnswer, controlRejection, isApproval } from "../state/turn-checks.ts";
+import type { SessionLoop } from "./session-loop.ts";
+
+export interface TurnControlOptions {
+  readonly record: SessionRecord;
+  readonly loop: SessionLoop;
+  readonly log: SessionLog;
+  readonly hosts: TurnHosts;
+  readonly approvers: Approvers;
+}
+
+/** The commands of users to the turns of a session, and the clients that serve their files and terminals. */
+export class TurnControl {
+  readonly #options: TurnControlOptions;
+
+  constructor(options: TurnControlOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Stops the running turn.
+   *
+   * @param keep returns the answer to store with the change; null if the request has no key
+   * @throws GatewayError NO_ACTIVE_TURN
+   */
+  async stop(userId: string, keep: KeepAnswer<string> = keepNothing): Promise<string> {
+    const { loop, log } = this.#options;
+    const turnId = this.#controllableTurn();
+    loop.dispatch({ kind: "stop", userId });
+    log.keepAnswer(keep(turnId));
+    await log.whenPersisted();
+    return turnId;
+  }
+
+  /**
+   * Sends additional instructions to the agent during the running turn.
+   *
+   * @param keep see `stop`
+   * @throws GatewayError NO_ACTIVE_TURN
+   */
+  async steer(content: string, userId: string, keep: KeepAnswer<string> = keepNothing): Promise<string> {
+    const { loop, log } = this.#options;
+    const turnId = this.#controllableTurn();
+    log.assertNotStalled();
+    this.releaseForeignHost(turnId, userId);
+    loop.dispatch({ kind: "steer", content, userId });
+    log.keepAnswer(keep(turnId));
+    await log.whenPersisted();
+    return turnId;
+  }
+
+  /**
+   * Answers a question or permission request of the agent.
+   *
+   * @param keep see `stop`
+   * @throws GatewayError QUESTION_NOT_FOUND, INVALID_MESSAGE; otherwise as `admitAnswer`
+   */
+  async answer(requestId: string, answer: RequestAnswer, userId: string, keep: KeepAnswer<string> = keepNothing): Promise<void> {
+    const { loop, log } = this.#options;
+    if (isApproval(this.#openRequest(requestId), answer)) await this.admitAnswer(requestId, answer, userId);
+    // Somebody else may have answered meanwhile.
+    const request = this.#openRequest(requestId);
+    checkAnswer(request, answer);
+    log.assertNotStalled();
+    if (!answer.dismissed) this.releaseForeignHost(request.turnId, userId);
+    loop.dispatch({ kind: "answer", requestId, answer, userId });
+    log.keepAnswer(keep(requestId));
+    await log.whenPersisted();
+  }
+
+  /** Checks that a user may give an answer. Everybody may reject a request. @throws GatewayError FORBIDDEN, CONFIG_UNAVAILABLE */
+  async admitAnswer(requestId: string, answer: RequestAnswer, userId: string): Promise<void> {
+    const request = this.#options.loop.state.requests.get(requestId);
+    if (request === undefined || !isApproval(request, answer)) return;
+    const starter = this.ownerOf(request.turnId) ?? SYSTEM_USER;
+    await this.#admit({ userId, ...(starter === SYSTEM_USER ? {} : { starter }) });
+  }
+
+  /** Checks that a user may approve the requests of a turn that they start. @throws as `admitAnswer` */
+  admitApprover(userId: string): Promise<void> {
+    return this.#admit({ userId, starter: userId });
+  }
+
+  /** The user who started a running or queued turn; null if there is no such turn. */
+  ownerOf(turnId: string): string | null {
+    const { active, queue } = this.#options.loop.state;
+    const turn = active?.turn.turnId === turnId ? active.turn : queue.find((waiting) => waiting.turnId === turnId);
+    return turn?.userId ?? null;
+  }
+
+  /**
+   * Sets the tool client that serves file and terminal requests for a turn. No-op if the turn has ended.
+   *
+   * The caller must ensure that the tool client belongs to the user who started the turn. If another user steers the turn or answers one of
+   * its requests, the gateway serves files and terminals for the rest of the turn, so that no user can run commands on another user's
+   * machine.
+   */
+  setHost(turnId: string, host: TurnHost): void {
+    this.#options.hosts.set(turnId, host);
+  }
+
+  /** Removes a tool client from a turn. No-op if the turn has a different tool client. */
+  releaseHost(turnId: string, host: TurnHost): void {
+    this.#options.hosts.release(turnId, host);
+  }
+
+  /** Moves file and terminal access to the gateway if a user other than the owner of the turn controls it; see `setHost`. */
+  releaseForeignHost(turnId: string, userId: string): void {
+    if (this.ownerOf(turnId) !== userId) this.#options.hosts.release(turnId);
+  }
+
+  #admit(users: Pick<Approval, "userId" | "starter">): Promise<void> {
+    const { record, log, approvers } = this.#options;
+    return approvers.admit({ ...users, tenantId: log.tenantId, creator: record.createdBy, action: "approve requests" });
+  }
+
+  #openRequest(requestId: string): OpenRequest {
+    const request = this.#options.loop.state.requests.get(requestId);
+    if (request !== undefined) return request;
+    throw new GatewayError("QUESTION_NOT_FOUND", "No open question or permission request has this ID. It may have been answered already.");
+  }
+
+  #controllableTurn(): string {
+    const { loop } = this.#options;
+    const rejection = controlRejection(loop.state);
+    if (rejection !== null || loop.state.active === null) throw new GatewayError("NO_ACTIVE_TURN", "No turn is running in this session.");
+    return loop.state.active.turn.turnId;
+  }
+}
