@@ -170,7 +170,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/history/history.ts: json ->> '$.turnId' = ?",
       "server/sessions/restoring/rewind-queries.ts: json ->> '$.turnId' = ?",
       "server/sessions/restoring/rewind-queries.ts: AS code FROM events",
-      "server/sessions/agent/last-settings.ts: WHERE type IN (?, ?) ORDER BY seq DESC LIMIT 1",
+      "server/sessions/agent/settings/last-settings.ts: WHERE type IN (?, ?) ORDER BY seq DESC LIMIT 1",
     ],
   },
   {

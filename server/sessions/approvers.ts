@@ -1,7 +1,7 @@
 import type { SettingValues } from "../../generated/gateway/types.ts";
 import type { AgentSettings } from "../agents/runtime/agent-settings.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
-import type { Setting } from "./agent/chosen-settings.ts";
+import type { Setting } from "./agent/settings/chosen-settings.ts";
 
 /** People who may approve the permission requests of agents: `session_creator`, `turn_starter`, and `role:` with the name of a role. */
 export type ApproverList = readonly string[];

@@ -4,11 +4,7 @@ import type { Module, ModuleContext } from "../core/modules/module.ts";
 import type { Membership } from "../core/request/membership.ts";
 import { FilesService, SessionFilesOperations } from "../files/workspace/files-service.ts";
 import { AgentChecks } from "./agent/agent-checks.ts";
-import { AgentSignIns, AgentSignInsOperations, type SignInKeeper } from "./agent/agent-sign-ins.ts";
-import { CopyRemover } from "./agent/copy-remover.ts";
-import { OfferedSettings } from "./agent/offered-settings.ts";
-import { runSignIn } from "./agent/run-sign-in.ts";
-import { SessionHomes } from "./agent/session-homes.ts";
+import { OfferedSettings } from "./agent/settings/offered-settings.ts";
 import { ActivityOperations, ActivityService } from "./api/activity-service.ts";
 import { type BackgroundSessions, type BackgroundSessionsOptions, backgroundSessions } from "./api/background/background-sessions.ts";
 import { EventStreams } from "./api/event-streams.ts";
@@ -22,6 +18,8 @@ import { type MemberNames, PrivateSessionsOperations, SessionInvitationsOperatio
 import { SessionQueueOperations, TurnsService } from "./api/turns-service.ts";
 import { initialScope, type PersonalLookup } from "./credential-scope.ts";
 import { HistoryService } from "./history/history-service.ts";
+import { CopyRemover } from "./homes/copy-remover.ts";
+import { SessionHomes } from "./homes/session-homes.ts";
 import { AgentMcpServersOperations, SessionMcpServersOperations, TenantMcpServersOperations } from "./mcp/mcp-operations.ts";
 import { MCP_SECRETS } from "./mcp/mcp-server-store.ts";
 import { McpServers } from "./mcp/mcp-servers.ts";
@@ -30,6 +28,8 @@ import { FileSaver } from "./restoring/file-saver.ts";
 import { RestoreService } from "./restoring/restore-service.ts";
 import { RewindService, RewindsOperations } from "./restoring/rewind-service.ts";
 import type { SessionParts } from "./session-parts.ts";
+import { AgentSignIns, AgentSignInsOperations, type SignInKeeper } from "./sign-ins/agent-sign-ins.ts";
+import { runSignIn } from "./sign-ins/run-sign-in.ts";
 
 /** Services of sessions that other modules use. */
 export interface Sessions extends SessionParts {

@@ -6,7 +6,7 @@ import { parsedRecord } from "../core/util/parsed-json.ts";
 import { hasNothingToReport } from "../features/automations/answer.ts";
 import { digestOf } from "../features/search/text/output-digest.ts";
 import { requestedRange } from "../files/uploads/byte-range.ts";
-import { removeOverwritten, START } from "../sessions/agent/printed-lines.ts";
+import { removeOverwritten, START } from "../sessions/agent/output/printed-lines.ts";
 import { promptTitle } from "../sessions/session-naming.ts";
 import { parseForwarded } from "../transports/http/reverse-proxies.ts";
 import { decode } from "../transports/pipeline/decode.ts";

@@ -5,7 +5,7 @@ import { EventMapper } from "../../../server/agents/acp/updates/event-mapper.ts"
 import { UsageMeter } from "../../../server/agents/acp/updates/usage-meter.ts";
 import type { AgentEvent } from "../../../server/agents/runtime/agent-runtime.ts";
 import { isRecord } from "../../../server/core/util/is-record.ts";
-import { TurnWriter } from "../../../server/sessions/agent/turn-writer.ts";
+import { TurnWriter } from "../../../server/sessions/agent/output/turn-writer.ts";
 import { report } from "../result.ts";
 import { SAMPLE_UPDATES } from "../sample-updates.ts";
 

@@ -9,7 +9,7 @@ import { isRecord } from "../../core/util/is-record.ts";
 import { parsedRecord } from "../../core/util/parsed-json.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { ProvisionSource, StartingSession } from "../../sessions/agent/provisions.ts";
-import { listFiles } from "../../sessions/agent/sign-in-home.ts";
+import { listFiles } from "../../sessions/sign-ins/sign-in-home.ts";
 import type { Credentials } from "./credentials.ts";
 import type { PersonalCredentials, PersonalSecrets } from "./personal-credentials.ts";
 import type { SignInStore } from "./sign-in-store.ts";

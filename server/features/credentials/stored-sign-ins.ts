@@ -10,7 +10,7 @@ import { eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { transactAsMember } from "../../identity/people/members/holdings.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
-import type { SignInChange, SignInKeeper } from "../../sessions/agent/agent-sign-ins.ts";
+import type { SignInChange, SignInKeeper } from "../../sessions/sign-ins/agent-sign-ins.ts";
 import type { SignInStore, StoredSignIn } from "./sign-in-store.ts";
 
 interface Removal {

@@ -18,14 +18,14 @@ import type { FileChange, FileVersions } from "../../files/workspace/versions/fi
 import type { Input } from "../state/session-machine.ts";
 import type { SessionState } from "../state/session-state.ts";
 import { agentFailure } from "./agent-failure.ts";
-import { AgentProfile, type RequestedChange } from "./agent-profile.ts";
-import type { WantedSetting } from "./chosen-settings.ts";
 import { DrivenTurn, type OutputLog } from "./driven-turn.ts";
 import { IdleWatch } from "./idle-watch.ts";
 import { ProxyMeter } from "./proxy-meter.ts";
 import { redactedContext } from "./redaction.ts";
 import { SandboxReports } from "./sandbox-reports.ts";
-import { awaitChange, SettingsRestorer } from "./settings-restorer.ts";
+import { AgentProfile, type RequestedChange } from "./settings/agent-profile.ts";
+import type { WantedSetting } from "./settings/chosen-settings.ts";
+import { awaitChange, SettingsRestorer } from "./settings/settings-restorer.ts";
 import { SilenceWatch } from "./silence-watch.ts";
 
 /** After the stop timeout of a turn, time left for storing the versions of its files, in ms. */

@@ -9,9 +9,9 @@ import type { SessionLog } from "../log/session-log.ts";
 import { limitEvent } from "../state/limit-event.ts";
 import type { Input, ProfileInput } from "../state/session-machine.ts";
 import { SYSTEM_USER } from "../state/session-state.ts";
+import { TurnWriter } from "./output/turn-writer.ts";
 import type { UsageEvent } from "./proxy-meter.ts";
 import { type OutputWriter, RedactedWriter } from "./redaction.ts";
-import { TurnWriter } from "./turn-writer.ts";
 
 /** Maximum number of uncommitted events. Beyond it, the agent is throttled. */
 const UNCOMMITTED_EVENTS = 512;

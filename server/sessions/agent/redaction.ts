@@ -1,6 +1,6 @@
 import type { AgentContext, AgentEvent, TextDetail } from "../../agents/runtime/agent-runtime.ts";
 import type { SecretValues } from "../../core/security/secret-values.ts";
-import type { TurnWriter } from "./turn-writer.ts";
+import type { TurnWriter } from "./output/turn-writer.ts";
 
 /** Receives the output of an agent. */
 export type OutputWriter = Pick<TurnWriter, "text" | "thought" | "emit" | "finish" | "close">;

@@ -31,7 +31,6 @@ import { readersOf } from "../../core/request/session-access.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
-import type { CopyRemover } from "../agent/copy-remover.ts";
 import { type Approvers, modeChoices } from "../approvers.ts";
 import { changeEntry, creationEntry } from "../audited-session.ts";
 import type { InitialScope } from "../credential-scope.ts";
@@ -41,6 +40,7 @@ import { committedSession, type SessionFilter, type SessionList } from "../direc
 import { sessionNotFound } from "../errors.ts";
 import { sessionBranch } from "../git/session-branch.ts";
 import { readFirstPrompt, upToDateQuery } from "../history/history.ts";
+import type { CopyRemover } from "../homes/copy-remover.ts";
 import { audienceOf, type Broadcaster } from "../log/broadcaster.ts";
 import type { SessionLog } from "../log/session-log.ts";
 import type { McpServers } from "../mcp/mcp-servers.ts";

@@ -2,7 +2,7 @@ import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
 import type { TurnCharges } from "../../billing/turn-charges.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { FileVersions } from "../../files/workspace/versions/file-versions.ts";
-import type { LastSettings } from "../agent/last-settings.ts";
+import type { LastSettings } from "../agent/settings/last-settings.ts";
 import type { SessionLog } from "../log/session-log.ts";
 import { type Input, step } from "../state/session-machine.ts";
 import type { Effect, SessionState, Step } from "../state/session-state.ts";

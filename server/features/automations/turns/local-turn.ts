@@ -7,7 +7,7 @@ import type { Member } from "../../../core/request/membership.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { toScaled } from "../../../core/util/decimal.ts";
-import { currentSettings } from "../../../sessions/agent/chosen-settings.ts";
+import { currentSettings } from "../../../sessions/agent/settings/chosen-settings.ts";
 import { TurnFollower } from "../../../sessions/api/background/turn-follower.ts";
 import type { TurnsService } from "../../../sessions/api/turns-service.ts";
 import { sessionMadePrivate } from "../../../sessions/errors.ts";

@@ -8,7 +8,7 @@ import { isHash } from "../../../core/storage/content-hash.ts";
 import { modeField } from "../../../files/workspace/file-mode.ts";
 import { BaselinePack } from "../../../files/workspace/versions/baseline-pack.ts";
 import { normalizePath } from "../../../files/workspace/workspace-path.ts";
-import { addLoggedEvent, chosenValues, NO_CHOICES } from "../../../sessions/agent/chosen-settings.ts";
+import { addLoggedEvent, chosenValues, NO_CHOICES } from "../../../sessions/agent/settings/chosen-settings.ts";
 import { modeChoices } from "../../../sessions/approvers.ts";
 import { STORED_LFS_CONTENT } from "../../../sessions/git/checkpoint-store.ts";
 import { newRecord, type SessionRecord } from "../../../sessions/session-record.ts";

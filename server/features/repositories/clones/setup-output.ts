@@ -1,5 +1,5 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import { TerminalBuffer } from "../../../sessions/agent/text-buffers.ts";
+import { TerminalBuffer } from "../../../sessions/agent/output/text-buffers.ts";
 
 /** Length of the end of the output that is kept in any case, in UTF-16 units. The cause of a failure is usually there. */
 const TAIL_LENGTH = 16_384;

@@ -1,7 +1,7 @@
 import type { DurableEvent, FileChanged, FileRestored, FileSaved } from "../../../../generated/gateway/types.ts";
 import { addEvent, type CountedEvent, EMPTY_TOTALS, isCounted, type SessionTotals } from "../../../core/storage/session-totals.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
-import { addLoggedEvent, type Choices, NO_CHOICES } from "../../agent/chosen-settings.ts";
+import { addLoggedEvent, type Choices, NO_CHOICES } from "../../agent/settings/chosen-settings.ts";
 import { absentPaths } from "../../git/checkpoint.ts";
 import { upToDateQuery } from "../../history/history.ts";
 import { type ReadTurn, trackTurn } from "../../state/open-turn.ts";

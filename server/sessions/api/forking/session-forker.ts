@@ -25,8 +25,8 @@ import { writeVersion } from "../../../files/workspace/versions/write-version.ts
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
 import { copyTranscripts, MemoryFile } from "../../agent/agent-files.ts";
-import { type Choices, chosenValues, wantedSettings } from "../../agent/chosen-settings.ts";
-import { readChoices } from "../../agent/read-choices.ts";
+import { type Choices, chosenValues, wantedSettings } from "../../agent/settings/chosen-settings.ts";
+import { readChoices } from "../../agent/settings/read-choices.ts";
 import { type Approvers, isMode, modeChoices } from "../../approvers.ts";
 import { creationEntry } from "../../audited-session.ts";
 import type { InitialScope } from "../../credential-scope.ts";

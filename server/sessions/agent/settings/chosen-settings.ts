@@ -1,5 +1,5 @@
-import type { DurableEvent, SessionRewound, SessionState, SettingsUpdated, SettingValues } from "../../../generated/gateway/types.ts";
-import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
+import type { DurableEvent, SessionRewound, SessionState, SettingsUpdated, SettingValues } from "../../../../generated/gateway/types.ts";
+import type { AgentSettings } from "../../../agents/runtime/agent-settings.ts";
 
 /** The mode or an option of an agent, with a value. */
 export interface Setting {

@@ -1,17 +1,17 @@
-import type { AgentCheck, AgentSettings, SettingValues } from "../../../generated/gateway/types.ts";
-import type { AgentCatalogue, Catalogues } from "../../agents/catalogue.ts";
-import type { Podium } from "../../agents/podium/podium.ts";
-import type { AgentContext, AgentRuntime } from "../../agents/runtime/agent-runtime.ts";
-import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
-import type { ModuleContext } from "../../core/modules/module.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { Membership } from "../../core/request/membership.ts";
-import { SecretValues } from "../../core/security/secret-values.ts";
-import { BoundedMap } from "../../core/util/bounded-map.ts";
-import type { PersonalSummary } from "../credential-scope.ts";
-import type { AgentChecks } from "./agent-checks.ts";
+import type { AgentCheck, AgentSettings, SettingValues } from "../../../../generated/gateway/types.ts";
+import type { AgentCatalogue, Catalogues } from "../../../agents/catalogue.ts";
+import type { Podium } from "../../../agents/podium/podium.ts";
+import type { AgentContext, AgentRuntime } from "../../../agents/runtime/agent-runtime.ts";
+import type { TurnFailure } from "../../../agents/runtime/turn-outcome.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import type { Membership } from "../../../core/request/membership.ts";
+import { SecretValues } from "../../../core/security/secret-values.ts";
+import { BoundedMap } from "../../../core/util/bounded-map.ts";
+import type { PersonalSummary } from "../../credential-scope.ts";
+import type { AgentChecks } from "../agent-checks.ts";
+import { redactedContext } from "../redaction.ts";
 import { NO_CHOICES, wantedSettings } from "./chosen-settings.ts";
-import { redactedContext } from "./redaction.ts";
 import { SettingsRestorer } from "./settings-restorer.ts";
 
 /** Time for which the settings of an agent are kept, in ms. */

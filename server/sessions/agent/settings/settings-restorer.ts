@@ -1,9 +1,9 @@
-import { untilAborted, withTimeout } from "../../../packages/async/timeout.ts";
-import { AgentError, type AgentInstance } from "../../agents/runtime/agent-runtime.ts";
-import { type AgentSettings, modeOptionOf } from "../../agents/runtime/agent-settings.ts";
-import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
-import { truncate } from "../../core/security/error-message.ts";
-import { describeOffer, offeredValues } from "../state/setting-checks.ts";
+import { untilAborted, withTimeout } from "../../../../packages/async/timeout.ts";
+import { AgentError, type AgentInstance } from "../../../agents/runtime/agent-runtime.ts";
+import { type AgentSettings, modeOptionOf } from "../../../agents/runtime/agent-settings.ts";
+import type { TurnFailure } from "../../../agents/runtime/turn-outcome.ts";
+import { truncate } from "../../../core/security/error-message.ts";
+import { describeOffer, offeredValues } from "../../state/setting-checks.ts";
 import { currentSettings, latestSettings, type Setting, type WantedSetting } from "./chosen-settings.ts";
 
 /** Timeout for changing a setting of the agent, in ms. */

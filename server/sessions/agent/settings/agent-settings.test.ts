@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import type { SettingsUpdated } from "../../../generated/gateway/types.ts";
-import { AgentError } from "../../agents/runtime/agent-runtime.ts";
-import { scriptedSettings } from "../../agents/testing/scripted-agents.ts";
-import { checkLog } from "../../agents/testing/session-log.ts";
-import { openTestSessions } from "../testing/test-sessions.ts";
+import type { SettingsUpdated } from "../../../../generated/gateway/types.ts";
+import { AgentError } from "../../../agents/runtime/agent-runtime.ts";
+import { scriptedSettings } from "../../../agents/testing/scripted-agents.ts";
+import { checkLog } from "../../../agents/testing/session-log.ts";
+import { openTestSessions } from "../../testing/test-sessions.ts";
 import { UNPROMPTED_CHANGES } from "./agent-profile.ts";
 
 /** A session whose agent has reported its settings. */

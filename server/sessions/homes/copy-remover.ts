@@ -7,9 +7,9 @@ import { FinalError, type JobDefinition, JobError, type JobType, LaterError } fr
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { onAllGateways } from "../../core/util/on-all-gateways.ts";
+import type { AgentChecks } from "../agent/agent-checks.ts";
+import { MemoryFile } from "../agent/agent-files.ts";
 import type { SessionCall } from "../session-call.ts";
-import type { AgentChecks } from "./agent-checks.ts";
-import { MemoryFile } from "./agent-files.ts";
 import { readHomeRecord, writeHomeRecord } from "./prepare-home.ts";
 import type { SessionHomes } from "./session-homes.ts";
 

@@ -1,4 +1,4 @@
-import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { type Cursor, completeLength, removeOverwritten, START } from "./printed-lines.ts";
 
 /** Length from which output that redraws is written without waiting for `redrawTime`, in UTF-16 units. */

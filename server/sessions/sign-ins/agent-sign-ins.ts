@@ -10,7 +10,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Person } from "../../core/request/membership.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
 import { Unreachable } from "../../core/util/gateways.ts";
-import { agentFailure } from "./agent-failure.ts";
+import { agentFailure } from "../agent/agent-failure.ts";
 import type { SignInRun } from "./run-sign-in.ts";
 
 /** Name of the call by which gateways of a cluster reach each other's sign-ins. */

@@ -1,8 +1,8 @@
 import { writeFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { type ScriptedAgents, scriptedSettings } from "../../agents/testing/scripted-agents.ts";
-import { testLog } from "../../core/observability/testing/test-log.ts";
-import { openTestSessions } from "../testing/test-sessions.ts";
+import { type ScriptedAgents, scriptedSettings } from "../../../agents/testing/scripted-agents.ts";
+import { testLog } from "../../../core/observability/testing/test-log.ts";
+import { openTestSessions } from "../../testing/test-sessions.ts";
 import { addChoiceEvent, type ChoiceEvent, NO_CHOICES, wantedSettings } from "./chosen-settings.ts";
 import { CHECKPOINT_EVENTS, readChoices } from "./read-choices.ts";
 

@@ -9,9 +9,9 @@ import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { ALONE } from "../../core/util/gateways.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { AgentChecks } from "./agent-checks.ts";
+import { AgentChecks } from "../agent/agent-checks.ts";
+import { Provisions } from "../agent/provisions.ts";
 import { AgentSignIns, type AgentSignInsOptions } from "./agent-sign-ins.ts";
-import { Provisions } from "./provisions.ts";
 import { runSignIn } from "./run-sign-in.ts";
 
 const URL = "https://provider.example/authorize?state=1";

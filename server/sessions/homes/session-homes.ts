@@ -27,10 +27,10 @@ import { findUserSetup, NO_SETUP, type SetupSituation, type UserSetup } from "..
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
+import type { ProvisionSource, StartingSession } from "../agent/provisions.ts";
+import { removeScratchSessions } from "../agent/scratch-sessions.ts";
 import type { SessionDirectory } from "../directory/session-directory.ts";
 import { prepareHome, prepareHomeForTerminal } from "./prepare-home.ts";
-import type { ProvisionSource, StartingSession } from "./provisions.ts";
-import { removeScratchSessions } from "./scratch-sessions.ts";
 
 export interface SessionHomesOptions extends Pick<ModuleContext, "log" | "now"> {
   readonly layout: Layout;

@@ -1,9 +1,9 @@
 import { getHeapSpaceStatistics, setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { ToolContent } from "../../../generated/gateway/types.ts";
-import type { TurnEventBody } from "../state/session-state.ts";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { ToolContent } from "../../../../generated/gateway/types.ts";
+import type { TurnEventBody } from "../../state/session-state.ts";
 import { TurnWriter } from "./turn-writer.ts";
 
 const turnId = "00000000-0000-4000-8000-000000000001";

@@ -1,13 +1,13 @@
-import type { AgentCommand } from "../../../generated/gateway/types.ts";
-import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
-import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
-import type { SessionLog } from "../log/session-log.ts";
-import { areNewCommands, areNewSettings } from "../state/agent-steps.ts";
-import { limitEvent } from "../state/limit-event.ts";
-import type { Input, ProfileInput } from "../state/session-machine.ts";
-import type { SessionState } from "../state/session-state.ts";
+import type { AgentCommand } from "../../../../generated/gateway/types.ts";
+import type { AgentSettings } from "../../../agents/runtime/agent-settings.ts";
+import type { TurnFailure } from "../../../agents/runtime/turn-outcome.ts";
+import type { SessionLog } from "../../log/session-log.ts";
+import { areNewCommands, areNewSettings } from "../../state/agent-steps.ts";
+import { limitEvent } from "../../state/limit-event.ts";
+import type { Input, ProfileInput } from "../../state/session-machine.ts";
+import type { SessionState } from "../../state/session-state.ts";
+import type { DrivenTurn } from "../driven-turn.ts";
 import { currentSettings, type Setting } from "./chosen-settings.ts";
-import type { DrivenTurn } from "./driven-turn.ts";
 
 /** Maximum number of changes that an agent may report outside of turns within `WINDOW_MS`. */
 export const UNPROMPTED_CHANGES = 300;

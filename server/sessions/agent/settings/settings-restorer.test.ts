@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import type { SessionOption, SettingValues } from "../../../generated/gateway/types.ts";
-import type { AgentInstance } from "../../agents/runtime/agent-runtime.ts";
-import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
+import type { SessionOption, SettingValues } from "../../../../generated/gateway/types.ts";
+import type { AgentInstance } from "../../../agents/runtime/agent-runtime.ts";
+import type { AgentSettings } from "../../../agents/runtime/agent-settings.ts";
 import { addChoiceEvent, currentSettings, NO_CHOICES, wantedSettings } from "./chosen-settings.ts";
 import { SettingsRestorer } from "./settings-restorer.ts";
 

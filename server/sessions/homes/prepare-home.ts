@@ -12,7 +12,7 @@ import { linkSetup, NO_SETUP, type UserSetup } from "../../agents/user-setup/use
 import type { Layout } from "../../core/storage/layout.ts";
 import { parsedRecord } from "../../core/util/parsed-json.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
-import { MemoryFile } from "./agent-files.ts";
+import { MemoryFile } from "../agent/agent-files.ts";
 
 export interface HomePreparation {
   readonly layout: Layout;

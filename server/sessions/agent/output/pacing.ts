@@ -1,5 +1,5 @@
-import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { TurnEventBody } from "../state/session-state.ts";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { TurnEventBody } from "../../state/session-state.ts";
 import { redraws } from "./printed-lines.ts";
 import { TerminalBuffer } from "./text-buffers.ts";
 

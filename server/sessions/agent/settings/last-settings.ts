@@ -1,7 +1,7 @@
-import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
-import type { AgentSettings, ContextSize } from "../../../generated/gateway/types.ts";
-import type { ModuleContext } from "../../core/modules/module.ts";
-import type { Logger } from "../../core/observability/logger.ts";
+import type { DurableEventBody } from "../../../../generated/gateway/serializers.ts";
+import type { AgentSettings, ContextSize } from "../../../../generated/gateway/types.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
 
 /** Type of an event that reports settings, commands or the size of the context. */
 type SettingsEventType = "settings.updated" | "commands.updated" | "usage.updated";

@@ -11,10 +11,10 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Person } from "../../core/request/membership.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
+import { agentFailure } from "../agent/agent-failure.ts";
+import { scratchSessionId } from "../agent/scratch-sessions.ts";
+import type { SessionHomes } from "../homes/session-homes.ts";
 import { newRecord } from "../session-record.ts";
-import { agentFailure } from "./agent-failure.ts";
-import { scratchSessionId } from "./scratch-sessions.ts";
-import type { SessionHomes } from "./session-homes.ts";
 import { SignInHome } from "./sign-in-home.ts";
 
 export interface SignInRunOptions extends Pick<ModuleContext, "log"> {
