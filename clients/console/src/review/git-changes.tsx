@@ -34,7 +34,7 @@ interface GitChangesProps extends TabProps {
   readonly withoutGit: (failure: ComponentChildren) => JSX.Element;
 }
 
-/** The changes of a session's repository, and their way back. */
+/** The changes of a session's repository, and the actions that deliver them. */
 export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: GitChangesProps): JSX.Element {
   const { id: sessionId } = session;
   const [wanted, setWanted] = useState<"branch" | "push" | "uncommitted">("branch");

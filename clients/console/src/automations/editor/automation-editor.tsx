@@ -193,16 +193,16 @@ function Limits({ draft, isNew, onChange }: LimitsProps): JSX.Element {
           input={{ inputMode: "decimal", required: false }}
         />
       </FieldRow>
-      <RunLimitFields brakes={draft.brakes} onChange={(brakes) => onChange({ brakes })} />
+      <RunLimitFields limits={draft.limits} onChange={(limits) => onChange({ limits })} />
     </details>
   );
 }
 
 /** The limits that stop an automation when nobody watches it. */
-function RunLimitFields({ brakes, onChange }: { brakes: RunLimitsDraft; onChange: (brakes: RunLimitsDraft) => void }): JSX.Element {
+function RunLimitFields({ limits, onChange }: { limits: RunLimitsDraft; onChange: (limits: RunLimitsDraft) => void }): JSX.Element {
   const field = (name: keyof RunLimitsDraft) => ({
-    value: brakes[name],
-    onChange: (value: string) => onChange({ ...brakes, [name]: value }),
+    value: limits[name],
+    onChange: (value: string) => onChange({ ...limits, [name]: value }),
   });
   return (
     <>

@@ -14,7 +14,7 @@ import type {
   SettingValues,
 } from "#sdk";
 
-/** The changes that remove all of them. */
+/** The changes that remove all limits of an automation. */
 const NO_RUN_LIMITS = { maxFailures: null, maxRunsPerDay: null, maxCostPerDay: null } satisfies AutomationPatch;
 
 /** Start of a step: after all steps above, together with the step above, or after those that are named. */
@@ -55,14 +55,14 @@ export interface Draft {
   /** Empty for the default of the gateway, which depends on the triggers. */
   readonly overlap: OverlapPolicy | "";
   readonly catchUp: CatchUpPolicy;
-  readonly brakes: RunLimitsDraft;
+  readonly limits: RunLimitsDraft;
   readonly timeoutMinutes: number;
   readonly maxCost: string;
 }
 
 export const EMPTY: Draft = {
   ...{ settings: null, policy: policyDraft() },
-  brakes: runLimitsDraft({}),
+  limits: runLimitsDraft({}),
   github: githubDraft(),
   ...{ name: "", isWorkflow: false, prompt: "", steps: [], agentType: "", projectId: "", session: "new", triggers: [], webhookSecret: "" },
   ...{ report: "never", overlap: "", catchUp: "one", timeoutMinutes: 60, maxCost: "" },
@@ -74,7 +74,7 @@ export function automationDraft(automation: NewAutomation | Automation): Draft {
   const { name, session, report, overlap, catchUp, timeoutMinutes } = { ...EMPTY, ...rest };
   return {
     ...{ name, prompt, agentType, projectId, session, triggers, report, overlap, catchUp, timeoutMinutes, maxCost: String(maxCost) },
-    brakes: runLimitsDraft(automation),
+    limits: runLimitsDraft(automation),
     settings: automation.settings ?? null,
     policy: policyDraft(automation.policy),
     isWorkflow: steps !== undefined,
@@ -90,7 +90,7 @@ export function newAutomation(draft: Draft): NewAutomation {
   const { report, overlap, catchUp, timeoutMinutes, maxCost } = draft;
   return {
     ...{ name: name.trim(), session, triggers: [...triggers], report, catchUp, timeoutMinutes },
-    ...enteredRunLimits(draft.brakes),
+    ...enteredRunLimits(draft.limits),
     ...(overlap === "" ? {} : { overlap }),
     ...enteredGithubField(draft.github),
     ...(isWorkflow ? { steps: stepsOf(draft.steps) } : { prompt }),
@@ -232,7 +232,7 @@ export interface GithubDraft {
   readonly number: string;
 }
 
-/** Pure. */
+/** Returns the results at GitHub for the editor. Pure. */
 function githubDraft({ post, labels = [], repository = "", number }: GithubResults = {}): GithubDraft {
   return { post: post ?? "", labels: labels.join(", "), repository, number: String(number ?? "") };
 }

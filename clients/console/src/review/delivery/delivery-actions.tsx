@@ -39,8 +39,8 @@ interface DeliveryActionsProps {
 
 /** An open dialog. It keeps the changes that were reviewed, even if the page loads newer ones behind it. */
 type Task =
-  | { readonly way: Exclude<DeliveryAction, "patch">; readonly reviewed: ChangedFilePage }
-  | { readonly way: "hook"; readonly from: string; readonly to: string };
+  | { readonly action: Exclude<DeliveryAction, "patch">; readonly reviewed: ChangedFilePage }
+  | { readonly action: "hook"; readonly from: string; readonly to: string };
 
 /** The next step for the changes of a session as a button, and the other ones in a menu. */
 export function DeliveryActions({
@@ -67,17 +67,17 @@ export function DeliveryActions({
     pullRequest,
   };
   const { next, others } = offeredActions({ ...situation, isDelivered: delivery !== undefined });
-  const nameOf = (way: DeliveryAction) =>
-    way === "pullRequest" && pullRequest?.state === "open" ? "Update pull request" : ACTION_NAMES[way];
-  const begin = (way: DeliveryAction) => {
+  const nameOf = (action: DeliveryAction) =>
+    action === "pullRequest" && pullRequest?.state === "open" ? "Update pull request" : ACTION_NAMES[action];
+  const begin = (action: DeliveryAction) => {
     setOutdated(false);
-    if (way === "patch") attempt(savePatch(session, shown));
-    else show({ way, reviewed });
+    if (action === "patch") attempt(savePatch(session, shown));
+    else show({ action, reviewed });
   };
   const committed = ({ commit, tree, expectedTree }: CommitReceipt) => {
     announce(`You committed ${shortHash(commit)}`);
     if (expectedTree === undefined) close();
-    else show({ way: "hook", from: expectedTree, to: tree });
+    else show({ action: "hook", from: expectedTree, to: tree });
     onChange();
   };
   const outdated = () => {
@@ -94,9 +94,9 @@ export function DeliveryActions({
       <span class="ways">
         {others.length > 0 && (
           <Menu label="Deliver" icon="open" isLabelled>
-            {others.map((way) => (
-              <MenuItem key={way} onClick={() => begin(way)}>
-                {nameOf(way)}
+            {others.map((action) => (
+              <MenuItem key={action} onClick={() => begin(action)}>
+                {nameOf(action)}
               </MenuItem>
             ))}
           </Menu>
@@ -113,14 +113,14 @@ export function DeliveryActions({
           </Button>
         )}
       </span>
-      {task === null ? null : task.way === "hook" ? (
+      {task === null ? null : task.action === "hook" ? (
         <HookDialog sessionId={sessionId} from={task.from} to={task.to} onClose={close} />
-      ) : task.way === "commit" ? (
+      ) : task.action === "commit" ? (
         <CommitDialog session={session} tree={task.reviewed.to} onDone={committed} onOutdated={outdated} onClose={close} />
-      ) : task.way === "pullRequest" ? (
+      ) : task.action === "pullRequest" ? (
         <PullRequestDialog {...common} reviewed={task.reviewed} />
       ) : (
-        <DeliveryDialog {...common} how={task.way} reviewed={task.reviewed} />
+        <DeliveryDialog {...common} how={task.action} reviewed={task.reviewed} />
       )}
     </>
   );

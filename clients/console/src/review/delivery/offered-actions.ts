@@ -1,6 +1,6 @@
 import type { ChangedFilePage, SessionPullRequest } from "#sdk";
 
-/** Names of the ways, for buttons and titles. */
+/** Names of the actions, for buttons and titles. */
 export const ACTION_NAMES = {
   commit: "Commit",
   branch: "Bring branch to my folder",
@@ -50,7 +50,7 @@ export function offeredActions({ kind, mayChange, isDevMode, changes, pullReques
   const next = hasUncommitted && !onlyPersonalUncommitted ? "commit" : isDone ? undefined : first;
   const apply: DeliveryAction[] = kind === "folder" && patch.length > 0 ? ["apply"] : [];
   const commit: DeliveryAction[] = hasUncommitted ? ["commit"] : [];
-  return { next, others: [...commit, ...ofCommits, ...apply, ...byRemote, ...patch].filter((way) => way !== next) };
+  return { next, others: [...commit, ...ofCommits, ...apply, ...byRemote, ...patch].filter((action) => action !== next) };
 }
 
 /** Returns the command that checks out a branch, quoted for a POSIX shell. Pure. */

@@ -1,3 +1,0 @@
-import { page } from "../page-declaration.ts";
-
-export const home = page({ paths: [""] });

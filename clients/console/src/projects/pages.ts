@@ -1,9 +1,0 @@
-import { page } from "../page-declaration.ts";
-
-export const projects = page({
-  paths: ["settings/projects"],
-  title: "Projects",
-  permission: "project:read",
-  group: "Team",
-  position: 320,
-});

@@ -1,9 +1,0 @@
-import { page } from "../page-declaration.ts";
-
-export const webhooks = page({
-  paths: ["settings/webhooks"],
-  title: "Webhooks",
-  permission: "integration:manage",
-  group: "Connections",
-  position: 420,
-});
