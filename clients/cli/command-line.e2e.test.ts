@@ -32,7 +32,7 @@ test("listing the commands does not load the SDK's clients", () => {
     require("node:module").registerHooks({ load: (url, context, next) => (console.log(url), next(url, context)) });
     import(${JSON.stringify(new URL("./commands.ts", import.meta.url))});`;
   const loaded = execFileSync(process.execPath, ["-e", program], { encoding: "utf8" });
-  expect(loaded).toContain("commands/webhooks.ts");
+  expect(loaded).toContain("commands/integrations/webhooks.ts");
   expect(loaded).not.toContain("typescript/src/index.ts");
 });
 

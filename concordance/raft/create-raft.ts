@@ -82,7 +82,7 @@ export function createRaft(identity: RaftIdentity, restored: Restored = NOTHING_
     electionDeadline: null,
     heartbeatDue: 0,
     leaderHeardAt: Number.NEGATIVE_INFINITY,
-    patience: { factor: 1, since: 0 },
+    electionBackoff: { factor: 1, since: 0 },
     suspected: null,
     armedTimer: null,
     votes: new Map(),

@@ -21,7 +21,7 @@ export function electionTimeouts(raft: RaftState): { readonly min: number; reado
 
 /** Called when a timeout has proved too short. */
 export function lengthenTimeouts(raft: RaftState): void {
-  if (adaptsTimeouts(raft)) raft.patience = { factor: Math.min(2 * timeoutFactor(raft), MAX_FACTOR), since: raft.now };
+  if (adaptsTimeouts(raft)) raft.electionBackoff = { factor: Math.min(2 * timeoutFactor(raft), MAX_FACTOR), since: raft.now };
 }
 
 /** Called when this node gives up a leader, possibly itself, because it has not heard enough from others. */
@@ -38,7 +38,7 @@ export function heardFromLeader(raft: RaftState, leader: NodeId, term: number): 
   if (raft.now - suspected.since <= MAX_FACTOR * raft.options.electionTimeoutMaxMs) lengthenTimeouts(raft);
 }
 
-function timeoutFactor({ patience: { factor, since }, now }: RaftState): number {
+function timeoutFactor({ electionBackoff: { factor, since }, now }: RaftState): number {
   return Math.max(1, factor / 2 ** Math.floor((now - since) / CALM_MS));
 }
 

@@ -118,7 +118,7 @@ export interface RaftState {
   heartbeatDue: number;
   /** Time of the leader's last message. */
   leaderHeardAt: number;
-  patience: ElectionBackoff;
+  electionBackoff: ElectionBackoff;
   /** The last leader that this node has given up, until it hears from it. */
   suspected: { readonly leader: NodeId; readonly term: number; readonly since: number } | null;
   armedTimer: number | null;

@@ -9,6 +9,7 @@ import type { BudgetStore } from "./budget-store.ts";
 import { fromMicros, toMicros, turnCost } from "./credits.ts";
 import type { ChargedTurn, ReservedCredits, TurnCredits } from "./turn-charges.ts";
 
+const RESERVED = "(SELECT coalesce(-sum(amount), 0) FROM credit_ledger WHERE turn_id = ? AND kind IN ('reservation', 'release'))";
 const FIRST_RESERVATION = "SELECT turn_time FROM credit_ledger WHERE turn_id = ? AND kind = 'reservation' LIMIT 1";
 const IS_SETTLED = "EXISTS (SELECT 1 FROM credit_ledger WHERE turn_id = ? AND kind IN ('release', 'spending'))";
 const FROM_UNCHARGED = "FROM uncharged_turns WHERE session_id = ? AND turn_id = ?";
@@ -231,8 +232,6 @@ function registryOf(tenantId: string): { kind: "registry"; tenantId: string } {
 }
 
 /* Statements that reserve credits. Each has its conditions in it, so that turns which reserve at once cannot exceed a limit together. */
-
-const RESERVED = "(SELECT coalesce(-sum(amount), 0) FROM credit_ledger WHERE turn_id = ? AND kind IN ('reservation', 'release'))";
 
 /** A turn that reserves credits until they reach a total, in millionths of a credit. */
 interface Reservation extends ChargedTurn {

@@ -52,7 +52,7 @@ export const REGISTRATION_MUTANTS: readonly Mutant[] = [
   })),
 ];
 
-/** Servers that violate the requirements for terminals. */
+/** Servers that violate the requirements for terminals and previews. */
 export const PROCESS_MUTANTS: readonly Mutant[] = [
   onServerFrame({ name: "snapshot-empty", rule: "WS-PROCESS-1", about: "Forgets the earlier output of a process." }, (frame) =>
     frame["type"] === "process.screen" && frame["snapshot"] === true ? changed(frame, { data: "" }) : frame,

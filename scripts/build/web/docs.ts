@@ -14,7 +14,7 @@ const PROTOCOLS = ["gateway", "concordance"];
 const SOURCES = [
   "generated/manifest.json",
   "packages/docs-page/*",
-  "scripts/build/web/{docs.ts,openapi-basic.ts,openapi-previous.ts,search-index.ts,search.js,style.css}",
+  "scripts/build/web/{docs.ts,openapi-basic.ts,openapi-previous.ts,search.js,style.css}",
 ];
 
 const MANUAL = `<p>The <a href="${DOCS}/manual">manual</a> has guides and the documentation of the SDKs. Language models read <a href="${DOCS}/llms.txt">llms.txt</a>.</p>\n`;

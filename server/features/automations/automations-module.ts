@@ -38,7 +38,7 @@ export function automationsModule(context: ModuleContext, needs: Needs) {
     automations: new AutomationStore(storage),
     runs: new RunStore(storage),
     steps: new StepStore(storage),
-    brakes: new LimitStore(storage),
+    limitStore: new LimitStore(storage),
     decisions,
     webhooks: new SealedWebhooks(secrets),
     now,

@@ -61,7 +61,7 @@ test("a run is stopped when its time is over, and not before", async () => {
   const statements: unknown[] = [];
   const job = runJob({
     storage: { transact: async (_: unknown, added: unknown) => statements.push(added) },
-    brakes: { dailyUse: async () => ({ runs: 1, cost: 0, running: 0 }), failures: async () => 0 },
+    limitStore: { dailyUse: async () => ({ runs: 1, cost: 0, running: 0 }), failures: async () => 0 },
     steps: { list: async () => [] },
     background: { closeUnusedAgent: async () => null },
     automations: { read: async () => ({ id: "a", name: "Review", state: "active", definition }) as unknown as StoredAutomation },

@@ -1,4 +1,4 @@
-/** Repetitions and brakes of automations, in the registry of a tenant. */
+/** Repetitions and limits of automations, in the registry of a tenant. */
 export const UNATTENDED_WORK_TABLES = {
   database: "registry",
   version: 21,

@@ -27,7 +27,7 @@ interface StoredCredential extends Pick<CredentialRecord, "revision" | "updatedA
 /** A change, and who makes it. */
 export interface CredentialChange {
   readonly userId: string;
-  /** See `actorOf`. */
+  /** See `storeActor`. */
   readonly actor: string;
   /**
    * Checks the current credential; null if there is none. Called again if it was changed meanwhile.

@@ -22,7 +22,7 @@ export interface SkillsServiceOptions extends Pick<ModuleContext, "log" | "now">
 /** Maker of a change. */
 export interface SkillChange {
   readonly tenantId: string;
-  /** See `actorOf`. */
+  /** See `storeActor`. */
   readonly actor: string;
 }
 

@@ -17,21 +17,21 @@ import { countRun, holdRun, type LimitStore } from "./limit-store.ts";
 const RELEASING_ENTRIES: ReadonlySet<string> = new Set(["automation.changed", "automation.paused", "automation.resumed"]);
 
 export interface AdmissionOptions extends Pick<ModuleContext, "storage" | "now"> {
-  readonly brakes: Pick<LimitStore, "dailyUse">;
+  readonly limitStore: Pick<LimitStore, "dailyUse">;
 }
 
 /** Delay before a run is tried again while other runs have reserved the credits of the day, in ms. */
 const RESERVED_MS = 2000;
 
 /**
- * Starts a queued run if the brakes of its automation let it, or lets a run continue. A run starts with the current settings, so that a
+ * Starts a queued run if the limits of its automation let it, or lets a run continue. A run starts with the current settings, so that a
  * repair also helps those that have waited.
  *
  * @returns the run with the cost limit that it has now; null if a pause holds it
  * @throws LaterError if the run has to wait
  */
 export async function admitRun(
-  { storage, brakes, now }: AdmissionOptions,
+  { storage, limitStore, now }: AdmissionOptions,
   tenantId: string,
   automation: StoredAutomation,
   run: StoredRun,
@@ -45,7 +45,7 @@ export async function admitRun(
   const { maxRunsPerDay, maxCostPerDay } = automation.definition;
   const { definition: settings } = isQueued ? automation : run;
   const limits = omitUndefined({ maxCost: settings.maxCost, maxRunsPerDay, maxCostPerDay });
-  const use = await brakes.dailyUse(tenantId, run, day);
+  const use = await limitStore.dailyUse(tenantId, run, day);
   if (isQueued) {
     const reached = reachedLimit(limits, use);
     if (reached !== null) {
@@ -66,7 +66,7 @@ export async function admitRun(
 
 interface ReleaseOptions {
   readonly automations: Pick<AutomationStore, "read">;
-  readonly brakes: Pick<LimitStore, "held">;
+  readonly limitStore: Pick<LimitStore, "held">;
 }
 
 /** Returns a reader that also lets the jobs of held runs decide again whenever their automation changes. */
@@ -77,12 +77,16 @@ export function withReleases(reader: ReaderDefinition, options: ReleaseOptions):
   };
 }
 
-async function releases({ automations, brakes }: ReleaseOptions, tenantId: string, entries: readonly StoredEntry[]): Promise<Statement[]> {
+async function releases(
+  { automations, limitStore }: ReleaseOptions,
+  tenantId: string,
+  entries: readonly StoredEntry[],
+): Promise<Statement[]> {
   const statements: Statement[] = [];
   for (const subject of new Set(entries.filter(({ type }) => RELEASING_ENTRIES.has(type)).map((entry) => entry.subject))) {
     const automation = await automations.read(tenantId, subject.slice("automations/".length));
     if (automation === null) continue;
-    for (const { id, heldBy } of await brakes.held(tenantId, automation.id)) {
+    for (const { id, heldBy } of await limitStore.held(tenantId, automation.id)) {
       if (heldBy !== "pause") statements.push(runJobNow({ type: RUN_JOB, dedupeKey: id }));
       else if (automation.state === "active")
         statements.push(...holdRun({ id, automationId: automation.id }, null), ...addRunJob(automation, id));

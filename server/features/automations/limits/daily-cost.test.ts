@@ -76,17 +76,17 @@ async function stored(limits: Partial<Definition>) {
     const added = [1, 2, 3].flatMap((number) => addRun(automation(id), { id: `${id}${number}`, cause: "user", plannedAt: number }, 1));
     await transact([...insertAutomation(automation(id), 9, BY_GATEWAY), ...added]);
   }
-  const brakes = new LimitStore(storage);
+  const limitStore = new LimitStore(storage);
   const read = async (id: string) => (await new RunStore(storage).read("acme", id)) ?? expect.fail(`${id} does not exist`);
   /** Returns the cost limit of a run that may work, or the time for which it has to wait, in ms. */
   const admit = async (id: string, changed: Partial<Definition> = {}, time = NOON) => {
     const run = await read(id);
-    return admitRun({ storage, brakes, now: () => time }, "acme", automation(run.automationId, changed), run).then(
+    return admitRun({ storage, limitStore, now: () => time }, "acme", automation(run.automationId, changed), run).then(
       (admitted) => admitted?.definition.maxCost,
       (error: unknown) => (error instanceof LaterError ? error.at - time : error),
     );
   };
-  return { transact, read, admit, use: async (id: string, day = DAY) => brakes.dailyUse("acme", await read(id), day) };
+  return { transact, read, admit, use: async (id: string, day = DAY) => limitStore.dailyUse("acme", await read(id), day) };
 }
 
 test("a day counts each part of a run's cost once, for its automation, and never goes back", async () => {

@@ -24,11 +24,11 @@ const STEP_PREFIX = /^Step \w+: /;
 export interface FinishOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly automations: Pick<AutomationStore, "read">;
   readonly runs: Pick<RunStore, "read" | "failures">;
-  readonly brakes: Pick<LimitStore, "failures">;
+  readonly limitStore: Pick<LimitStore, "failures">;
 }
 
 /**
- * Ends a run, and counts it for the brakes of its automation. A failure is stored at once, with what follows from it, because that depends on
+ * Ends a run, and counts it for the limits of its automation. A failure is stored at once, with what follows from it, because that depends on
  * other runs that fail at the same time.
  *
  * @returns the statements that are left for the end of the job
@@ -61,7 +61,7 @@ export async function finishRun(
 
 /** Returns the statements that repeat a run after an overload, or count its failure and notify the creator of the automation. */
 async function afterFailure(
-  { runs, brakes, now }: FinishOptions,
+  { runs, limitStore, now }: FinishOptions,
   tenantId: string,
   automation: StoredAutomation,
   run: StoredRun,
@@ -73,7 +73,7 @@ async function afterFailure(
     const repetition = { ...repetitionOf(run, uuidv7(), now()), ignoresPause: run.ignoresPause, repeats };
     return repeatRun(automation, { ...run, status: "failed", keepsInput: true }, repetition);
   }
-  const before = await brakes.failures(tenantId, automation.id);
+  const before = await limitStore.failures(tenantId, automation.id);
   const counted = countFailure(automation.id, before);
   const { maxFailures = LIMITS.automationFailures } = automation.definition;
   const isPaused = automation.state === "paused";
