@@ -1,6 +1,6 @@
 import type { AgentPricing, ModelUsage, TokenPricing, TurnUsage } from "../../generated/gateway/types.ts";
 import { fromScaled, toScaled } from "../core/util/decimal.ts";
-import { pricingOf } from "../core/util/model-pricing.ts";
+import { modelPricing } from "../core/util/model-pricing.ts";
 
 /** Decimal places of a credit in the ledger. */
 const CREDIT_PLACES = 6;
@@ -38,7 +38,7 @@ export function turnCost(pricing: AgentPricing, usage: TurnUsage | null): TurnCo
   const isByTokens = usage.meteredByProxy !== undefined && tokenPrices(pricing).some(isPositive);
   if (cost !== undefined && ofCurrency !== undefined && !isByTokens) return { total: limited(turn + product(ofCurrency, cost.amount)) };
   if (models.length === 0) return { total: limited(turn + tokenCost(pricing, usage)) };
-  const costs = models.map((model) => tokenCost(pricingOf(pricing, model.model), model));
+  const costs = models.map((model) => tokenCost(modelPricing(pricing, model.model), model));
   return { total: limited(costs.reduce((sum, one) => sum + one, turn)), models: costs.map(limited) };
 }
 

@@ -5,7 +5,7 @@ import { startTimeout } from "../../../packages/async/timeout.ts";
 import { certificateVariables } from "../../../packages/network/variables.ts";
 import { minimalEnvironment } from "../../agents/process/process-environment.ts";
 import type { Logger } from "../../core/observability/logger.ts";
-import { KeptProcess } from "../../core/util/kept-process.ts";
+import { SupervisedProcess } from "../../core/util/kept-process.ts";
 import type { WorkGuard } from "../../core/util/work-guard.ts";
 import { type Deadline, deadlineAt, type FromGuard, type GuardSettings, hasPassed, PAST, type ToGuard } from "./guard-protocol.ts";
 import { GuardedProcesses, MARKER } from "./guarded-processes.ts";
@@ -37,7 +37,7 @@ export class AgentGuard implements WorkGuard {
   readonly #processes: GuardedProcesses;
   #until = PAST;
   #changed = Promise.withResolvers<void>();
-  #kept: KeptProcess | null = null;
+  #kept: SupervisedProcess | null = null;
   /** Whether the current guard process has answered. */
   #isGuarded = false;
   #isEnded = false;
@@ -80,7 +80,7 @@ export class AgentGuard implements WorkGuard {
 
   expectProcesses(): void {
     if (this.#isEnded) return;
-    this.#kept ??= new KeptProcess({ start: () => this.#start(), onExit: (how) => this.#lost(how) });
+    this.#kept ??= new SupervisedProcess({ start: () => this.#start(), onExit: (how) => this.#lost(how) });
   }
 
   watch(group: number): () => void {
@@ -111,9 +111,9 @@ export class AgentGuard implements WorkGuard {
       stdio: ["pipe", "pipe", "ignore"],
       detached: true,
     });
-    // Without a process there are no pipes. `KeptProcess` reports the reason.
+    // Without a process there are no pipes. `SupervisedProcess` reports the reason.
     if (child.pid === undefined) return child;
-    // Writing fails when the guard has exited, which `KeptProcess` reports.
+    // Writing fails when the guard has exited, which `SupervisedProcess` reports.
     child.stdin.on("error", () => undefined);
     createInterface({ input: child.stdout }).on("line", (line) => this.#receive(line as FromGuard));
     for (const group of this.#processes.groups) send(child, { type: "add", group });

@@ -6,9 +6,9 @@ import type { Actor } from "../../core/storage/journal-entry.ts";
 import { type KeptAnswer, storeLoggedAnswer } from "../../core/storage/kept-answer.ts";
 import { deletionOf, updateTotals } from "../../core/storage/registry-projection.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import { entriesOf, isRecorded } from "../../core/storage/session-entries.ts";
+import { isRecorded, journalStatements } from "../../core/storage/session-entries.ts";
 import { addEvent, type CountedEvent, isCounted, isUpdate, type SessionTotals } from "../../core/storage/session-totals.ts";
-import { accountsOf } from "../../core/storage/turn-accounts.ts";
+import { accountingStatements } from "../../core/storage/turn-accounts.ts";
 import { eventTypeOf } from "../../core/util/event-json.ts";
 
 /** State of a session when this gateway has become its owner. */
@@ -58,7 +58,7 @@ export class SessionTally {
     if (!isNotable && this.#totals.status === "running") return [];
     if (lastEvent !== undefined) this.#totals = { ...this.#totals, updatedAt: (JSON.parse(lastEvent) as { ts: number }).ts };
     const update = updateTotals({ ...this.#totals, sessionId, queuedTurns: this.#queued.size, epoch: null });
-    return [update, ...entriesOf(recorded, agentType), ...answers, ...recorded.flatMap(accountsOf), ...deletion];
+    return [update, ...journalStatements(recorded, agentType), ...answers, ...recorded.flatMap(accountingStatements), ...deletion];
   }
 
   /** Returns whether an event changes more than the length of the log. */

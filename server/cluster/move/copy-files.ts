@@ -3,7 +3,7 @@ import { chmod, lstat, lutimes, mkdir, open, readdir, readlink, realpath, stat, 
 import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
-import { isOperatorsPlace, moveOf } from "../../core/storage/folder-rules.ts";
+import { isOperatorsPlace, moveTreatment } from "../../core/storage/folder-rules.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import { OpenFolder } from "../../core/util/open-folder.ts";
 import { syncDisk } from "../../core/util/sync-disk.ts";
@@ -22,11 +22,11 @@ import { nullIfMissing, READ_ENTRY } from "../../files/workspace/workspace-path.
 export async function copyFiles(from: string, to: string, report: (line: string) => void): Promise<void> {
   const names = (await readdir(from)).sort();
   await mkdir(to, { recursive: true });
-  for (const name of names.filter((each) => moveOf(each) === "copy")) {
+  for (const name of names.filter((each) => moveTreatment(each) === "copy")) {
     // An operator may have put the target on another disk.
     await copyEntry(join(from, name), (await realpath(join(to, name)).catch(nullIfMissing)) ?? join(to, name), name);
   }
-  const left = names.filter((name) => moveOf(name) === "report");
+  const left = names.filter((name) => moveTreatment(name) === "report");
   if (left.length > 0) report(`Not moved: ${left.join(", ")}. Copy them yourself if the gateways need them.`);
 }
 
@@ -36,7 +36,7 @@ export async function syncTarget(folder: string): Promise<void> {
     await syncDisk(folder);
     await syncPath(dirname(folder));
     const { dev } = await stat(folder);
-    for (const name of (await readdir(folder)).filter((each) => moveOf(each) === "copy")) {
+    for (const name of (await readdir(folder)).filter((each) => moveTreatment(each) === "copy")) {
       const path = join(folder, name);
       const facts = await lstat(path).catch(nullIfMissing);
       if (facts !== null && (facts.isSymbolicLink() || facts.dev !== dev)) await syncDisk(path);
@@ -48,7 +48,7 @@ export async function syncTarget(folder: string): Promise<void> {
 
 /** @param path relative to the data folder */
 async function copyEntry(entry: string, target: string, path: string): Promise<void> {
-  if (moveOf(path) !== "copy") return;
+  if (moveTreatment(path) !== "copy") return;
   try {
     const source = isOperatorsPlace(path) ? await realpath(entry) : entry;
     const facts = await lstat(source);

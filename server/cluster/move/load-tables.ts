@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import pg from "pg";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { findDamage } from "../../core/storage/database-files.ts";
-import { DatabasePool, labelOf, type OpenDatabase } from "../../core/storage/database-pool.ts";
+import { DatabasePool, databaseLabel, type OpenDatabase } from "../../core/storage/database-pool.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { MIGRATIONS } from "../../features/migrations.ts";
 import type { Query } from "../database/database.ts";
@@ -100,11 +100,12 @@ export async function loadTables(query: Query, { layout, tenantIds, purged = [],
 function openChecked(pool: DatabasePool, layout: Layout, scope: string): OpenDatabase {
   const name = databaseOf(scope);
   const damage = findDamage(scope === PLATFORM_SCOPE ? layout.platform : layout.registry(scope));
-  if (damage !== null) throw new StorageError("corrupt", `Cannot import ${labelOf(name)}, which is damaged: ${damage}. Restore a backup.`);
+  if (damage !== null)
+    throw new StorageError("corrupt", `Cannot import ${databaseLabel(name)}, which is damaged: ${damage}. Restore a backup.`);
   try {
     return pool.get(name);
   } catch (error) {
-    throw new StorageError("failed", `This version cannot migrate ${labelOf(name)}: ${(error as Error).message}`);
+    throw new StorageError("failed", `This version cannot migrate ${databaseLabel(name)}: ${(error as Error).message}`);
   }
 }
 
@@ -133,6 +134,9 @@ async function insertPage(query: Query, scope: string, { name, target, isShared,
     await query(`INSERT INTO ${target} (${into}) SELECT ${values} FROM json_populate_recordset(NULL::${target}, $1)`, [`[${page.join()}]`]);
   } catch (error) {
     if (!(error instanceof pg.DatabaseError && REJECTED_VALUE.test(error.code ?? ""))) throw error;
-    throw new StorageError("failed", `PostgreSQL rejects a row in the table ${name} of ${labelOf(databaseOf(scope))}: ${error.message}.`);
+    throw new StorageError(
+      "failed",
+      `PostgreSQL rejects a row in the table ${name} of ${databaseLabel(databaseOf(scope))}: ${error.message}.`,
+    );
   }
 }

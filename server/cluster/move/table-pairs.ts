@@ -1,5 +1,5 @@
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
-import { type DatabaseName, labelOf, type OpenDatabase } from "../../core/storage/database-pool.ts";
+import { type DatabaseName, databaseLabel, type OpenDatabase } from "../../core/storage/database-pool.ts";
 import type { Query } from "../database/database.ts";
 import { ALL_SCOPES, PLATFORM_SCOPE, SCOPE_SETTING } from "../database/tables/scopes.ts";
 
@@ -75,7 +75,7 @@ export class TablePairs {
     const stored = await this.storedTotals(scope, table);
     if (stored === inFile) return;
     const difference = `${inFile ?? "no rows"} in SQLite, but ${stored ?? "no rows"} in PostgreSQL`;
-    throw new StorageError("failed", `The table ${table.name} of ${labelOf(databaseOf(scope))} has ${difference}.`);
+    throw new StorageError("failed", `The table ${table.name} of ${databaseLabel(databaseOf(scope))} has ${difference}.`);
   }
 }
 

@@ -8,7 +8,7 @@ import { Layout } from "../../core/storage/layout.ts";
 import { readCrashedLogs } from "../../core/storage/open-logs.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { applyRoomSection, openRoomLog, selectRoomEvents } from "../../core/storage/room-database.ts";
-import { identityOf } from "../../core/storage/session-database.ts";
+import { readFileIdentity } from "../../core/storage/session-database.ts";
 import { MIGRATIONS } from "../../features/migrations.ts";
 import { insertEvents } from "../../features/rooms/room-logs.ts";
 import type { DataPart } from "../database/data-part.ts";
@@ -67,7 +67,7 @@ export const ROOMS_PART: DataPart = {
 async function importLog(database: OpenDatabase, tenantId: string, log: LocalLog, query: Query): Promise<void> {
   const { id: logId, roomId, lastSeq, prunedSeq, removed, orphanedAt } = log;
   // A file that was restored from a backup starts a new epoch, as it does when a gateway opens it.
-  const epoch = log.fileIdentity === identityOf(database.path) ? log.epoch : randomUUID();
+  const epoch = log.fileIdentity === readFileIdentity(database.path) ? log.epoch : randomUUID();
   await query(ADD_LOG, [logId, tenantId, JSON.stringify(roomId), epoch, lastSeq, prunedSeq, removed, orphanedAt]);
   const page = { logId, untilSeq: lastSeq, maxCount: PAGE_EVENTS, maxBytes: Number.MAX_SAFE_INTEGER };
   for (let afterSeq = 0; afterSeq < lastSeq; ) {

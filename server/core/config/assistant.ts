@@ -45,7 +45,7 @@ export function readAssistant(env: Variables, problems: string[]): AssistantConf
   const choosesAssistant = Boolean(env["ASSISTANT_PROVIDER"] || env["ASSISTANT_MODEL"]);
   const needsFirst = choosesAssistant || !env["AGENTS_FILE"];
   // Other variables may be meant for other programs, so their errors do not prevent a start.
-  const sources = providersOf(env, problems).map((provider, index) => sourceOf(provider, env, needsFirst && index === 0 ? problems : []));
+  const sources = providersOf(env, problems).map((provider, index) => readSource(provider, env, needsFirst && index === 0 ? problems : []));
   return { assistantSources: sources.filter((source) => source !== null), choosesAssistant };
 }
 
@@ -78,7 +78,7 @@ function providersOf(env: Variables, problems: string[]): Provider[] {
   return [];
 }
 
-function sourceOf(source: Provider, env: Variables, problems: string[]): AssistantSource | null {
+function readSource(source: Provider, env: Variables, problems: string[]): AssistantSource | null {
   const { provider } = source;
   const chosen = env["ASSISTANT_MODEL"];
   if (source.api === "ollama") {

@@ -1,5 +1,5 @@
 import type { EmailConfig } from "./email.ts";
-import { readNetworks } from "./private-networks.ts";
+import { readPrivateNetworks } from "./private-networks.ts";
 import { readSocialClients, type SocialClient } from "./social-sign-in.ts";
 import { oneOf, type Variables } from "./variables.ts";
 
@@ -51,7 +51,7 @@ export function readBuiltinIdentity(
   } else if (protocol === "http:" && hostname !== "localhost") {
     problems.push("PUBLIC_URL: must begin with https://, because people send their passwords to it. Only localhost may use http.");
   }
-  const providerNetworks = readNetworks(env, "SIGN_IN_PROVIDER_NETWORKS", devMode, problems);
+  const providerNetworks = readPrivateNetworks(env, "SIGN_IN_PROVIDER_NETWORKS", devMode, problems);
   const isOpen = oneOf(env, "SIGN_UP", ["invited", "open"], "invited", problems) === "open";
   if (isOpen && !env["SMTP_URL"])
     problems.push("SIGN_UP: must not be open without SMTP_URL, because people join only after they have confirmed their address by email.");

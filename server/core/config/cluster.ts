@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
 import { withPasswordFile } from "../util/password-file.ts";
-import { parametersOf, SCHEMA_PARAMETER, withDefaults } from "../util/postgres/database-url.ts";
+import { SCHEMA_PARAMETER, urlParameters, withDefaults } from "../util/postgres/database-url.ts";
 import { sslModeOf, tlsMistakeIn } from "../util/postgres/ssl-mode.ts";
 import type { VariableName } from "./variable-definitions.ts";
 import { type Variables, valueOrDefault } from "./variables.ts";
@@ -83,7 +83,7 @@ function readUrls(env: Variables, problems: string[]): Pick<ClusterConfig, "data
   }
   const complete = (name: VariableName, given: string) => {
     const mistake = mistakeIn(given) ?? tlsMistakeIn(given);
-    const { ssl } = parametersOf(given);
+    const { ssl } = urlParameters(given);
     // As with psql, files in the environment do not make TLS mandatory.
     const kept = files.sslrootcert !== "system" && (files.sslrootcert || files.sslcert) ? sslModeOf(given) : "";
     const url = withDefaults(given, { sslmode: ssl ? "" : mode || kept, ...files, [SCHEMA_PARAMETER]: schema });

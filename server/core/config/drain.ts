@@ -9,12 +9,13 @@ export interface DrainConfig {
   drainDelay: number;
 }
 
-const DAY_MS = 24 * 60 * 60 * 1000;
+const MAX_DRAIN_MS = 24 * 60 * 60 * 1000;
 
 export function readDrain(env: Variables, problems: string[]): DrainConfig {
   const time = (name: VariableName) => {
     const text = valueOrDefault(env, name);
-    if (!/^\d+$/.test(text) || Number(text) > DAY_MS) problems.push(`${name}: must be a number of milliseconds from 0 to ${DAY_MS}.`);
+    if (!/^\d+$/.test(text) || Number(text) > MAX_DRAIN_MS)
+      problems.push(`${name}: must be a number of milliseconds from 0 to ${MAX_DRAIN_MS}.`);
     return Number(text);
   };
   return { drainTime: time("DRAIN_TIME"), drainDelay: time("DRAIN_DELAY") };

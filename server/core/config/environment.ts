@@ -10,7 +10,7 @@ import { type NetworkConfig, readNetwork } from "./network.ts";
 import { type NotificationConfig, readNotifications } from "./notifications.ts";
 import { type ObjectsConfig, readObjects } from "./objects.ts";
 import { type PodiumConfig, readPodium } from "./podium.ts";
-import { readNetworks } from "./private-networks.ts";
+import { readPrivateNetworks } from "./private-networks.ts";
 import { type RateLimitConfig, readRateLimits } from "./rate-limits.ts";
 import { type RepositoryRoot, readRepositoryRoots } from "./repository-roots.ts";
 import { readSandbox, type SandboxConfig } from "./sandbox.ts";
@@ -88,8 +88,8 @@ export function readConfig(variables: Env): Config {
     sandbox: readSandbox(env, devMode, problems),
     embedding: readEmbedding(env, problems),
     encryptionKeys: readEncryptionKeys(env, problems),
-    integrationNetworks: readNetworks(env, "INTEGRATION_NETWORKS", devMode, problems),
-    webhookNetworks: readNetworks(env, "WEBHOOK_ALLOW", devMode, problems),
+    integrationNetworks: readPrivateNetworks(env, "INTEGRATION_NETWORKS", devMode, problems),
+    webhookNetworks: readPrivateNetworks(env, "WEBHOOK_ALLOW", devMode, problems),
     repositoryRoots: readRepositoryRoots(env, problems),
     creditGrants:
       oneOf(env, "CREDIT_GRANTS", ["operator", "tenant"], devMode ? "tenant" : "operator", problems) === "tenant" ? "tenant" : "operator",

@@ -16,13 +16,13 @@ export interface NetworkConfig {
   previewDomain: string | null;
 }
 
-const LOOPBACK = /^(localhost|127(\.\d{1,3}){3}|::1)$/;
+const LOOPBACK_HOST = /^(localhost|127(\.\d{1,3}){3}|::1)$/;
 
 /** Reads `PORT`, `HOST`, `ALLOWED_ORIGINS`, `TRUSTED_PROXIES`, `PUBLIC_URL` and `PREVIEW_DOMAIN`. */
 export function readNetwork(env: Variables, devMode: boolean, problems: string[]): NetworkConfig {
   // Accept an IPv6 address in brackets, as in a URL.
   const host = (env["HOST"] || (devMode ? "127.0.0.1" : "0.0.0.0")).replace(/^\[(.+)\]$/, "$1");
-  if (devMode && !LOOPBACK.test(host)) {
+  if (devMode && !LOOPBACK_HOST.test(host)) {
     problems.push(
       "HOST: must be a loopback address in dev mode, which has no authentication. Use 127.0.0.1, or set DEV_MODE=false and AUTH_URL.",
     );

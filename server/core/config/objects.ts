@@ -1,5 +1,5 @@
 import { isIP } from "node:net";
-import { bytesOf } from "./sizes.ts";
+import { parseSize } from "./sizes.ts";
 import { type Variables, valueOrDefault } from "./variables.ts";
 
 /** The S3 bucket with the content of uploaded files. */
@@ -33,7 +33,7 @@ export function readObjects(env: Variables, problems: string[]): ObjectsConfig {
   // The problems never repeat the URL, because it can contain a secret.
   const bucket = url ? bucketOf(url, env) : null;
   if (typeof bucket === "string") problems.push(`OBJECTS_URL: ${bucket}`);
-  const maxFileQuota = quota ? bytesOf(quota) : null;
+  const maxFileQuota = quota ? parseSize(quota) : null;
   if (quota && maxFileQuota === null) problems.push("MAX_FILE_QUOTA: must be a number of bytes, or a size like 500MiB or 20GiB.");
   return { bucket: typeof bucket === "string" ? null : bucket, maxFileQuota };
 }

@@ -1,6 +1,6 @@
 import type { Env } from "./variables.ts";
 
-const LARGEST_INTEGER = 2 ** 31 - 1;
+const MAX_INTEGER = 2 ** 31 - 1;
 
 /**
  * Reads the standard variables of OpenTelemetry, `OTEL_*`, and checks them, because the libraries ignore invalid values. An empty
@@ -57,8 +57,8 @@ export class OtelVariables {
     const text = this.text(name)?.trim();
     if (text === undefined) return undefined;
     const value = Number(text);
-    if (/^\d+$/.test(text) && value >= least && value <= LARGEST_INTEGER) return value;
-    return this.reportProblem(name, `must be an integer from ${least} to ${LARGEST_INTEGER}`);
+    if (/^\d+$/.test(text) && value >= least && value <= MAX_INTEGER) return value;
+    return this.reportProblem(name, `must be an integer from ${least} to ${MAX_INTEGER}`);
   }
 
   /** Reads a number from 0 to 1. */

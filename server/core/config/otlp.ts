@@ -113,7 +113,7 @@ function readSampler(variables: OtelVariables): OtlpConfig["sampler"] {
 
 function readSpanLimits(variables: OtelVariables): Readonly<Record<string, number>> {
   const common = readAttributeLimits(variables, "OTEL_ATTRIBUTE");
-  return defined({
+  return definedFields({
     ...common,
     ...readAttributeLimits(variables, "OTEL_SPAN_ATTRIBUTE"),
     eventCountLimit: variables.integer("OTEL_SPAN_EVENT_COUNT_LIMIT", 0),
@@ -128,7 +128,7 @@ function readLogRecordLimits(variables: OtelVariables): Readonly<Record<string, 
 }
 
 function readAttributeLimits(variables: OtelVariables, prefix: string): Readonly<Record<string, number>> {
-  return defined({
+  return definedFields({
     attributeValueLengthLimit: variables.integer(`${prefix}_VALUE_LENGTH_LIMIT`, 0),
     attributeCountLimit: variables.integer(`${prefix}_COUNT_LIMIT`, 0),
   });
@@ -136,7 +136,7 @@ function readAttributeLimits(variables: OtelVariables, prefix: string): Readonly
 
 function readBatches(variables: OtelVariables, prefix: string): BatchSettings {
   const [queue, batch] = [`${prefix}_MAX_QUEUE_SIZE`, `${prefix}_MAX_EXPORT_BATCH_SIZE`];
-  const settings = defined({
+  const settings = definedFields({
     scheduledDelayMillis: variables.integer(`${prefix}_SCHEDULE_DELAY`, 0),
     exportTimeoutMillis: variables.integer(`${prefix}_EXPORT_TIMEOUT`, 1),
     maxQueueSize: variables.integer(queue, 1),
@@ -152,7 +152,10 @@ function readMetricReader(variables: OtelVariables): OtlpConfig["metricReader"] 
   variables.oneOf(`${PREFIX}_METRICS_TEMPORALITY_PREFERENCE`, ["cumulative"], "cumulative");
   variables.oneOf(`${PREFIX}_METRICS_DEFAULT_HISTOGRAM_AGGREGATION`, ["explicit_bucket_histogram"], "explicit_bucket_histogram");
   const [interval, timeout] = ["OTEL_METRIC_EXPORT_INTERVAL", "OTEL_METRIC_EXPORT_TIMEOUT"];
-  const settings = defined({ exportIntervalMillis: variables.integer(interval, 1), exportTimeoutMillis: variables.integer(timeout, 1) });
+  const settings = definedFields({
+    exportIntervalMillis: variables.integer(interval, 1),
+    exportTimeoutMillis: variables.integer(timeout, 1),
+  });
   const { exportIntervalMillis = 60_000, exportTimeoutMillis = 0 } = settings;
   if (exportTimeoutMillis > exportIntervalMillis) {
     variables.reportProblem(timeout, `must not be more than ${interval}, which is ${exportIntervalMillis}`);
@@ -163,10 +166,10 @@ function readMetricReader(variables: OtelVariables): OtlpConfig["metricReader"] 
 function readFiles(variables: OtelVariables): Readonly<Record<string, string>> {
   const prefixes = [PREFIX, ...SIGNALS.map((signal) => `${PREFIX}_${signal.toUpperCase()}`)];
   const names = prefixes.flatMap((prefix) => ["CERTIFICATE", "CLIENT_KEY", "CLIENT_CERTIFICATE"].map((file) => `${prefix}_${file}`));
-  return defined(Object.fromEntries(names.map((name) => [name, variables.text(name)])));
+  return definedFields(Object.fromEntries(names.map((name) => [name, variables.text(name)])));
 }
 
 /** Removes undefined fields, so that the defaults of the libraries apply. */
-function defined<Value>(fields: Readonly<Record<string, Value | undefined>>): Record<string, Value> {
+function definedFields<Value>(fields: Readonly<Record<string, Value | undefined>>): Record<string, Value> {
   return Object.fromEntries(Object.entries(fields).filter((entry): entry is [string, Value] => entry[1] !== undefined));
 }

@@ -11,13 +11,13 @@ export interface RateLimitConfig {
 /** Reads `RATE_LIMIT_READ`, `RATE_LIMIT_WRITE` and `RATE_LIMIT_EXPENSIVE`. */
 export function readRateLimits(env: Variables, problems: string[]): RateLimitConfig {
   return {
-    readLimit: limit(env, "RATE_LIMIT_READ", problems),
-    writeLimit: limit(env, "RATE_LIMIT_WRITE", problems),
-    expensiveLimit: limit(env, "RATE_LIMIT_EXPENSIVE", problems),
+    readLimit: readRateLimit(env, "RATE_LIMIT_READ", problems),
+    writeLimit: readRateLimit(env, "RATE_LIMIT_WRITE", problems),
+    expensiveLimit: readRateLimit(env, "RATE_LIMIT_EXPENSIVE", problems),
   };
 }
 
-function limit(env: Variables, name: VariableName, problems: string[]): number | null {
+function readRateLimit(env: Variables, name: VariableName, problems: string[]): number | null {
   const text = env[name];
   if (!text) return null;
   if (!/^[1-9]\d{0,8}$/.test(text)) problems.push(`${name}: must be a number of requests per minute from 1 to 999999999.`);

@@ -1,7 +1,7 @@
 import { isAbsolute } from "node:path";
 import { shellWords } from "../util/shell-words.ts";
 import { hostRuleProblems } from "./host-entries.ts";
-import { bytesOf } from "./sizes.ts";
+import { parseSize } from "./sizes.ts";
 import { VARIABLES } from "./variable-definitions.ts";
 import { list, oneOf, type Variables, valueOrDefault } from "./variables.ts";
 
@@ -73,10 +73,10 @@ export function settingProblems(settings: SandboxSettings): [setting: keyof Sand
   if (processes !== undefined && !(processes >= PROCESSES.min && processes <= PROCESSES.max)) {
     problems.push(["processes", `must be a number from ${PROCESSES.min} to ${PROCESSES.max}`]);
   }
-  if (memory !== undefined && (bytesOf(memory) ?? 0) < MIN_MEMORY_MIB * 1024 ** 2) {
+  if (memory !== undefined && (parseSize(memory) ?? 0) < MIN_MEMORY_MIB * 1024 ** 2) {
     problems.push(["memory", `must be a size of at least ${MIN_MEMORY_MIB}MiB, like 512MiB or 4GiB`]);
   }
-  if (diskReserve !== undefined && bytesOf(diskReserve) === null)
+  if (diskReserve !== undefined && parseSize(diskReserve) === null)
     problems.push(["diskReserve", "must be 0, or a size like 500MiB or 20GiB"]);
   return problems;
 }

@@ -4,8 +4,8 @@ export const MAX_ATTEMPTS = 10;
 /** Waits before a dead job is tried again without anybody asking for it, in ms. After the last one, its owner is notified. */
 export const REVIVE_AFTER_MS: readonly number[] = [60_000, 10 * 60_000, 60 * 60_000];
 
-const FIRST_MS = 5000;
-const FACTOR = 3.2;
+const FIRST_DELAY_MS = 5000;
+const DELAY_FACTOR = 3.2;
 /** Share of a wait that chance may take away, so that jobs that failed together are not repeated together. */
 const JITTER = 0.2;
 
@@ -16,5 +16,5 @@ const JITTER = 0.2;
  * @param random from 0 to 1
  */
 export function retryDelay(attempt: number, random = Math.random()): number {
-  return Math.round(FIRST_MS * FACTOR ** (attempt - 1) * (1 - JITTER * random));
+  return Math.round(FIRST_DELAY_MS * DELAY_FACTOR ** (attempt - 1) * (1 - JITTER * random));
 }

@@ -4,7 +4,7 @@ import { safeMessage } from "../security/error-message.ts";
 import { FinalError, JobError, LaterError } from "./job.ts";
 
 /** Meaning of an error for the job whose attempt failed. */
-export type Failure =
+export type AttemptFailure =
   /** Further attempts are useless. */
   | { kind: "final"; message: string }
   /** The job waits until a time. The attempt does not count. */
@@ -16,7 +16,7 @@ export type Failure =
 const FINAL_STATUSES = new Set([400, 401, 403, 404, 410, 413, 415, 422]);
 
 /** Classifies the error of an attempt. The messages are safe for clients. */
-export function failureOf(error: unknown): Failure {
+export function classifyFailure(error: unknown): AttemptFailure {
   if (error instanceof FinalError) return { kind: "final", message: safeMessage(error.message) };
   if (error instanceof LaterError) return { kind: "later", message: safeMessage(error.message), at: error.at };
   if (error instanceof JobError) return { kind: "retry", message: safeMessage(error.message), leastDelayMs: 0, isUnexpected: false };

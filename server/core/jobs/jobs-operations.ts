@@ -37,7 +37,7 @@ export class JobsOperations implements rest.JobsOperations<Call> {
 
   async list({ state, type, ...page }: rest.JobsListInput, call: Call) {
     const read = (before: number, limit: number) =>
-      listJobs(this.#options.storage, call.membership.tenantId, { before, state, type, userId: ownerOf(call), limit });
+      listJobs(this.#options.storage, call.membership.tenantId, { before, state, type, userId: visibleUserId(call), limit });
     return listed(await pageNewestFirst(page, read), toView);
   }
 
@@ -73,7 +73,7 @@ export class JobsOperations implements rest.JobsOperations<Call> {
   async retryAll({ body: { type } }: rest.JobsRetryAllInput, call: Call) {
     const { storage, now } = this.#options;
     const registry = { kind: "registry", tenantId: call.membership.tenantId } as const;
-    const owner = ownerOf(call);
+    const owner = visibleUserId(call);
     const entry = journalEntry(call.actor, {
       type: "job.retried",
       subject: "jobs",
@@ -93,7 +93,7 @@ export class JobsOperations implements rest.JobsOperations<Call> {
   /** Finds a job that the caller may see. */
   async #find(jobId: string, call: Call): Promise<JobRow> {
     const row = await readJob(this.#options.storage, call.membership.tenantId, jobId);
-    const owner = ownerOf(call);
+    const owner = visibleUserId(call);
     return found(owner === null || row?.user_id === owner ? row : null, "job");
   }
 
@@ -122,7 +122,7 @@ export class JobsOperations implements rest.JobsOperations<Call> {
 }
 
 /** Returns the user whose jobs the caller may see; null for those of all. */
-function ownerOf({ membership }: Call): string | null {
+function visibleUserId({ membership }: Call): string | null {
   return membership.may("automation:manage") ? null : membership.userId;
 }
 

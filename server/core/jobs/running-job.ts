@@ -4,7 +4,7 @@ import { BY_GATEWAY, journalEntry } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
 import { MAX_ATTEMPTS, REVIVE_AFTER_MS, retryDelay } from "./backoff.ts";
-import { type Failure, failureOf } from "./failure.ts";
+import { type AttemptFailure, classifyFailure } from "./failure.ts";
 import { FinalError, type JobDefinition, JobError } from "./job.ts";
 import { buryJob, endJob, givenUp, jobOf, postponeJob, removeDoneJob, reportProgress, retryJob, type TakenJob } from "./job-store.ts";
 
@@ -116,7 +116,7 @@ export class RunningJob {
   /** Stores that the attempt has failed. Repeats that until it succeeds, or until it is known that the job was cancelled. */
   async #fail(definition: JobDefinition<never> | undefined, error: unknown): Promise<AttemptResult> {
     const { tenantId, taken, log } = this.#options;
-    const failure = failureOf(error);
+    const failure = classifyFailure(error);
     const { statements, ...result } = this.#afterFailure(definition, failure);
     for (;;) {
       try {
@@ -133,7 +133,10 @@ export class RunningJob {
     }
   }
 
-  #afterFailure(definition: JobDefinition<never> | undefined, failure: Failure): AttemptResult & { statements: readonly Statement[] } {
+  #afterFailure(
+    definition: JobDefinition<never> | undefined,
+    failure: AttemptFailure,
+  ): AttemptResult & { statements: readonly Statement[] } {
     const { taken, owner, delayAfter = retryDelay } = this.#options;
     const { id, type, attempt, revivals, user_id: userId } = taken;
     const now = this.#options.now();

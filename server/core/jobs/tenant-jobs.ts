@@ -1,7 +1,7 @@
 import type { RunningJob } from "./running-job.ts";
 
 /** Longest time for which a timer is set, in ms, so that a change of the clock has an effect soon. */
-const MAX_WAIT_MS = 30_000;
+const MAX_TIMER_MS = 30_000;
 
 /** The runner's knowledge of the jobs of a tenant: those that run, and the time at which the next one is due. */
 export class TenantJobs {
@@ -39,7 +39,7 @@ export class TenantJobs {
     clearTimeout(this.#timer);
     const wait = this.#dueAt - this.#now();
     if (wait > 0) {
-      this.#timer = setTimeout(() => this.#wait(), Math.min(wait, MAX_WAIT_MS)).unref();
+      this.#timer = setTimeout(() => this.#wait(), Math.min(wait, MAX_TIMER_MS)).unref();
       return;
     }
     // Times that are announced from now on may not be considered anymore.

@@ -19,7 +19,7 @@ export function toMetricData(metric: PrometheusMetric, period: Period): MetricDa
     descriptor: { name: metric.name, description: metric.help, unit: "", valueType: ValueType.DOUBLE },
     aggregationTemporality: AggregationTemporality.CUMULATIVE,
   };
-  const type = typeOf(metric);
+  const type = metricType(metric);
   if (type === "histogram") return { ...common, dataPointType: DataPointType.HISTOGRAM, dataPoints: histograms(metric.values, period) };
   const dataPoints = metric.values.map(({ labels, value }) => ({ ...period, attributes: labels as Labels, value }));
   if (type === "counter") return { ...common, dataPointType: DataPointType.SUM, isMonotonic: true, dataPoints };
@@ -27,7 +27,7 @@ export function toMetricData(metric: PrometheusMetric, period: Period): MetricDa
 }
 
 /** Returns the name of the type. prom-client wrongly declares it as a number. */
-function typeOf({ type }: MetricObject): string {
+function metricType({ type }: MetricObject): string {
   return String(type);
 }
 

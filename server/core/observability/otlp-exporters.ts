@@ -16,25 +16,25 @@ export async function spanExporter(protocol: OtlpProtocol): Promise<SpanExporter
   const { OTLPTraceExporter } = await (protocol === "http/json"
     ? import("@opentelemetry/exporter-trace-otlp-http")
     : import("@opentelemetry/exporter-trace-otlp-proto"));
-  return new OTLPTraceExporter(connection("TRACES"));
+  return new OTLPTraceExporter(proxyOptions("TRACES"));
 }
 
 export async function metricExporter(protocol: OtlpProtocol): Promise<PushMetricExporter> {
   const { OTLPMetricExporter } = await (protocol === "http/json"
     ? import("@opentelemetry/exporter-metrics-otlp-http")
     : import("@opentelemetry/exporter-metrics-otlp-proto"));
-  return new OTLPMetricExporter(connection("METRICS"));
+  return new OTLPMetricExporter(proxyOptions("METRICS"));
 }
 
 export async function logExporter(protocol: OtlpProtocol): Promise<LogRecordExporter> {
   const { OTLPLogExporter } = await (protocol === "http/json"
     ? import("@opentelemetry/exporter-logs-otlp-http")
     : import("@opentelemetry/exporter-logs-otlp-proto"));
-  return new OTLPLogExporter(connection("LOGS"));
+  return new OTLPLogExporter(proxyOptions("LOGS"));
 }
 
 /** Returns the options for the operator's proxy. An exporter that is given an agent no longer reads the certificates. */
-function connection(signal: "TRACES" | "METRICS" | "LOGS"): { httpAgentOptions?: (protocol: string) => Promise<Agent> } {
+function proxyOptions(signal: "TRACES" | "METRICS" | "LOGS"): { httpAgentOptions?: (protocol: string) => Promise<Agent> } {
   if (!hasProxy(process.env)) return {};
   const read = async (name: string) => {
     const path = process.env[`OTEL_EXPORTER_OTLP_${signal}_${name}`] || process.env[`OTEL_EXPORTER_OTLP_${name}`];

@@ -62,7 +62,7 @@ export class EmailDomains {
       params: [tenantId, domain, time],
     };
     const change = { data: { tenantId }, before: null, after: { tenantId } };
-    const entry = platformEntry(actor, { type: "mail_domain.confirmed", subject: subjectOf(domain), ...change }, time);
+    const entry = platformEntry(actor, { type: "mail_domain.confirmed", subject: domainSubject(domain), ...change }, time);
     const [changes] = await this.#database.transact([statement, entry]);
     return changes === 1;
   }
@@ -71,13 +71,13 @@ export class EmailDomains {
   async remove(tenantId: string, domain: string, actor: Actor): Promise<boolean> {
     const statement = { sql: "DELETE FROM mail_domains WHERE tenant_id = ? AND domain = ?", params: [tenantId, domain] };
     const change = { data: { tenantId }, before: { tenantId }, after: null };
-    const entry = platformEntry(actor, { type: "mail_domain.removed", subject: subjectOf(domain), ...change }, this.#now());
+    const entry = platformEntry(actor, { type: "mail_domain.removed", subject: domainSubject(domain), ...change }, this.#now());
     const [changes] = await this.#database.transact([statement, entry]);
     return changes === 1;
   }
 }
 
-function subjectOf(domain: string): string {
+function domainSubject(domain: string): string {
   return `mail-domains/${domain}`;
 }
 

@@ -2,7 +2,7 @@ import type { SqlValue, Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
 import type { PlatformDatabase } from "./platform-database.ts";
 
-const NAME = { kind: "platform" } as const;
+const PLATFORM_DATABASE = { kind: "platform" } as const;
 
 /** Access of the gateway to `platform.db`, which it creates and migrates when it is first used. */
 export class GatewayDatabase implements PlatformDatabase {
@@ -14,7 +14,7 @@ export class GatewayDatabase implements PlatformDatabase {
   }
 
   transact(statements: readonly Statement[]): Promise<number[]> {
-    return this.#storage.transact(NAME, statements);
+    return this.#storage.transact(PLATFORM_DATABASE, statements);
   }
 
   async query<Row>(sql: string, params: readonly SqlValue[]): Promise<Row[]> {
@@ -23,6 +23,6 @@ export class GatewayDatabase implements PlatformDatabase {
       throw error;
     });
     await this.#opened;
-    return this.#storage.query<Row>(NAME, sql, params);
+    return this.#storage.query<Row>(PLATFORM_DATABASE, sql, params);
   }
 }

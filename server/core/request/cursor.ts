@@ -6,7 +6,7 @@ export function encodeCursor(position: readonly (string | number)[]): string {
 }
 
 /** Numbers in cursors are sequence numbers, timestamps and counters, so they must be non-negative integers. */
-function isOfType(part: unknown, type: "string" | "number" | undefined): boolean {
+function isCursorPart(part: unknown, type: "string" | "number" | undefined): boolean {
   return type === "number" ? Number.isSafeInteger(part) && (part as number) >= 0 : typeof part === type;
 }
 
@@ -22,7 +22,7 @@ export function decodeCursor<Position extends readonly (string | number)[]>(
 ): Position {
   try {
     const position: unknown = JSON.parse(Buffer.from(cursor, "base64url").toString("utf8"));
-    if (Array.isArray(position) && position.length === types.length && position.every((part, index) => isOfType(part, types[index]))) {
+    if (Array.isArray(position) && position.length === types.length && position.every((part, index) => isCursorPart(part, types[index]))) {
       return position as unknown as Position;
     }
   } catch {

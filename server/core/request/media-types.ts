@@ -4,11 +4,11 @@ export function prefersToJson(accept: string, mediaType: string): boolean {
   const [wanted, json] = [mediaType, "application/json"].map((type) => {
     const index = ranges.findIndex((range) => range.split(";")[0]?.trim() === type);
     return { index, quality: index < 0 ? 0 : Number(/;\s*q=([\d.]+)/.exec(ranges[index] ?? "")?.[1] ?? 1) };
-  }) as [Range, Range];
+  }) as [MediaRange, MediaRange];
   return wanted.quality > json.quality || (wanted.quality > 0 && wanted.quality === json.quality && wanted.index < json.index);
 }
 
-interface Range {
+interface MediaRange {
   index: number;
   quality: number;
 }

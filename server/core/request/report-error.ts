@@ -39,6 +39,6 @@ export function toGatewayError(error: unknown, makeLog: () => Logger): GatewayEr
 }
 
 /** Returns the HTTP status of an error code. */
-export function statusOf(code: ErrorCode): number {
+export function httpStatus(code: ErrorCode): number {
   return ERROR_CODES[code].status;
 }

@@ -89,7 +89,7 @@ export function permittedRoute(
     const endpoint = endpointOf(url);
     if (endpoint === null) throw new HostNotPermittedError(url.host, false);
     const proxy = operatorProxyFor(sources, schemeOf(url), endpoint);
-    const host = hostOf(url);
+    const host = urlHost(url);
     const found = await (proxy === null ? resolve(host, { all: true }).catch(() => []) : proxiedLookup(resolve, host));
     const addresses = found.map(({ address }) => canonicalAddress(address) ?? "");
     const isLeftToProxy = proxy !== null && canonicalAddress(endpoint.host) === null && !isPrivateName(endpoint.host);
@@ -108,7 +108,7 @@ export function permittedRoute(
 export function permittedHost(networks: readonly string[]): (url: URL) => boolean {
   const isPermitted = permittedIn(networks);
   return (url) => {
-    const host = hostOf(url);
+    const host = urlHost(url);
     const address = /(^|\.)localhost\.?$/.test(host) ? "127.0.0.1" : canonicalAddress(host);
     return address === null || isPermitted(address);
   };
@@ -120,7 +120,7 @@ function permittedIn(networks: readonly string[]): (address: string) => boolean 
   return (address) => isPublicAddress(address) || permitted.includes(address);
 }
 
-function hostOf(url: URL): string {
+function urlHost(url: URL): string {
   return url.hostname.replace(/^\[|\]$/g, "");
 }
 

@@ -125,7 +125,7 @@ export function checkSignature(
   const answer = answerToTest?.(header, json);
   return {
     isValid: true,
-    delivery: hashOf(typeof id === "string" && id !== "" ? `id:${id}` : `signature:${signature}`),
+    delivery: textHash(typeof id === "string" && id !== "" ? `id:${id}` : `signature:${signature}`),
     testAnswer: typeof answer === "string" ? answer : null,
   };
 }
@@ -139,6 +139,6 @@ function isCurrent(seconds: string, now: number): boolean {
   return /^\d{1,12}$/.test(seconds) && Math.abs(now / 1000 - Number(seconds)) <= SIGNATURE_SECONDS;
 }
 
-function hashOf(text: string): string {
+function textHash(text: string): string {
   return createHash("sha256").update(text).digest("base64url");
 }

@@ -11,14 +11,14 @@ type Databases = Pick<DatabasePool, "get" | "recorded">;
  */
 export function applyChanges(pool: Databases, changes: readonly Change[]): ChangeOutcome[] {
   const outcomes = new Map<Change, ChangeOutcome>();
-  for (const group of Map.groupBy(changes, ({ database }) => keyOf(database)).values()) {
+  for (const group of Map.groupBy(changes, ({ database }) => databaseKey(database)).values()) {
     const applied = applyGroup(pool, group);
     for (const [index, change] of group.entries()) outcomes.set(change, applied[index] as ChangeOutcome);
   }
   return changes.map((change) => outcomes.get(change) as ChangeOutcome);
 }
 
-function keyOf(name: DatabaseName): string {
+function databaseKey(name: DatabaseName): string {
   if (name.kind === "platform") return name.kind;
   return name.kind === "session" ? `session ${name.sessionId}` : `${name.kind} ${name.tenantId}`;
 }
@@ -30,7 +30,7 @@ function applyGroup(pool: Databases, changes: readonly Change[]): ChangeOutcome[
   try {
     database = pool.get((first as Change).database);
   } catch (error) {
-    return changes.map(() => failureOf(error));
+    return changes.map(() => failedOutcome(error));
   }
   const outcomes = applyTogether(database, changes) ?? changes.map((change) => applyAlone(database, change));
   for (const { database: name, statements } of changes) {
@@ -51,7 +51,7 @@ function applyTogether(database: OpenDatabase, changes: readonly Change[]): Chan
         } catch (error) {
           // SQLite has rolled back the earlier changes, too, or may do so with the next one.
           if (!database.isInTransaction || toStorageError(error).failure === "full") throw error;
-          return failureOf(error);
+          return failedOutcome(error);
         }
       }),
     );
@@ -64,11 +64,11 @@ function applyAlone(database: OpenDatabase, change: Change): ChangeOutcome {
   try {
     return database.transaction(() => run(database, change));
   } catch (error) {
-    return failureOf(error);
+    return failedOutcome(error);
   }
 }
 
-function failureOf(error: unknown): ChangeOutcome {
+function failedOutcome(error: unknown): ChangeOutcome {
   const { failure, message } = toStorageError(error);
   return { failure, message };
 }
@@ -84,7 +84,7 @@ export function runStatements(database: OpenDatabase, statements: readonly State
 
 function runStatement(database: OpenDatabase, { sql, params, expectChanges }: Statement): number {
   const { changes } = database.statement(sql).run(...params);
-  database.countRows(changes, lengthOf(params));
+  database.countRows(changes, totalTextLength(params));
   if (expectChanges !== undefined && changes !== expectChanges) {
     throw new StorageError("condition", `The statement changed ${changes} rows instead of ${expectChanges}: ${sql}`);
   }
@@ -103,7 +103,7 @@ export function readStatement(database: OpenDatabase, statement: Statement): Rec
   return rows;
 }
 
-function lengthOf(params: readonly SqlValue[]): number {
+function totalTextLength(params: readonly SqlValue[]): number {
   let length = 0;
   for (const param of params) if (typeof param === "string") length += param.length;
   return length;

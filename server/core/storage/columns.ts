@@ -41,7 +41,8 @@ export function group<Value extends object | null>(columns: NoInfer<Columns<NonN
 
 export function fromRow<Fields>(columns: Columns<Fields>, row: Row): Fields {
   const fields: Record<string, unknown> = {};
-  for (const [field, column] of entriesOf(columns)) fields[field] = typeof column === "string" ? valueIn(row, column) : column.read(row);
+  for (const [field, column] of columnEntries(columns))
+    fields[field] = typeof column === "string" ? valueIn(row, column) : column.read(row);
   return fields as Fields;
 }
 
@@ -75,14 +76,14 @@ export function toSql<Fields>(columns: Columns<Fields>, fields: NoInfer<Partial<
 }
 
 function pairsOf(columns: object, fields: object): [string, SqlValue][] {
-  return entriesOf(columns).flatMap(([field, column]): [string, SqlValue][] => {
+  return columnEntries(columns).flatMap(([field, column]): [string, SqlValue][] => {
     const value = (fields as Record<string, unknown>)[field];
     if (value === undefined) return [];
     return typeof column === "string" ? [[column, value as SqlValue]] : column.write(value);
   });
 }
 
-function entriesOf(columns: object): [field: string, column: string | Conversion<unknown>][] {
+function columnEntries(columns: object): [field: string, column: string | Conversion<unknown>][] {
   return Object.entries(columns);
 }
 

@@ -62,7 +62,7 @@ export class CopyWatch {
       return run();
     } finally {
       const expected = this.#expected.get(path);
-      const [file, log] = filesOf(path);
+      const [file, log] = statFiles(path);
       if (expected !== undefined && file?.ino === expected.file.ino) expected.file = file;
       if (expected?.log && log?.ino === expected.log.ino) expected.log = log;
     }
@@ -72,18 +72,18 @@ export class CopyWatch {
   verify(path: string): void {
     const expected = this.#expected.get(path);
     if (expected === undefined) return;
-    const [file, log] = filesOf(path);
-    const problem = problemOf(expected, file, log);
+    const [file, log] = statFiles(path);
+    const problem = findProblem(expected, file, log);
     if (problem !== null) throw damagedCopy(expected.label, problem);
     if (expected.log !== null && log !== undefined) expected.log = log;
   }
 }
 
-function filesOf(path: string): [file: Stats | undefined, log: Stats | undefined] {
+function statFiles(path: string): [file: Stats | undefined, log: Stats | undefined] {
   return [statSync(path, { throwIfNoEntry: false }), statSync(`${path}-wal`, { throwIfNoEntry: false })];
 }
 
-function problemOf(expected: Expected, file: Stats | undefined, log: Stats | undefined): string | null {
+function findProblem(expected: Expected, file: Stats | undefined, log: Stats | undefined): string | null {
   if (file === undefined) return "is missing";
   const { ino, size, mtimeMs } = expected.file;
   if (file.ino !== ino || file.size !== size || file.mtimeMs !== mtimeMs) return "was changed by another program";

@@ -6,22 +6,22 @@ import type { SqlValue, Statement } from "./requests.ts";
  * same turns in its log.
  */
 
-const INSERT = "INSERT INTO credit_ledger (kind, amount, session_id, turn_id, user_id, turn_time, created_at)";
+const INSERT_LEDGER_ENTRY = "INSERT INTO credit_ledger (kind, amount, session_id, turn_id, user_id, turn_time, created_at)";
 
 /** Returns the statements that release what is still reserved for a turn. */
 export function releaseTurn(sessionId: string, turnId: string, now: number): Statement[] {
-  return release("session_id = ? AND turn_id = ?", [sessionId, turnId], now);
+  return releaseWhere("session_id = ? AND turn_id = ?", [sessionId, turnId], now);
 }
 
 /** Returns the statements that release what is still reserved for the turns of a session. */
 export function releaseSession(sessionId: string, now: number): Statement[] {
-  return release("session_id = ?", [sessionId], now);
+  return releaseWhere("session_id = ?", [sessionId], now);
 }
 
 /** Returns the statement that charges a turn, once. A turn without a reservation is free. */
 export function chargeTurn(sessionId: string, turnId: string, amount: number, now: number): Statement {
   return {
-    sql: `${INSERT} SELECT 'spending', ?, session_id, turn_id, user_id, turn_time, ? FROM credit_ledger
+    sql: `${INSERT_LEDGER_ENTRY} SELECT 'spending', ?, session_id, turn_id, user_id, turn_time, ? FROM credit_ledger
       WHERE turn_id = ? AND session_id = ? AND kind = 'reservation'
         AND NOT EXISTS (SELECT 1 FROM credit_ledger WHERE turn_id = ? AND kind = 'spending') LIMIT 1`,
     params: [-amount, now, turnId, sessionId, turnId],
@@ -41,10 +41,10 @@ export function heldWhere(condition: string): string {
   return `SELECT session_id, turn_id, user_id, turn_time, amount FROM credit_holds WHERE amount > 0 AND ${condition}`;
 }
 
-function release(condition: string, params: readonly SqlValue[], now: number): Statement[] {
+function releaseWhere(condition: string, params: readonly SqlValue[], now: number): Statement[] {
   return [
     {
-      sql: `${INSERT} SELECT 'release', amount, session_id, turn_id, user_id, turn_time, ? FROM (${heldWhere(condition)}) AS held`,
+      sql: `${INSERT_LEDGER_ENTRY} SELECT 'release', amount, session_id, turn_id, user_id, turn_time, ? FROM (${heldWhere(condition)}) AS held`,
       params: [now, ...params],
     },
     { sql: `UPDATE uncharged_turns SET amount = 0, is_open = 0 WHERE is_open = 1 AND ${condition}`, params },

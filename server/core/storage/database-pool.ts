@@ -69,7 +69,7 @@ export class DatabasePool {
    * fails `verify`
    */
   get(name: DatabaseName): OpenDatabase {
-    const path = pathOf(this.#options.layout, name);
+    const path = databasePath(this.#options.layout, name);
     this.#watch?.verify(path);
     if (name.kind !== "platform") this.#markUsed(path, name);
     const known = this.#open.get(path);
@@ -89,7 +89,7 @@ export class DatabasePool {
         });
     if (name.kind !== "session") syncer?.configure(opened);
     this.#open.set(path, opened);
-    this.#watch?.opened(path, labelOf(name));
+    this.#watch?.opened(path, databaseLabel(name));
     if (this.#open.size > this.#options.capacity) this.#closeOldest(path);
     return opened;
   }
@@ -100,7 +100,7 @@ export class DatabasePool {
   }
 
   exists(name: DatabaseName): boolean {
-    const path = pathOf(this.#options.layout, name);
+    const path = databasePath(this.#options.layout, name);
     return this.#open.has(path) || this.#watch?.has(path) || existsSync(path);
   }
 
@@ -118,7 +118,7 @@ export class DatabasePool {
       // The writer reads a session then, together with the events that it could not apply.
       if (name.kind === "session") throw error;
     }
-    const database = openExclusively(pathOf(this.#options.layout, name));
+    const database = openExclusively(databasePath(this.#options.layout, name));
     try {
       return run(database);
     } finally {
@@ -128,17 +128,17 @@ export class DatabasePool {
 
   /** In a cluster: checks that a copy is as this pool has left it, without opening it. @throws StorageError `corrupt` */
   verify(name: DatabaseName): void {
-    this.#watch?.verify(pathOf(this.#options.layout, name));
+    this.#watch?.verify(databasePath(this.#options.layout, name));
   }
 
   /** Closes a database if it is open. A copy stays open if its write-ahead log cannot be emptied. */
   release(name: DatabaseName): void {
-    this.#close(pathOf(this.#options.layout, name));
+    this.#close(databasePath(this.#options.layout, name));
   }
 
   /** Closes a database, and removes its files. */
   remove(name: DatabaseName): void {
-    const path = pathOf(this.#options.layout, name);
+    const path = databasePath(this.#options.layout, name);
     this.#forget(path);
     for (const suffix of ["", "-wal", "-shm"]) rmSync(`${path}${suffix}`, { force: true });
   }
@@ -204,7 +204,7 @@ export class DatabasePool {
 }
 
 /** Names a database in messages for operators. */
-export function labelOf(name: DatabaseName): string {
+export function databaseLabel(name: DatabaseName): string {
   if (name.kind === "platform") return "platform.db";
   return name.kind === "session" ? `the session ${name.sessionId}` : `the ${name.kind} of the tenant ${name.tenantId}`;
 }
@@ -218,7 +218,7 @@ function tryTruncateLog(database: OpenDatabase): boolean {
   }
 }
 
-function pathOf(layout: Layout, name: DatabaseName): string {
+function databasePath(layout: Layout, name: DatabaseName): string {
   if (name.kind === "platform") return layout.platform;
   if (name.kind === "rooms") return layout.rooms(name.tenantId);
   return name.kind === "registry" ? layout.registry(name.tenantId) : layout.sessionDatabase(name.sessionId);

@@ -89,28 +89,28 @@ const MATCHERS = RULES.map((rule) => {
 });
 
 /** Returns the rule that names a path; undefined for other entries, such as the content of a workspace. */
-export function ruleOf(path: string): FolderRule | undefined {
+export function findFolderRule(path: string): FolderRule | undefined {
   return MATCHERS.find(({ pattern }) => pattern.test(path))?.rule;
 }
 
 /** Whether a backup does not copy an entry as it is. */
 export function isOmitted(path: string): boolean {
-  return (ruleOf(path)?.backup ?? "copy") !== "copy";
+  return (findFolderRule(path)?.backup ?? "copy") !== "copy";
 }
 
 /** Whether a restore leaves an entry of the data folder in place. */
 export function isStaying(name: string): boolean {
-  return ruleOf(name)?.stays === true;
+  return findFolderRule(name)?.stays === true;
 }
 
 /** Returns the treatment of an entry by a move into or out of a cluster. */
-export function moveOf(path: string): FolderRule["move"] {
-  return ruleOf(path)?.move ?? (path.includes("/") ? "copy" : "report");
+export function moveTreatment(path: string): FolderRule["move"] {
+  return findFolderRule(path)?.move ?? (path.includes("/") ? "copy" : "report");
 }
 
 /** Returns what happens without a key; null if the path is no key. */
 export function lossWithout(path: string): string | null {
-  return ruleOf(path)?.loss ?? null;
+  return findFolderRule(path)?.loss ?? null;
 }
 
 /** Whether an entry of the data folder is a key, or may contain one. */

@@ -20,7 +20,7 @@ import {
   countQueuedTurns,
   createSession,
   type HydratedSession,
-  identityOf,
+  readFileIdentity,
   readOpenTurns,
   readSession,
   renewEpoch,
@@ -295,7 +295,7 @@ export class LogApplier {
   #hydrate(tenantId: string, sessionId: string, mayHaveLostEvents: boolean): HydratedSession {
     const database = this.#pool.get({ kind: "session", sessionId });
     const row = this.#sessionRow(tenantId, sessionId);
-    const replaced = row.fileIdentity !== identityOf(database.path);
+    const replaced = row.fileIdentity !== readFileIdentity(database.path);
     const rolledBack = (this.#registered(tenantId, sessionId)?.lastSeq ?? 0) > row.lastSeq;
     if (mayHaveLostEvents || replaced || rolledBack) {
       row.epoch = renewEpoch(database, mayHaveLostEvents ? epochAfterLoss(row.epoch, row.lastSeq) : undefined);
@@ -311,7 +311,7 @@ export class LogApplier {
     const registered = this.#registered(tenantId, sessionId);
     const epoch = registered?.epoch ?? "";
     const row = readSession(database) ?? createSession(database, sessionId, tenantId, epoch);
-    const replaced = row.fileIdentity !== "" && row.fileIdentity !== identityOf(database.path);
+    const replaced = row.fileIdentity !== "" && row.fileIdentity !== readFileIdentity(database.path);
     if (mayHaveLostEvents || replaced || (registered?.lastSeq ?? 0) > row.lastSeq) {
       throw new StorageError("full", "The disk is full. A new epoch of the session log cannot be stored.");
     }

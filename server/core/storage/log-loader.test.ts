@@ -4,7 +4,7 @@ import Database from "better-sqlite3";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { LogLoader, MAX_MEMORY_UNITS } from "./log-loader.ts";
-import { identityOf } from "./session-database.ts";
+import { readFileIdentity } from "./session-database.ts";
 
 const EVENTS = 70;
 
@@ -31,6 +31,6 @@ test("small, large and overlapping logs get intact files, without a byte of anot
     const queries = ["PRAGMA integrity_check", "PRAGMA journal_mode", "SELECT count(*) FROM events", "SELECT file_identity FROM session"];
     const results = queries.map((sql) => database.prepare(sql).pluck().get());
     database.close();
-    expect(results).toEqual(["ok", "wal", EVENTS, identityOf(path)]);
+    expect(results).toEqual(["ok", "wal", EVENTS, readFileIdentity(path)]);
   }
 });

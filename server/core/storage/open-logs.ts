@@ -62,7 +62,7 @@ export class OpenLogs {
 
   /** Opens a log. If `mayHaveLostEvents`, the function must store a new epoch and sync it. */
   async open<T>(logId: string, open: (mayHaveLostEvents: boolean) => Promise<T>): Promise<T> {
-    const key = keyOf(logId);
+    const key = logIdHash(logId);
     const opened = await open(this.#crashed.has(key));
     if (this.#crashed.delete(key)) await this.#append([`${key} ${RENEWED}`]);
     this.expect(logId);
@@ -93,7 +93,7 @@ export class OpenLogs {
   async #list(): Promise<void> {
     const logIds = [...this.#unlisted];
     if (logIds.length === 0) return;
-    await this.#append(logIds.map((logId) => `${keyOf(logId)} ${this.#bootId}`));
+    await this.#append(logIds.map((logId) => `${logIdHash(logId)} ${this.#bootId}`));
     for (const logId of logIds) {
       this.#unlisted.delete(logId);
       this.#listed.add(logId);
@@ -115,7 +115,7 @@ export class OpenLogs {
 /** Reads the file of `OpenLogs` without changing it. Returns whether a log needs a new epoch. */
 export async function readCrashedLogs(path: string): Promise<(logId: string) => boolean> {
   const crashed = crashedKeys(await readIfExists(path), readBootId());
-  return (logId) => crashed.has(keyOf(logId));
+  return (logId) => crashed.has(logIdHash(logId));
 }
 
 function crashedKeys(text: string | null, bootId: string): Set<string> {
@@ -128,6 +128,6 @@ function crashedKeys(text: string | null, bootId: string): Set<string> {
 }
 
 /** Returns a hash, so that the file has no IDs of a purged tenant. */
-function keyOf(logId: string): string {
+function logIdHash(logId: string): string {
   return hash("sha256", logId).slice(0, 20);
 }

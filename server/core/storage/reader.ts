@@ -15,7 +15,7 @@ export function readerHandlers({ root, databases, settings: migrations }: Storag
       return pool.read(database, (opened) => opened.statement(sql).all(...params)) as ReaderCalls["query"]["result"];
     },
     events(request: ReaderCalls["events"]["request"]) {
-      return eventsOf(pool, layout, request);
+      return readSessionEvents(pool, layout, request);
     },
     roomEvents({ tenantId, selection }: ReaderCalls["roomEvents"]["request"]) {
       return pool.read({ kind: "rooms", tenantId }, (opened) => selectRoomEvents(opened, selection));
@@ -32,7 +32,7 @@ export function readerHandlers({ root, databases, settings: migrations }: Storag
   };
 }
 
-function eventsOf(pool: DatabasePool, layout: Layout, request: ReaderCalls["events"]["request"]): EventRun {
+function readSessionEvents(pool: DatabasePool, layout: Layout, request: ReaderCalls["events"]["request"]): EventRun {
   const { sessionId, afterSeq } = request;
   // The database does not exist until the first events of the session have been applied.
   if (!existsSync(layout.sessionDatabase(sessionId))) return { frames: new Uint8Array(0), count: 0, lastSeq: afterSeq };

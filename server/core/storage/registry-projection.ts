@@ -5,9 +5,9 @@ import { type Actor, journalEntry } from "./journal-entry.ts";
 import { type KeptAnswer, storeLoggedAnswer } from "./kept-answer.ts";
 import type { Statement } from "./requests.ts";
 import { addSection, isGap } from "./section-totals.ts";
-import { entriesOf, recordedEvents } from "./session-entries.ts";
+import { journalStatements, recordedEvents } from "./session-entries.ts";
 import { type SessionTotals, type StoredTotals, totalsOf } from "./session-totals.ts";
-import { accountsOf } from "./turn-accounts.ts";
+import { accountingStatements } from "./turn-accounts.ts";
 
 /** Data that the registry copies from the database of a session. */
 export interface ProjectedSession extends SessionTotals {
@@ -51,7 +51,7 @@ export function projectSessions(pool: DatabasePool, tenantId: string, sessions: 
     for (const session of sessions) {
       const { sessionId, sections = [] } = session;
       const { entries, accounts } = newEntries(registry, sessionId, sections);
-      const answers = sections.flatMap(answerOf);
+      const answers = sections.flatMap(answerStatements);
       insert(registry, [updateTotals(session), ...entries, ...answers, ...accounts]);
       registry.countRows(1 + entries.length + answers.length + accounts.length);
       if (entries.length > 0) pool.recorded.add(tenantId);
@@ -90,8 +90,8 @@ function newEntries(
     | undefined;
   if (row === undefined) return NOTHING_NEW;
   const events = recorded.filter(({ seq }) => seq > row.journaled);
-  const accounts = events.flatMap((event) => (isSecondEnd(registry, event) ? [] : accountsOf(event)));
-  return { entries: entriesOf(events, row.agent_type), accounts };
+  const accounts = events.flatMap((event) => (isSecondEnd(registry, event) ? [] : accountingStatements(event)));
+  return { entries: journalStatements(events, row.agent_type), accounts };
 }
 
 /** Whether a restart ends a turn that is already counted. A power cut can lose its first end in the log, and keep it in the registry. */
@@ -101,7 +101,7 @@ function isSecondEnd(registry: OpenDatabase, event: DurableEvent): boolean {
 }
 
 /** Returns the statement that stores the answer in a section; none for other sections. */
-function answerOf({ kind, payload }: Section): Statement[] {
+function answerStatements({ kind, payload }: Section): Statement[] {
   return kind === SECTION.answer ? [storeLoggedAnswer(JSON.parse(payload.toString("utf8")) as KeptAnswer)] : [];
 }
 

@@ -5,7 +5,7 @@ import type { Section } from "../../../packages/event-log/wal-format.ts";
 import { headOf, parseEvent } from "../../../packages/rooms/src/core/events.ts";
 import type { IdentifiedEvent, RemovedEvents } from "../../../packages/rooms/src/core/storage.ts";
 import type { OpenDatabase } from "./database-pool.ts";
-import { identityOf } from "./session-database.ts";
+import { readFileIdentity } from "./session-database.ts";
 
 /** Identifies the log of a room that is opened. */
 export interface RoomLogRequest {
@@ -57,8 +57,8 @@ interface LogRow {
 
 /** Opens the log of a room, and creates it if it is missing. Starts a new epoch if the file was replaced, or events may be lost. */
 export function openRoomLog(database: OpenDatabase, { logId, roomId, since }: RoomLogRequest, mayHaveLostEvents = false): RoomLogState {
-  const identity = identityOf(database.path);
-  let row = logOf(database, logId);
+  const identity = readFileIdentity(database.path);
+  let row = findLogRow(database, logId);
   if (mayHaveLostEvents || row?.file_identity !== identity) {
     const epoch = mayHaveLostEvents ? epochAfterLoss(row?.epoch ?? "", row?.last_seq ?? 0) : randomUUID();
     const sql = `INSERT INTO logs (id, room_id, epoch, file_identity) VALUES (?, ?, ?, ?)
@@ -67,7 +67,12 @@ export function openRoomLog(database: OpenDatabase, { logId, roomId, since }: Ro
     database.countRows(1);
   }
   const removed = database.statement("SELECT name, seq FROM removed WHERE log = ?").raw().all(row.number) as [string, number][];
-  return { epoch: row.epoch, lastSeq: row.last_seq, removed: Object.fromEntries(removed), recent: recentOf(database, row.number, since) };
+  return {
+    epoch: row.epoch,
+    lastSeq: row.last_seq,
+    removed: Object.fromEntries(removed),
+    recent: recentEvents(database, row.number, since),
+  };
 }
 
 /**
@@ -75,7 +80,7 @@ export function openRoomLog(database: OpenDatabase, { logId, roomId, since }: Ro
  * applied again, and those of a log that was deleted.
  */
 export function applyRoomSection(database: OpenDatabase, { logId, firstSeq, payload }: Section): void {
-  const log = logOf(database, logId);
+  const log = findLogRow(database, logId);
   if (log === undefined) return;
   const insert = database.statement("INSERT INTO events (log, seq, name, ts, json) VALUES (?, ?, ?, ?, ?)");
   let seq = firstSeq - 1;
@@ -119,12 +124,12 @@ function conditionOnNames({ names, except = [] }: RoomSelection): [string, ...st
   return ["AND +name IN (SELECT value FROM json_each(?))", JSON.stringify(names)];
 }
 
-function logOf(database: OpenDatabase, logId: string): LogRow | undefined {
+function findLogRow(database: OpenDatabase, logId: string): LogRow | undefined {
   return database.statement("SELECT number, epoch, file_identity, last_seq FROM logs WHERE id = ?").get(logId) as LogRow | undefined;
 }
 
 /** Returns the events since a time that have a `clientEventId`, oldest first. */
-function recentOf(database: OpenDatabase, log: number, since: number): IdentifiedEvent[] {
+function recentEvents(database: OpenDatabase, log: number, since: number): IdentifiedEvent[] {
   const rows = database.statement("SELECT ts, json FROM events WHERE log = ? ORDER BY seq DESC").raw().iterate(log);
   const recent: IdentifiedEvent[] = [];
   for (const [ts, json] of rows as IterableIterator<[number, string]>) {

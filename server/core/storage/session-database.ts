@@ -39,7 +39,7 @@ export function createSession(
   epoch: string,
   path = database.path,
 ): SessionRow {
-  const fileIdentity = existsSync(path) ? identityOf(path) : "";
+  const fileIdentity = existsSync(path) ? readFileIdentity(path) : "";
   database
     .statement("INSERT INTO session (id, tenant_id, epoch, file_identity) VALUES (?, ?, ?, ?)")
     .run(sessionId, tenantId, epoch, fileIdentity);
@@ -48,12 +48,14 @@ export function createSession(
 
 /** Starts a new epoch of the log, which invalidates existing cursors. */
 export function renewEpoch(database: OpenDatabase, epoch: string = randomUUID()): string {
-  database.transaction(() => database.statement("UPDATE session SET epoch = ?, file_identity = ?").run(epoch, identityOf(database.path)));
+  database.transaction(() =>
+    database.statement("UPDATE session SET epoch = ?, file_identity = ?").run(epoch, readFileIdentity(database.path)),
+  );
   return epoch;
 }
 
 /** Returns an identifier of a file. A restored copy has a different one, even with the same path. */
-export function identityOf(path: string): string {
+export function readFileIdentity(path: string): string {
   const { ino, birthtimeMs } = statSync(path);
   return `${ino}:${birthtimeMs}`;
 }

@@ -73,14 +73,14 @@ export function hasUnstartedTurn(sections: readonly Section[]): boolean {
 }
 
 /** Returns the statements that record events in the journal. Put them behind a statement that changes the row of the session. */
-export function entriesOf(events: readonly DurableEvent[], agentType: string): Statement[] {
+export function journalStatements(events: readonly DurableEvent[], agentType: string): Statement[] {
   const agent = { ...BY_GATEWAY, actor: `agent:${agentType}` };
   return events.flatMap((event) => {
-    const entry = entryOf(event);
+    const entry = toEventEntry(event);
     if (entry === null) return [];
     const { userId, ...draft } = entry;
     return journalEntry(
-      userId === undefined ? agent : actorOf(userId),
+      userId === undefined ? agent : eventActor(userId),
       { ...draft, subject: `sessions/${event.sessionId}` } as EntryDraft,
       event.ts,
     );
@@ -88,14 +88,14 @@ export function entriesOf(events: readonly DurableEvent[], agentType: string): S
 }
 
 /** @param userId also `system`, for what the gateway did by itself */
-function actorOf(userId: string): Actor {
+function eventActor(userId: string): Actor {
   return userId === BY_GATEWAY.actor ? BY_GATEWAY : { ...BY_GATEWAY, actor: `user:${userId}` };
 }
 
 type EventEntry = { [Draft in EntryDraft as Draft["type"]]: Omit<Draft, "subject"> & { userId?: string } }[EntryDraft["type"]];
 
 /** Returns the entry of an event; null if it has none. `userId` is the user who caused it; absent if the agent did. */
-function entryOf(event: DurableEvent): EventEntry | null {
+function toEventEntry(event: DurableEvent): EventEntry | null {
   switch (event.type) {
     case "turn_started": {
       const { turnId, text, userId, startedBy, withdrawn } = event;
@@ -152,14 +152,19 @@ function entryOf(event: DurableEvent): EventEntry | null {
     case "settings.updated":
       // Agents report their settings whenever they start.
       if (event.userId === undefined) return null;
-      return { type: "session.settings_changed", data: {}, before: null, after: settingsOf(event), userId: event.userId };
+      return { type: "session.settings_changed", data: {}, before: null, after: recordedSettings(event), userId: event.userId };
     default:
       return null;
   }
 }
 
 /** A session that is created with settings has only the chosen ones. */
-function settingsOf({ modes, options, chosen, isReset }: Extract<DurableEvent, { type: "settings.updated" }>): Record<string, unknown> {
+function recordedSettings({
+  modes,
+  options,
+  chosen,
+  isReset,
+}: Extract<DurableEvent, { type: "settings.updated" }>): Record<string, unknown> {
   if (isReset) return { modeId: null, options: {} };
   const values = Object.fromEntries(options.map(({ optionId, value }) => [optionId, value]));
   return { modeId: modes?.currentModeId ?? chosen?.modeId ?? null, options: { ...chosen?.options, ...values } };

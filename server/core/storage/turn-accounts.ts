@@ -7,7 +7,7 @@ import type { Statement } from "./requests.ts";
 /** Decimal places of credits in the ledger and in the table `usage`. */
 const CREDIT_PLACES = 6;
 /** Largest number of tokens that a turn counts for, so that no agent can make the sums exceed what SQLite can store. */
-const LARGEST_COUNT = 1e12;
+const MAX_TURN_TOKENS = 1e12;
 
 const CREDIT_FIELDS = ["credits", "unchargedCredits"] as const;
 type CreditField = (typeof CREDIT_FIELDS)[number];
@@ -27,7 +27,7 @@ const ADD_USAGE = `
  * Returns the statements that charge a turn and count its usage when it ends. They run in the transaction that applies the event to the
  * registry, so each turn is charged exactly once, whenever the gateway is killed.
  */
-export function accountsOf(event: DurableEvent): Statement[] {
+export function accountingStatements(event: DurableEvent): Statement[] {
   switch (event.type) {
     case "turn_started": {
       const userId = event.startedBy === "agent" ? null : event.userId;
@@ -48,12 +48,12 @@ export function accountsOf(event: DurableEvent): Statement[] {
 }
 
 function isUnused({ inputTokens, outputTokens, credits, unchargedCredits }: TurnUsage): boolean {
-  return inputTokens === 0 && outputTokens === 0 && microsOf(credits ?? unchargedCredits) === 0;
+  return inputTokens === 0 && outputTokens === 0 && toMicroCredits(credits ?? unchargedCredits) === 0;
 }
 
 function charge({ credits, unchargedCredits }: TurnUsage, turnId: string, sessionId: string, time: number): Statement[] {
-  if (unchargedCredits !== undefined) return [countUnchargedTurn(sessionId, turnId, microsOf(unchargedCredits))];
-  const amount = microsOf(credits);
+  if (unchargedCredits !== undefined) return [countUnchargedTurn(sessionId, turnId, toMicroCredits(unchargedCredits))];
+  const amount = toMicroCredits(credits);
   if (credits === undefined || amount === 0) return [];
   const entry = { type: "credits.spent", subject: `sessions/${sessionId}`, data: { turnId, amount: credits } } as const;
   return [chargeTurn(sessionId, turnId, amount, time), journalEntry(BY_GATEWAY, entry, time)];
@@ -62,12 +62,13 @@ function charge({ credits, unchargedCredits }: TurnUsage, turnId: string, sessio
 /** Returns one statement for each model. What was charged for the turn as a whole counts for the first one. */
 function usageRows(usage: TurnUsage, sessionId: string, time: number): Statement[] {
   const models: ModelUsage[] = usage.models === undefined || usage.models.length === 0 ? [{ ...usage, model: "" }] : usage.models;
-  const restOf = (field: CreditField) => microsOf(usage[field]) - models.reduce((sum, model) => sum + microsOf(model[field]), 0);
+  const restOf = (field: CreditField) =>
+    toMicroCredits(usage[field]) - models.reduce((sum, model) => sum + toMicroCredits(model[field]), 0);
   const day = new Date(time).toISOString().slice(0, 10);
   return models.map(({ model, inputTokens, outputTokens, cachedInputTokens = 0, cacheWriteTokens = 0, ...own }, index) => {
     const isFirst = index === 0;
-    const tokens = [inputTokens, cachedInputTokens, cacheWriteTokens, outputTokens].map((count) => Math.min(count, LARGEST_COUNT));
-    const credits = CREDIT_FIELDS.map((field) => microsOf(own[field]) + (isFirst ? restOf(field) : 0));
+    const tokens = [inputTokens, cachedInputTokens, cacheWriteTokens, outputTokens].map((count) => Math.min(count, MAX_TURN_TOKENS));
+    const credits = CREDIT_FIELDS.map((field) => toMicroCredits(own[field]) + (isFirst ? restOf(field) : 0));
     return {
       sql: ADD_USAGE,
       params: [day, model, isFirst ? 1 : 0, ...tokens, ...credits, sessionId],
@@ -75,6 +76,6 @@ function usageRows(usage: TurnUsage, sessionId: string, time: number): Statement
   });
 }
 
-function microsOf(credits: string | undefined): number {
+function toMicroCredits(credits: string | undefined): number {
   return credits === undefined ? 0 : Number(toScaled(credits, CREDIT_PLACES));
 }

@@ -5,9 +5,9 @@ import { type TaskReply, type TaskRequest, toCpuMs } from "./messages.ts";
 import { TaskLimitError } from "./task-limit-error.ts";
 
 /** Interval at which the time and memory of a running task are checked, in ms. */
-const CHECK_MS = 50;
+const TASK_CHECK_MS = 50;
 /** Time that a task may spend without a CPU, in ms. It ends a task that awaits something forever. */
-const MAX_WAIT_MS = 60_000;
+const MAX_TASK_WAIT_MS = 60_000;
 /** V8 aborts the whole process if one allocation goes far beyond a thread's limit. That limit therefore lies well above the checked one. */
 const HEAP_RESERVE_MIB = 1024;
 const YOUNG_GENERATION_MIB = 12;
@@ -69,16 +69,16 @@ export class TaskThread {
     let elapsed = 0;
     let isRunning = true;
     const timer = setInterval(async () => {
-      elapsed += CHECK_MS;
+      elapsed += TASK_CHECK_MS;
       void this.#isHeapFull().then(async (isFull) => {
         if (isFull && isRunning) await this.end(new TaskLimitError("memory", this.#heapMib));
       });
       if (elapsed < timeMs) return;
       // Node.js has `cpuUsage` since version 24.6.
-      const isMeasured = elapsed < timeMs + MAX_WAIT_MS && typeof this.#worker.cpuUsage === "function";
+      const isMeasured = elapsed < timeMs + MAX_TASK_WAIT_MS && typeof this.#worker.cpuUsage === "function";
       const used = isMeasured ? (await this.#worker.cpuUsage().then(toCpuMs, () => 0)) - startCpuMs : elapsed;
       if (isRunning && used >= timeMs) await this.end(new TaskLimitError("time", timeMs));
-    }, CHECK_MS);
+    }, TASK_CHECK_MS);
     return () => {
       isRunning = false;
       clearInterval(timer);

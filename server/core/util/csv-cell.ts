@@ -1,8 +1,8 @@
 /** Beginning of a formula. In many countries, spreadsheets also begin a new cell at each semicolon. */
-const FORMULA = /[=+\-@＝＋－＠](?<=(?:^|[;\t\r\n])\s*.)/g;
+const CSV_FORMULA = /[=+\-@＝＋－＠](?<=(?:^|[;\t\r\n])\s*.)/g;
 
 /** Returns a cell of a CSV file. Apostrophes prevent that a spreadsheet executes formulas in it. */
 export function csvCell(text: string): string {
-  const safe = text.replaceAll(FORMULA, "'$&");
+  const safe = text.replaceAll(CSV_FORMULA, "'$&");
   return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }

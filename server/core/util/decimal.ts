@@ -1,4 +1,4 @@
-const PATTERN = /^(-?)(\d+)(?:\.(\d+))?$/;
+const DECIMAL = /^(-?)(\d+)(?:\.(\d+))?$/;
 
 /**
  * Adds two decimal numbers given as text, without rounding.
@@ -12,7 +12,7 @@ export function addDecimals(left: string, right: string): string {
 
 /** Converts a decimal number to a multiple of 10^-places. Further digits are truncated. */
 export function toScaled(text: string, places: number): bigint {
-  const match = PATTERN.exec(text);
+  const match = DECIMAL.exec(text);
   if (!match) throw new RangeError(`"${text}" is not a decimal number.`);
   const [, sign, whole = "0", fraction = ""] = match;
   const digits = BigInt(whole + fraction.slice(0, places).padEnd(places, "0"));
@@ -28,5 +28,5 @@ export function fromScaled(scaled: bigint, places: number): string {
 }
 
 function fractionDigits(text: string): number {
-  return PATTERN.exec(text)?.[3]?.length ?? 0;
+  return DECIMAL.exec(text)?.[3]?.length ?? 0;
 }

@@ -1,8 +1,8 @@
 /** Marks a gap if there is no room for its length. */
-const SHORT_MARK = "[…]";
+const SHORT_GAP_MARK = "[…]";
 
 /** Returns the number of code points, by which the spec measures texts. */
-export function lengthOf(text: string): number {
+export function codePointCount(text: string): number {
   return text.replace(/[\ud800-\udbff][\udc00-\udfff]/g, " ").length;
 }
 
@@ -11,18 +11,18 @@ export function lengthOf(text: string): number {
  *
  * @param length that of the text, if it is known
  */
-export function excerpt(text: string, most: number, length = lengthOf(text)): string {
+export function excerpt(text: string, most: number, length = codePointCount(text)): string {
   if (length <= most) return text;
-  const kept = most - markOf(length).length;
-  if (kept < 2) return SHORT_MARK;
+  const kept = most - gapMark(length).length;
+  if (kept < 2) return SHORT_GAP_MARK;
   const tail = Math.floor(kept / 2);
   const head = kept - tail;
   // A code point has at most two units, so the rest need not be split.
   const beginning = [...text.slice(0, 2 * head)].slice(0, head).join("");
   const end = [...text.slice(-2 * tail)].slice(-tail).join("");
-  return beginning + markOf(length - kept) + end;
+  return beginning + gapMark(length - kept) + end;
 }
 
-function markOf(omitted: number): string {
+function gapMark(omitted: number): string {
   return `\n[… ${omitted} characters omitted …]\n`;
 }

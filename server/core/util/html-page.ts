@@ -31,7 +31,7 @@ ${main}
 }
 
 /** Returns the content security policy of such a page. It allows the style sheet by its hash, and what `directives` say. */
-export function policyOf(style: string, directives: readonly string[]): string {
+export function contentSecurityPolicy(style: string, directives: readonly string[]): string {
   const hash = createHash("sha256").update(style).digest("base64");
   return ["default-src 'none'", `style-src 'sha256-${hash}'`, "base-uri 'none'", "frame-ancestors 'none'", ...directives].join("; ");
 }

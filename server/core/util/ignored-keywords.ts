@@ -70,8 +70,8 @@ function ownProblem(schema: Readonly<Record<string, unknown>>, path: string): st
   const names = Object.keys(schema);
   const unknown = names.filter((name) => !CONSTRAINTS.has(name) && !OTHERS.has(name) && !name.startsWith("x-"));
   const [hasType, isConstrained] = ["type" in schema, names.some((name) => CONSTRAINTS.has(name))];
-  const at = path === "" ? "" : ` at ${shown(path)}`;
-  const has = (name: string) => `has the unknown keyword "${shown(name)}"${at}`;
+  const at = path === "" ? "" : ` at ${displayText(path)}`;
+  const has = (name: string) => `has the unknown keyword "${displayText(name)}"${at}`;
   if (unknown.some((name) => OF_LIBRARIES.includes(name)) || (!hasType && DOMAINS.includes(schema["domain"]))) {
     return `is an object of a library such as Zod${at}: convert it to JSON Schema, for example with z.toJSONSchema`;
   }
@@ -118,6 +118,6 @@ function isOneEditApart(left: string, right: string): boolean {
   return one.slice(1) === other || one === other.slice(1) || one.slice(1) === other.slice(1) || swapped === other;
 }
 
-function shown(text: string): string {
+function displayText(text: string): string {
   return text.length > MAX_SHOWN_LENGTH ? `${text.slice(0, MAX_SHOWN_LENGTH).toWellFormed()}…` : text;
 }

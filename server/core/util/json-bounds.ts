@@ -4,7 +4,7 @@ const QUOTE = 0x22;
 const COMMA = 0x2c;
 const BACKSLASH = 0x5c;
 /** Part of a string's content. The count is limited, because each repetition takes room on the stack. */
-const CONTENT = /[^"\\]*(?:\\.[^"\\]*){0,1000}/sy;
+const STRING_CONTENT = /[^"\\]*(?:\\.[^"\\]*){0,1000}/sy;
 /** Numbers, literals, colons and white space. */
 const FILLER = /[^"[\]{},]*/y;
 const STRING = String.raw`"(?:[^"\\]|\\.)*"`;
@@ -13,7 +13,7 @@ const FIELD = String.raw`\s*${STRING}\s*:\s*(?:${STRING}|[\w.+-]+)\s*`;
 const FIRST_FIELDS = new RegExp(String.raw`^\s*\{((?:${FIELD},)+)`);
 const LAST_FIELDS = new RegExp(String.raw`((?:,${FIELD})+)\}\s*$`);
 /** Size that `outerFields` reads at each end. */
-const END_BYTES = 4096;
+const OUTER_FIELD_BYTES = 4096;
 
 /**
  * Returns the first limit that a text exceeds; null if there is none. The text may be invalid JSON.
@@ -54,15 +54,15 @@ function countValues(text: string, maxValues: number, maxDepth: number): number 
       if (++values > maxValues) return "values";
     } else if (isClosing(unit)) {
       if (--depth <= 0) return values;
-    } else if (text.charCodeAt(at + 1) !== QUOTE) at = endOf(FILLER, text, at) - 1;
+    } else if (text.charCodeAt(at + 1) !== QUOTE) at = endOfMatch(FILLER, text, at) - 1;
   }
   return values;
 }
 
 /** Returns a JSON object with the short fields at the start and end of a large one, where clients put the type and ID of a message. */
 export function outerFields(json: Buffer): string {
-  const first = FIRST_FIELDS.exec(json.subarray(0, END_BYTES).toString())?.[1]?.slice(0, -1);
-  const last = LAST_FIELDS.exec(json.subarray(-END_BYTES).toString())?.[1]?.slice(1);
+  const first = FIRST_FIELDS.exec(json.subarray(0, OUTER_FIELD_BYTES).toString())?.[1]?.slice(0, -1);
+  const last = LAST_FIELDS.exec(json.subarray(-OUTER_FIELD_BYTES).toString())?.[1]?.slice(1);
   return `{${[first, last].filter((fields) => fields !== undefined).join(",")}}`;
 }
 
@@ -80,11 +80,11 @@ function endOfString(text: string, start: number): number {
   if (quote === -1) return text.length;
   if (text.charCodeAt(quote - 1) !== BACKSLASH) return quote;
   let at = start + 1;
-  while (at < text.length - 1 && text.charCodeAt(at) !== QUOTE) at = endOf(CONTENT, text, at);
+  while (at < text.length - 1 && text.charCodeAt(at) !== QUOTE) at = endOfMatch(STRING_CONTENT, text, at);
   return at;
 }
 
-function endOf(sticky: RegExp, text: string, start: number): number {
+function endOfMatch(sticky: RegExp, text: string, start: number): number {
   sticky.lastIndex = start;
   sticky.test(text);
   return sticky.lastIndex;

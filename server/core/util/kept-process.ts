@@ -2,7 +2,7 @@ import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { Backoff } from "../../../packages/async/backoff.ts";
 
-export interface KeptProcessOptions {
+export interface SupervisedProcessOptions {
   /** Starts the process. Called again after each exit. */
   readonly start: () => ChildProcess;
   /** Called before a restart with the exit code, the signal, or the reason why the process could not start. */
@@ -17,15 +17,15 @@ const SETTLED_MS = 10_000;
 const END_MS = 3000;
 
 /** Child process that is restarted whenever it exits, with backoff. */
-export class KeptProcess {
-  readonly #options: KeptProcessOptions;
+export class SupervisedProcess {
+  readonly #options: SupervisedProcessOptions;
   readonly #closing = new AbortController();
   readonly #over: Promise<void>;
   #child: ChildProcess | null = null;
   #hasFailed = false;
 
   /** Starts the process. */
-  constructor(options: KeptProcessOptions) {
+  constructor(options: SupervisedProcessOptions) {
     this.#options = options;
     this.#over = this.#run();
   }

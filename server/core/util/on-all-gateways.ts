@@ -2,9 +2,9 @@ import { setTimeout as delay } from "node:timers/promises";
 import { type Gateways, type Peer, Unreachable } from "./gateways.ts";
 
 /** Delay before a gateway that did not answer is called again, in ms. */
-const RETRY_MS = 250;
+const CALL_RETRY_MS = 250;
 /** Number of calls to a gateway that neither answers nor is gone. Together they take longer than a takeover. */
-const ATTEMPTS = 80;
+const MAX_CALL_ATTEMPTS = 80;
 
 /**
  * Defines a task that every gateway has to do. The returned function resolves when each one has done it or is gone. The task must be
@@ -24,9 +24,9 @@ export function onAllGateways<Request>(
         return await gateways.call<void>(peer, name, request);
       } catch (error) {
         if (await gateways.isGone(peer.id)) return;
-        if (!(error instanceof Unreachable) || attempt === ATTEMPTS) throw error;
+        if (!(error instanceof Unreachable) || attempt === MAX_CALL_ATTEMPTS) throw error;
       }
-      await delay(RETRY_MS, undefined, { ref: false });
+      await delay(CALL_RETRY_MS, undefined, { ref: false });
     }
   };
   return async (request) => {

@@ -5,8 +5,8 @@ import { readTextSync, TextFileError } from "../../../packages/text-files/decode
  * `DATABASE_PASSWORD_FILE` travels as the last parameter of the database's URL, as the files of TLS do. So every process and command that
  * is given the URL reads the same file.
  */
-const PARAMETER = /[?&]diminuendo_password_file=([^&]*)$/;
-const MAX_BYTES = 64 * 1024;
+const PASSWORD_FILE_PARAMETER = /[?&]diminuendo_password_file=([^&]*)$/;
+const MAX_PASSWORD_FILE_BYTES = 64 * 1024;
 
 /** Adds the path of a password file to the URL of a database. */
 export function withPasswordFile(url: string, path: string): string {
@@ -15,8 +15,8 @@ export function withPasswordFile(url: string, path: string): string {
 
 /** Reverses `withPasswordFile`. The path is null if the URL has none. */
 export function splitPasswordFile(url: string): { url: string; path: string | null } {
-  const [, path] = PARAMETER.exec(url) ?? [];
-  return { url: url.replace(PARAMETER, ""), path: path === undefined ? null : decodeURIComponent(path) };
+  const [, path] = PASSWORD_FILE_PARAMETER.exec(url) ?? [];
+  return { url: url.replace(PASSWORD_FILE_PARAMETER, ""), path: path === undefined ? null : decodeURIComponent(path) };
 }
 
 /**
@@ -25,7 +25,7 @@ export function splitPasswordFile(url: string): { url: string; path: string | nu
  * @throws Error with a message for the operator, which never contains the password
  */
 export function readPasswordFile(path: string): string {
-  const [password, ...more] = textOf(path)
+  const [password, ...more] = readPasswordText(path)
     .split(/[\r\n]+/)
     .filter((line) => line.trim() !== "");
   if (password === undefined) throw new Error(`${path} is empty. Write the password into it.`);
@@ -33,14 +33,14 @@ export function readPasswordFile(path: string): string {
   return password;
 }
 
-function textOf(path: string): string {
+function readPasswordText(path: string): string {
   try {
     // Reading a pipe or a device could block for ever.
     const found = statSync(path);
-    if (found.isFile() && found.size <= MAX_BYTES) return readTextSync(path);
+    if (found.isFile() && found.size <= MAX_PASSWORD_FILE_BYTES) return readTextSync(path);
   } catch (error) {
     if (error instanceof TextFileError) throw error;
     throw new Error(`${path} cannot be read (${(error as NodeJS.ErrnoException).code}). Check the path and its permissions.`);
   }
-  throw new Error(`${path} is not a regular file of at most ${MAX_BYTES} bytes. Name the file that contains the password.`);
+  throw new Error(`${path} is not a regular file of at most ${MAX_PASSWORD_FILE_BYTES} bytes. Name the file that contains the password.`);
 }

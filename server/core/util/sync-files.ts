@@ -14,13 +14,13 @@ export async function syncPath(path: string | Buffer): Promise<void> {
     const file = await open(path, "r");
     await file.sync().finally(() => file.close());
   } catch (error) {
-    throwIfFailure(error);
+    throwIfSyncFailed(error);
   }
 }
 
 /** Syncs a folder with all its files and folders, one by one. Follows no link. */
 export async function syncTree(folder: Buffer): Promise<void> {
-  for (const entry of (await readdir(folder, { withFileTypes: true, encoding: "buffer" }).catch(throwIfFailure)) ?? []) {
+  for (const entry of (await readdir(folder, { withFileTypes: true, encoding: "buffer" }).catch(throwIfSyncFailed)) ?? []) {
     const path = Buffer.concat([folder, Buffer.from(sep), entry.name]);
     if (entry.isDirectory()) await syncTree(path);
     else if (entry.isFile()) await syncPath(path);
@@ -41,7 +41,7 @@ export function syncUpToBlocking(path: string, top: string): void {
       file = openSync(each, "r");
       fsyncSync(file);
     } catch (error) {
-      throwIfFailure(error);
+      throwIfSyncFailed(error);
     } finally {
       if (file !== undefined) closeSync(file);
     }
@@ -53,6 +53,6 @@ function pathsUpTo(path: string, top: string): string[] {
   return own.startsWith(resolve(top) + sep) ? [own, ...pathsUpTo(dirname(own), top)] : [own];
 }
 
-function throwIfFailure(error: unknown): undefined {
+function throwIfSyncFailed(error: unknown): undefined {
   if (!NOTHING_TO_SYNC.has((error as NodeJS.ErrnoException).code ?? "")) throw error;
 }

@@ -4,7 +4,7 @@ import { setTimeout as delay, setImmediate as nextIteration } from "node:timers/
 const SLICE_MS = 3;
 
 /** Size from which a step that copies or scans a value is long, in bytes or characters. */
-const LARGE = 2 * 1024 * 1024;
+const LARGE_LENGTH = 2 * 1024 * 1024;
 /** Time in which a turn can finish, in ms. */
 const PAUSE_MS = 15;
 
@@ -29,7 +29,7 @@ export function pauseIfBusy(): Promise<void> | undefined {
 
 /** Pauses between two steps on a value if it is large. */
 export function pauseIfLarge({ length }: { readonly length: number }): Promise<void> | undefined {
-  return length < LARGE ? undefined : pause();
+  return length < LARGE_LENGTH ? undefined : pause();
 }
 
 function endSlice(): void {

@@ -1,5 +1,5 @@
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
-import { excerpt, lengthOf } from "../../core/util/excerpt.ts";
+import { codePointCount, excerpt } from "../../core/util/excerpt.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 
 /** Data for the placeholders of a prompt, by their first name. */
@@ -32,13 +32,13 @@ export async function renderTemplate(template: string, data: TemplateData, most:
     insertions.set(field, { ...insertion, count: insertion.count + 1 });
   }
   const instructions = template.replace(PLACEHOLDER, (placeholder, field: string) => (insertions.has(field) ? "" : placeholder));
-  const share = shareOf([...insertions.values()], most - lengthOf(instructions));
+  const share = shareOf([...insertions.values()], most - codePointCount(instructions));
   const texts = new Map([...insertions].map(([field, { text, length }]) => [field, excerpt(text, share, length)]));
   return template.replace(PLACEHOLDER, (placeholder, field: string) => texts.get(field) ?? placeholder);
 }
 
 function insertionOf(text: string): Insertion {
-  return { text, length: lengthOf(text), count: 0 };
+  return { text, length: codePointCount(text), count: 0 };
 }
 
 /** Returns the length to which insertions must be shortened to fit together. Short ones leave their room to the others. */

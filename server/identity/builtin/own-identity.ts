@@ -7,7 +7,7 @@ import { startTimeout } from "../../../packages/async/timeout.ts";
 import { networkVariables } from "../../../packages/network/variables.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
-import { KeptProcess } from "../../core/util/kept-process.ts";
+import { SupervisedProcess } from "../../core/util/kept-process.ts";
 import { parsedRecord } from "../../core/util/parsed-json.ts";
 import type { AccountCommand } from "../provider/directory-protocol.ts";
 import type { FromIdentity, IdentityQuestion, IdentityQuestions, IdentitySettings, ToIdentity } from "../provider/protocol.ts";
@@ -41,7 +41,7 @@ export class OwnIdentity {
   /** Proves to the process that a request comes from the gateway. */
   readonly proxyKey = randomBytes(32).toString("base64url");
   readonly #options: OwnIdentityOptions;
-  readonly #process: KeptProcess;
+  readonly #process: SupervisedProcess;
   readonly #calls = new PendingCalls();
   #url: string | null = null;
   #failure: string | null = null;
@@ -52,7 +52,7 @@ export class OwnIdentity {
   /** Starts the process. */
   constructor(options: OwnIdentityOptions) {
     this.#options = options;
-    this.#process = new KeptProcess({
+    this.#process = new SupervisedProcess({
       start: () => this.#start(),
       onExit: (how) => {
         this.#url = null;

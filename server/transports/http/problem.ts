@@ -2,7 +2,7 @@ import type { Duplex } from "node:stream";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ProblemDetails } from "../../../generated/gateway/types.ts";
 import type { GatewayError } from "../../core/request/gateway-error.ts";
-import { statusOf } from "../../core/request/report-error.ts";
+import { httpStatus } from "../../core/request/report-error.ts";
 import { STATUS_CODES } from "./node-http.ts";
 
 /** Time that a client has to read the error before its connection is destroyed, in ms. */
@@ -13,7 +13,7 @@ const LINGER_MS = 2000;
  *
  * @param status HTTP status; that of the error code by default
  */
-export function toProblem({ code, message, data }: GatewayError, requestId: string, status = statusOf(code)): ProblemDetails {
+export function toProblem({ code, message, data }: GatewayError, requestId: string, status = httpStatus(code)): ProblemDetails {
   return {
     type: "about:blank",
     title: STATUS_CODES[status] ?? "Error",

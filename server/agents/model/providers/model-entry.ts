@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { AgentModel, EnsembleAgent, ModelChoice } from "../../../../generated/gateway/types.ts";
 import { isHeader } from "../../../core/util/is-header.ts";
-import { pricingOf } from "../../../core/util/model-pricing.ts";
+import { modelPricing } from "../../../core/util/model-pricing.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import { headerSecrets } from "../../entry-secrets.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
@@ -26,7 +26,7 @@ export function entryModels(entry: EnsembleAgent): [ModelChoice, ...ModelChoice[
 export function offeredModels(entry: EnsembleAgent): AgentModel[] {
   return entryModels(entry).map(({ model, title = model }) => {
     if (entry.pricing === undefined) return { model, title };
-    const { inputTokens, cachedInputTokens, cacheWriteTokens, outputTokens } = pricingOf(entry.pricing, model);
+    const { inputTokens, cachedInputTokens, cacheWriteTokens, outputTokens } = modelPricing(entry.pricing, model);
     return { model, title, pricing: omitUndefined({ inputTokens, cachedInputTokens, cacheWriteTokens, outputTokens }) };
   });
 }

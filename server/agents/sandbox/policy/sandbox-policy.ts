@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import type { AgentConfig, AgentSandbox, SandboxException } from "../../../../generated/gateway/types.ts";
 import type { RepositoryRoot } from "../../../core/config/repository-roots.ts";
 import type { SandboxConfig } from "../../../core/config/sandbox.ts";
-import { bytesOf } from "../../../core/config/sizes.ts";
+import { parseSize } from "../../../core/config/sizes.ts";
 import { sharesNetwork } from "../../../core/security/host-rules.ts";
 import { sandboxSettings, startsPrograms } from "../../entry-sandbox.ts";
 import { sharesNamedFolder } from "../../home/home-plan.ts";
@@ -78,8 +78,8 @@ export class SandboxPolicy {
       ...(this.#options.config.mode === "required" && { isRequired: true }),
       limits: {
         processes: limits.processes,
-        memory: bytesOf(limits.memory) ?? 0,
-        diskReserve: bytesOf(limits.diskReserve ?? "") ?? Math.min(DISK_RESERVE.bytes, Math.floor(diskSize * DISK_RESERVE.share)),
+        memory: parseSize(limits.memory) ?? 0,
+        diskReserve: parseSize(limits.diskReserve ?? "") ?? Math.min(DISK_RESERVE.bytes, Math.floor(diskSize * DISK_RESERVE.share)),
       },
     };
   }

@@ -3,7 +3,7 @@ import { existsSync, lstatSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
 import { CONFIGURATION_FILE, isOmitted, KEY_VARIABLE_FILE, lossWithout } from "../../../core/storage/folder-rules.ts";
 import { type Layout, segmentName } from "../../../core/storage/layout.ts";
-import { identityOf } from "../../../core/storage/session-database.ts";
+import { readFileIdentity } from "../../../core/storage/session-database.ts";
 import { namesIn } from "../../../core/util/missing-files.ts";
 import { ownVersion } from "../../../core/util/own-version.ts";
 import { OWN_FOLDER } from "../../../features/settings/config-store.ts";
@@ -97,7 +97,7 @@ export class LiveCopy {
   async *#inOrder(): AsyncGenerator<Item> {
     const { layout, scratch, signal, without } = this.#options;
     for (const path of ["sessions", "tenants", OWN_FOLDER]) this.#isFolder(path);
-    const original = identityOf(layout.journal);
+    const original = readFileIdentity(layout.journal);
     const purged = purgedTenants(layout);
     const configuration = without.includes("configuration")
       ? null
@@ -124,7 +124,7 @@ export class LiveCopy {
     yield folderItem("journal");
     yield* this.#walk.entry(this.#log.file, `journal/${segmentName(1)}`);
 
-    if (identityOf(layout.journal) !== original) throw new CommandFailure("The data was replaced during the backup. Run it again.");
+    if (readFileIdentity(layout.journal) !== original) throw new CommandFailure("The data was replaced during the backup. Run it again.");
     const lost = purgedTenants(layout).find((tenantId) => !purged.includes(tenantId) && tenantIds.includes(tenantId));
     if (lost !== undefined) throw new CommandFailure(`The tenant ${lost} was purged during the backup. Run it again.`);
   }

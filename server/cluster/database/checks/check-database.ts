@@ -1,7 +1,7 @@
 import pg from "pg";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
 import type { Finding } from "../../../core/util/finding.ts";
-import { parametersOf, schemaOf } from "../../../core/util/postgres/database-url.ts";
+import { configuredSchema, urlParameters } from "../../../core/util/postgres/database-url.ts";
 import { Database } from "../database.ts";
 import { explainFailure, isMistake } from "../explain-failure.ts";
 import { readFacts } from "./facts.ts";
@@ -54,7 +54,7 @@ export async function checkDatabase(database: Database, { databaseUrl, listenUrl
     const facts = await database.transaction((query) => readFacts(query, databaseUrl, hasAccounts), { mode });
     return [
       ...judgeDatabase(facts, await database.isPooled()),
-      ...(parametersOf(databaseUrl)["application_name"] ? [RENAMED] : []),
+      ...(urlParameters(databaseUrl)["application_name"] ? [RENAMED] : []),
       ...(listenUrl ? [await checkListening(database, listenUrl)] : []),
     ];
   } catch (error) {
@@ -72,7 +72,7 @@ export async function prepareDatabase(database: Database, use: DatabaseUse): Pro
   const findings = (await checkDatabase(database, use)).filter(({ check, status }) => status !== "ok" && !ADVICE.includes(check));
   const failures = findings.flatMap(({ status, message, remedy = [] }) => (status === "failed" ? [message, remedy].flat() : []));
   if (failures.length > 0) throw new StorageError("failed", failures.join(" "));
-  const schema = schemaOf(use.databaseUrl);
+  const schema = configuredSchema(use.databaseUrl);
   // Even `IF NOT EXISTS` needs the right to create schemas.
   if (schema !== null && (await database.once("SELECT WHERE current_schema() IS NULL")).length > 0) {
     await database.once(`CREATE SCHEMA ${pg.escapeIdentifier(schema)}`).catch((error: pg.DatabaseError) => {

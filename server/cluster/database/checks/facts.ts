@@ -1,4 +1,4 @@
-import { schemaOf } from "../../../core/util/postgres/database-url.ts";
+import { configuredSchema } from "../../../core/util/postgres/database-url.ts";
 import { LIFTED_TIMEOUTS } from "../../../core/util/postgres/postgres-client.ts";
 import { accountsSchemaSql } from "../../../identity/provider/store/postgres-schema.ts";
 import { ACCOUNT_TABLES, MARKER_TABLE } from "../../../identity/provider/store/postgres-tables.ts";
@@ -102,7 +102,7 @@ const SIGNATURE = ["cluster", "beats", "takeovers_by_gateway"];
 export async function readFacts(query: Query, databaseUrl: string, hasAccounts: boolean): Promise<DatabaseFacts> {
   const one = async <Row>(sql: string, ...params: unknown[]) => (await query<Row>(sql, params))[0] as Row;
   const server = await one<ServerFacts>(SERVER, OVERRIDDEN);
-  const own = await one<Schema>(schemaSql("coalesce($1, current_schema())"), schemaOf(databaseUrl));
+  const own = await one<Schema>(schemaSql("coalesce($1, current_schema())"), configuredSchema(databaseUrl));
   const isUsed = SIGNATURE.every((name) => name in own.owners);
   const isReadable = own.mayCreate && SIGNATURE.every((name) => own.owners[name] === null) && (await query(UNLESS_MIGRATING)).length > 0;
   const { version, gateways } = isReadable

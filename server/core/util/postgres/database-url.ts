@@ -7,13 +7,13 @@
 export const SCHEMA_PARAMETER = "diminuendo_schema";
 
 /** Returns the parameters of a database's URL. The last one of a name counts. */
-export function parametersOf(url: string): Partial<Record<string, string>> {
+export function urlParameters(url: string): Partial<Record<string, string>> {
   return Object.fromEntries(new URLSearchParams(/\?(.*)/s.exec(url)?.[1]));
 }
 
 /** Adds the parameters that are not empty, and that the URL lacks. */
 export function withDefaults(url: string, defaults: Readonly<Record<string, string>>): string {
-  const present = parametersOf(url);
+  const present = urlParameters(url);
   const added = Object.entries(defaults).filter(([name, value]) => value !== "" && !present[name]);
   return added.length === 0 ? url : `${url}${url.includes("?") ? "&" : "?"}${new URLSearchParams(added)}`;
 }
@@ -24,6 +24,6 @@ export function withoutParameters(url: string, names: readonly string[]): string
 }
 
 /** Returns `DATABASE_SCHEMA`; null if the search path of the role applies. */
-export function schemaOf(url: string): string | null {
-  return parametersOf(url)[SCHEMA_PARAMETER] ?? null;
+export function configuredSchema(url: string): string | null {
+  return urlParameters(url)[SCHEMA_PARAMETER] ?? null;
 }

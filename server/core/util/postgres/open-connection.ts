@@ -1,6 +1,6 @@
 import pg from "pg";
 import { readPasswordFile, splitPasswordFile } from "../password-file.ts";
-import { parametersOf, withoutParameters } from "./database-url.ts";
+import { urlParameters, withoutParameters } from "./database-url.ts";
 import { TLS_PARAMETERS, tlsAttempts } from "./ssl-mode.ts";
 
 /** A connection to PostgreSQL could not be opened, so no statement was sent. */
@@ -29,7 +29,7 @@ const NOT_BOUND = "SASL: channel_binding=require needs TLS and a password that t
 export async function openConnection(config: pg.ClientConfig): Promise<pg.Client> {
   const { url, path } = splitPasswordFile(config.connectionString ?? "");
   const password = path === null ? null : fromSettings(() => readPasswordFile(path), "DATABASE_PASSWORD_FILE: ");
-  const enableChannelBinding = parametersOf(url)["channel_binding"] === "require";
+  const enableChannelBinding = urlParameters(url)["channel_binding"] === "require";
   const shared = { ...config, connectionString: withoutParameters(url, TLS_PARAMETERS), enableChannelBinding };
   let failure: ConnectError | undefined;
   for (const ssl of fromSettings(() => tlsAttempts(url))) {

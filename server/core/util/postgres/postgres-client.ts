@@ -1,5 +1,5 @@
 import pg from "pg";
-import { schemaOf } from "./database-url.ts";
+import { configuredSchema } from "./database-url.ts";
 import { ConnectError, openConnection } from "./open-connection.ts";
 import { PooledQuery, type Prelude, preludeOf, type Settings, setConfig } from "./pooled-query.ts";
 
@@ -57,7 +57,7 @@ export class PostgresClient {
       // Other clients of a pooler, such as pg_dump and pg_restore, leave their search path in its connections.
       const results = [await run(`SET LOCAL search_path = DEFAULT; ${facts}`)].flat();
       const found = results.at(-1)?.rows[0] as { pid: number; supported: string[]; schema: string | null };
-      const schema = found.schema ?? schemaOf(options.connectionString);
+      const schema = found.schema ?? configuredSchema(options.connectionString);
       const settings = SETTINGS.filter(([name]) => found.supported.includes(name));
       settings.push(["idle_in_transaction_session_timeout", String(options.idleTransactionMs)]);
       settings.push(["search_path", schema === null ? null : pg.escapeIdentifier(schema)]);

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { ConnectionOptions } from "node:tls";
-import { parametersOf } from "./database-url.ts";
+import { urlParameters } from "./database-url.ts";
 
 /** Parameters that the driver must not see, because it gives them another meaning than `psql`. */
 export const TLS_PARAMETERS = ["ssl", "sslmode", "sslrootcert", "sslcert", "sslkey", "sslpassword", "sslcrl"];
@@ -14,7 +14,7 @@ const UNIX_SOCKET = /^[^/]*\/\/([^/]*@)?%2f|[?&]host=(\/|%2f)/i;
 
 /** Returns the `sslmode` of a URL. One that asks for TLS without naming a mode gets the strictest. */
 export function sslModeOf(url: string): string {
-  const { sslmode, ssl, sslrootcert, sslcert, sslnegotiation } = parametersOf(url);
+  const { sslmode, ssl, sslrootcert, sslcert, sslnegotiation } = urlParameters(url);
   return sslmode || (MODES_OF_SSL[ssl ?? ""] ?? (ssl || sslrootcert || sslcert || sslnegotiation === "direct" ? "verify-full" : "prefer"));
 }
 
@@ -22,7 +22,7 @@ export function sslModeOf(url: string): string {
 export function tlsMistakeIn(url: string): string | null {
   const mode = sslModeOf(url);
   if (![...MODES, NO_VERIFY].includes(mode)) return `sslmode must be one of ${MODES.join(", ")}.`;
-  return parametersOf(url)["sslrootcert"] === "system" && mode !== "verify-full"
+  return urlParameters(url)["sslrootcert"] === "system" && mode !== "verify-full"
     ? "sslrootcert=system requires sslmode=verify-full."
     : null;
 }
@@ -35,7 +35,7 @@ export function tlsMistakeIn(url: string): string | null {
 export function tlsAttempts(url: string): (ConnectionOptions | false)[] {
   const mode = sslModeOf(url);
   if (mode === "disable" || UNIX_SOCKET.test(url)) return [false];
-  const { sslrootcert, sslcert, sslkey, sslcrl, sslpassword } = parametersOf(url);
+  const { sslrootcert, sslcert, sslkey, sslcrl, sslpassword } = urlParameters(url);
   const ca = sslrootcert === "system" || mode === NO_VERIFY ? undefined : read(sslrootcert, "root.crt");
   const tls: ConnectionOptions = {
     ca,

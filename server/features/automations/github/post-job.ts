@@ -1,6 +1,6 @@
 import { ERROR_CODES } from "../../../../generated/gateway/error-codes.ts";
 import { addJob } from "../../../core/jobs/add-job.ts";
-import { failureOf } from "../../../core/jobs/failure.ts";
+import { classifyFailure } from "../../../core/jobs/failure.ts";
 import { FinalError, type JobDefinition, LaterError } from "../../../core/jobs/job.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { BY_GATEWAY, journalEntry } from "../../../core/storage/journal-entry.ts";
@@ -45,7 +45,7 @@ export function postJob(options: PostJobOptions): JobDefinition<PostInput> {
         return [statement, journalEntry(BY_GATEWAY, entry)];
       } catch (error) {
         if (signal.aborted || error instanceof LaterError) throw error;
-        const { message } = failureOf(error);
+        const { message } = classifyFailure(error);
         await attempt.store({ status: "pending", problem: message });
         if (error instanceof GatewayError) {
           const { retryAfterMs } = error.data;

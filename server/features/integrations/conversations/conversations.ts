@@ -8,7 +8,7 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Member } from "../../../core/request/membership.ts";
 import { toGatewayError } from "../../../core/request/report-error.ts";
 import { isReader } from "../../../core/request/session-access.ts";
-import { excerpt, lengthOf } from "../../../core/util/excerpt.ts";
+import { codePointCount, excerpt } from "../../../core/util/excerpt.ts";
 import { SerialQueue } from "../../../core/util/serial-queue.ts";
 import type { BackgroundSessions, SessionSummary } from "../../../sessions/api/background/background-sessions.ts";
 import type { SessionsService } from "../../../sessions/api/sessions-service.ts";
@@ -200,7 +200,7 @@ export class Conversations {
     const { attachments, note } = await this.#attachments([...(message.files ?? []), ...(history.files ?? [])]);
     const { maxLength } = SCALARS.Prompt;
     const context = excerpt(`${history.before === "" ? "" : "\n\n"}${history.before}${note}`, maxLength / 4);
-    const text = excerpt(message.text, maxLength - lengthOf(context)) + context;
+    const text = excerpt(message.text, maxLength - codePointCount(context)) + context;
     const turn = { type: "run_turn", sessionId, text, clientTurnId, whenBusy: "queue" } as const;
     const request = { tenantId, sessionId, userId: member.userId, correlationId: message.id };
     await background.runTurn({ ...request, message: attachments.length === 0 ? turn : { ...turn, attachments } }, this.#closing.signal);

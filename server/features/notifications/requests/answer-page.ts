@@ -1,5 +1,5 @@
 import { escapedHtml } from "../../../core/util/escaped-html.ts";
-import { htmlPage, policyOf } from "../../../core/util/html-page.ts";
+import { contentSecurityPolicy, htmlPage } from "../../../core/util/html-page.ts";
 import type { RequestPost } from "../../integrations/conversations/post.ts";
 import { offeredChoices } from "./open-request.ts";
 
@@ -34,7 +34,7 @@ a { color: var(--accent); }
 `;
 
 /** Content security policy: the page loads nothing, and its form is sent to the gateway alone. */
-export const ANSWER_POLICY = policyOf(STYLE, ["form-action 'self'"]);
+export const ANSWER_POLICY = contentSecurityPolicy(STYLE, ["form-action 'self'"]);
 
 /** Returns the page as HTML. It has no scripts, and opening it answers nothing, because email scanners open links, too. Pure. */
 export function answerPage(page: AnswerPage): string {

@@ -6,7 +6,7 @@ import { promisify } from "node:util";
 import { directFetch } from "../../../../packages/network/fetch.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
-import { KeptProcess } from "../../../core/util/kept-process.ts";
+import { SupervisedProcess } from "../../../core/util/kept-process.ts";
 import { parsedRecord } from "../../../core/util/parsed-json.ts";
 import type { OwnKeys } from "./own-keys.ts";
 
@@ -36,7 +36,7 @@ const LEVELS = ["warn", "error", "fatal"] as const;
 export class OwnConcordance {
   readonly #options: OwnConcordanceOptions;
   readonly #listening = Promise.withResolvers<string>();
-  #process: KeptProcess;
+  #process: SupervisedProcess;
   #isClosed = false;
   /** Reused by restarts, so that clients can reconnect. */
   #address = ANYWHERE;
@@ -83,8 +83,8 @@ export class OwnConcordance {
     await this.#resolveWhenReady(this.#address);
   }
 
-  #keep(): KeptProcess {
-    return new KeptProcess({
+  #keep(): SupervisedProcess {
+    return new SupervisedProcess({
       start: () => this.#start(),
       onExit: (how) => this.#options.log.warn({ how }, "embedded Concordance exited, restarting it"),
     });

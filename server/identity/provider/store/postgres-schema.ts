@@ -1,5 +1,5 @@
 import pg from "pg";
-import { schemaOf } from "../../../core/util/postgres/database-url.ts";
+import { configuredSchema } from "../../../core/util/postgres/database-url.ts";
 import { MARKER_TABLE } from "./postgres-tables.ts";
 
 const hasTable = (schema: string, table: string) =>
@@ -10,7 +10,7 @@ const hasTable = (schema: string, table: string) =>
  * accounts stay where they are, and new ones go into `identity` if the role may do that and it is not another cluster's.
  */
 export function accountsSchemaSql(databaseUrl: string): string {
-  const configured = schemaOf(databaseUrl);
+  const configured = configuredSchema(databaseUrl);
   const own = configured === null ? "current_schema()::text" : pg.escapeLiteral(configured);
   if (configured !== null && configured !== "public") return own;
   return `CASE

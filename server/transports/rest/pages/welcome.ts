@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { escapedHtml } from "../../../core/util/escaped-html.ts";
-import { htmlPage, policyOf } from "../../../core/util/html-page.ts";
+import { contentSecurityPolicy, htmlPage } from "../../../core/util/html-page.ts";
 import type { ReverseProxies } from "../../http/reverse-proxies.ts";
 
 const STYLE = `
@@ -21,7 +21,7 @@ code { font: 0.875rem/1.5 ui-monospace, monospace; }
 `;
 
 /** Content security policy: the page loads nothing, and its style sheet is allowed by its hash. */
-const WELCOME_POLICY = policyOf(STYLE, ["img-src 'self'", "form-action 'none'"]);
+const WELCOME_POLICY = contentSecurityPolicy(STYLE, ["img-src 'self'", "form-action 'none'"]);
 
 const WELCOME_LINKS = [
   { path: "docs/manual", name: "Manual", about: "Guides for users, developers and operators" },
