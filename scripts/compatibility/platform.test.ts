@@ -2,7 +2,7 @@ import { cp, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { EmailDomains } from "../../server/core/platform/email-domains.ts";
-import { GatewayDatabase } from "../../server/core/platform/gateway-database.ts";
+import { GatewayDatabase } from "../../server/core/platform/platform-database.ts";
 import { openTestStorage } from "../../server/core/storage/testing/test-storage.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../server/test/fixtures/test-gateway.ts";

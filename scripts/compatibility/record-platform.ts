@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import Database from "better-sqlite3";
 import { EmailDomains } from "../../server/core/platform/email-domains.ts";
-import { GatewayDatabase } from "../../server/core/platform/gateway-database.ts";
+import { GatewayDatabase } from "../../server/core/platform/platform-database.ts";
 import { BY_HOST } from "../../server/core/platform/platform-entry.ts";
 import { Storage } from "../../server/core/storage/storage.ts";
 import { MIGRATIONS } from "../../server/features/migrations.ts";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { readIfExists } from "../../server/core/util/missing-files.ts";
+import { readIfExists } from "../../server/core/util/files.ts";
 import { startGateway } from "./gateway.ts";
 import { readData } from "./read-data.ts";
 import { packFolder } from "./releases.ts";

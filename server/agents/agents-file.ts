@@ -4,7 +4,7 @@ import { CreateSession } from "../../generated/gateway/validators.js";
 import { explain } from "../../generated/runtime/validation.ts";
 import { ConfigError } from "../core/config/environment.ts";
 import { parseSettingsFile, readSettingsFile } from "../core/config/settings-file.ts";
-import { isRecord } from "../core/util/is-record.ts";
+import { isRecord } from "../core/util/objects.ts";
 import { sandboxProblemsOf } from "./entry-sandbox.ts";
 import { mcpProblemsOf } from "./mcp/agent-servers.ts";
 import { unsupportedSettings } from "./model/providers/model-entry.ts";

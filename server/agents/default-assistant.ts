@@ -1,9 +1,9 @@
 import type { EnsembleAgent } from "../../generated/gateway/types.ts";
 import type { AssistantModel } from "../core/config/assistant.ts";
 import type { Layout } from "../core/storage/layout.ts";
-import { readIfExists } from "../core/util/missing-files.ts";
-import { parsedRecord } from "../core/util/parsed-json.ts";
-import { replaceFile } from "../core/util/replace-file.ts";
+import { replaceFile } from "../core/util/durable-files.ts";
+import { readIfExists } from "../core/util/files.ts";
+import { parsedRecord } from "../core/util/json.ts";
 
 /** Agent type of the model agent that needs no configuration but a key. */
 export const ASSISTANT = "assistant";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { diffChars } from "diff";
-import { isRecord } from "../core/util/is-record.ts";
+import { isRecord } from "../core/util/objects.ts";
 
 const SCHEMAS = new URL("../../generated/json-schema/", import.meta.url);
 /** Number of characters of a name that are compared. */

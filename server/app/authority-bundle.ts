@@ -2,7 +2,7 @@ import { mkdir } from "node:fs/promises";
 import { resolve } from "node:path";
 import { getCACertificates } from "node:tls";
 import { AUTHORITY_BUNDLE, needsAuthorityBundle } from "../../packages/network/variables.ts";
-import { replaceFile } from "../core/util/replace-file.ts";
+import { replaceFile } from "../core/util/durable-files.ts";
 
 /**
  * Lets programs other than Node.js trust `NODE_EXTRA_CA_CERTS`. Their variables replace the usual authorities, so the file has those too.

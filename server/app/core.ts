@@ -10,7 +10,7 @@ import type { ModuleContext } from "../core/modules/module.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import type { Metrics } from "../core/observability/metrics.ts";
 import type { Tracing } from "../core/observability/tracing.ts";
-import { GatewayDatabase } from "../core/platform/gateway-database.ts";
+import { GatewayDatabase } from "../core/platform/platform-database.ts";
 import { TenantGate } from "../core/platform/tenant-gate.ts";
 import { EncryptionKeys } from "../core/security/encryption-keys.ts";
 import { SealedSecrets } from "../core/security/sealed-secrets.ts";

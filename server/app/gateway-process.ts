@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { readFile, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { replaceFile } from "../core/util/replace-file.ts";
+import { replaceFile } from "../core/util/durable-files.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 
 /** Name of the file in the data folder that has the ID of the gateway's process, an ID of its start, its URL and its version. */

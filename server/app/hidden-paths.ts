@@ -2,7 +2,7 @@ import { readdir, realpath, stat } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { envFilesOf, type Invocation } from "../core/config/env-files.js";
 import type { Config } from "../core/config/environment.ts";
-import { splitPasswordFile } from "../core/util/password-file.ts";
+import { splitPasswordFile } from "../core/util/postgres/database-url.ts";
 import { socketFolderOf } from "../sessions/hosting/host-sockets.ts";
 
 /** The environment file of `deploy/diminuendo.service`. */

@@ -7,7 +7,7 @@ import { memberWithout, outcomeOf, stub } from "../core/request/testing/access-c
 import { byUser } from "../core/storage/journal-entry.ts";
 import type { SqlValue } from "../core/storage/requests.ts";
 import { openTestStorage, registerSession } from "../core/storage/testing/test-storage.ts";
-import { SerialQueue } from "../core/util/serial-queue.ts";
+import { SerialQueue } from "../core/util/queues.ts";
 import { billingModule } from "./billing-module.ts";
 import { LedgerReader } from "./ledger-reader.ts";
 

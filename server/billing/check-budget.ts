@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { AgentPricing, Budget, SpendingLimit, SpendingLimits, TokenPricing } from "../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../core/request/gateway-error.ts";
-import { isRecord } from "../core/util/is-record.ts";
+import { isRecord } from "../core/util/objects.ts";
 import { ownLimits, PERIODS } from "./budget.ts";
 import { costsCredits, toMicros } from "./credits.ts";
 

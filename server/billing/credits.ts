@@ -1,6 +1,5 @@
 import type { AgentPricing, ModelUsage, TokenPricing, TurnUsage } from "../../generated/gateway/types.ts";
-import { fromScaled, toScaled } from "../core/util/decimal.ts";
-import { modelPricing } from "../core/util/model-pricing.ts";
+import { fromScaled, modelPricing, toScaled } from "../core/util/money.ts";
 
 /** Decimal places of a credit in the ledger. */
 const CREDIT_PLACES = 6;

@@ -1,7 +1,7 @@
 import type { CreditBalance, LedgerEntry, LedgerEntryKind } from "../../generated/gateway/types.ts";
 import type { SqlValue } from "../core/storage/requests.ts";
 import type { Storage } from "../core/storage/storage.ts";
-import { csvCell } from "../core/util/csv-cell.ts";
+import { csvCell } from "../core/util/escaping.ts";
 import { fromMicros } from "./credits.ts";
 
 /** Conditions that ledger entries have to meet. */

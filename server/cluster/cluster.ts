@@ -5,7 +5,7 @@ import type { ClusterConfig } from "../core/config/cluster.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
 import { removeTree } from "../core/storage/remove-tree.ts";
 import type { Claim, CounterIncrement, Gateways, Peer, WindowCount } from "../core/util/gateways.ts";
-import { type Queue, SerialQueue } from "../core/util/serial-queue.ts";
+import { type Queue, SerialQueue } from "../core/util/queues.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 import type { ChangeLog } from "./changes/change-log.ts";
 import { peerNotifier } from "./changes/notify-peers.ts";

@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { mkdir, readFile, rename, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { StorageError } from "../../packages/event-log/storage-error.ts";
-import { syncUpTo } from "../core/util/sync-files.ts";
+import { syncUpTo } from "../core/util/files.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 import type { Query } from "./database/database.ts";
 

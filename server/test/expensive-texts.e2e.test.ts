@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { cpuTimeOf } from "../../scripts/test/clock.ts";
 import { describeRunning } from "../agents/model/tools/command-tool.ts";
-import { csvCell } from "../core/util/csv-cell.ts";
-import { parsedRecord } from "../core/util/parsed-json.ts";
+import { csvCell } from "../core/util/escaping.ts";
+import { parsedRecord } from "../core/util/json.ts";
 import { hasNothingToReport } from "../features/automations/answer.ts";
 import { digestOf } from "../features/search/text/output-digest.ts";
 import { requestedRange } from "../files/uploads/byte-range.ts";

@@ -6,7 +6,7 @@ import { MESSAGES, type MessageType } from "../../generated/gateway/messages.ts"
 import { ROUTES } from "../../generated/gateway/routes.ts";
 import { exampleObject } from "../../spec/test/example-files.ts";
 import { definition, GATEWAY, refName, resolved } from "../../spec/test/gateway-model.ts";
-import { isRecord } from "../core/util/is-record.ts";
+import { isRecord } from "../core/util/objects.ts";
 import {
   ENDPOINTS,
   type Endpoint,

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { MESSAGES, type MessageType } from "../../generated/gateway/messages.ts";
 import type { JournalEntry } from "../../generated/gateway/types.ts";
 import { definition, GATEWAY, resolved } from "../../spec/test/gateway-model.ts";
-import { encodeCursor } from "../core/request/cursor.ts";
+import { encodeCursor } from "../core/request/paging.ts";
 import type { Answer } from "./endpoints/answer.ts";
 import {
   CONCURRENT,

@@ -4,7 +4,7 @@ import { classifyLine } from "../../../server/agents/acp/program/rpc-message.ts"
 import { EventMapper } from "../../../server/agents/acp/updates/event-mapper.ts";
 import { UsageMeter } from "../../../server/agents/acp/updates/usage-meter.ts";
 import type { AgentEvent } from "../../../server/agents/runtime/agent-runtime.ts";
-import { isRecord } from "../../../server/core/util/is-record.ts";
+import { isRecord } from "../../../server/core/util/objects.ts";
 import { TurnWriter } from "../../../server/sessions/agent/output/turn-writer.ts";
 import { report } from "../result.ts";
 import { SAMPLE_UPDATES } from "../sample-updates.ts";

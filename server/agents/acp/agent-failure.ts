@@ -3,7 +3,7 @@ import { RequestError } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { truncate } from "../../core/security/error-message.ts";
 import { redactSecrets } from "../../core/security/secrets.ts";
-import { isRecord } from "../../core/util/is-record.ts";
+import { isRecord } from "../../core/util/objects.ts";
 import type { Isolation } from "../process/isolation.ts";
 import type { ExitStatus } from "../process/process-group.ts";
 import { missingProgramAdvice } from "../process/sandbox.ts";

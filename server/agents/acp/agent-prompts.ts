@@ -1,6 +1,6 @@
 import { type ClientConnection, type ContentBlock, methods, type PromptResponse } from "@agentclientprotocol/sdk";
 import { safeMessage } from "../../core/security/error-message.ts";
-import { isRecord } from "../../core/util/is-record.ts";
+import { isRecord } from "../../core/util/objects.ts";
 import type { KnownAgent } from "../known-agents.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { blamesKey } from "../runtime/blames-key.ts";

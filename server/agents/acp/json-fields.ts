@@ -1,4 +1,4 @@
-import { isRecord } from "../../core/util/is-record.ts";
+import { isRecord } from "../../core/util/objects.ts";
 
 /** A JSON object from an agent. Its fields are not validated. */
 export type Fields = Readonly<Record<string, unknown>>;

@@ -1,5 +1,5 @@
 import { type AnyMessage, methods } from "@agentclientprotocol/sdk";
-import { isRecord } from "../../core/util/is-record.ts";
+import { isRecord } from "../../core/util/objects.ts";
 import type { AcpTurn } from "./acp-turn.ts";
 import { SUBAGENT_REQUEST } from "./updates/usage-meter.ts";
 

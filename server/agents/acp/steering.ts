@@ -1,7 +1,7 @@
 import type { InitializeResponse } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
-import { isRecord } from "../../core/util/is-record.ts";
+import { isRecord } from "../../core/util/objects.ts";
 import type { AcpTurn } from "./acp-turn.ts";
 import type { AgentPrompts } from "./agent-prompts.ts";
 

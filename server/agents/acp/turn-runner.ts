@@ -1,5 +1,5 @@
 import type { ContentBlock } from "@agentclientprotocol/sdk";
-import { isRecord } from "../../core/util/is-record.ts";
+import { isRecord } from "../../core/util/objects.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
 import type { TurnCommands } from "../terminals/turn-commands.ts";
 import type { AcpTurn } from "./acp-turn.ts";

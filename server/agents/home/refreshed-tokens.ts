@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
-import { isRecord } from "../../core/util/is-record.ts";
-import { parsedRecord } from "../../core/util/parsed-json.ts";
+import { parsedRecord } from "../../core/util/json.ts";
+import { isRecord } from "../../core/util/objects.ts";
 
 /** Names of the fields that a refresh changes. */
 const TOKEN_FIELD = /token|access|refresh|expir/i;

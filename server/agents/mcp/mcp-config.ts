@@ -1,7 +1,7 @@
 import type { McpServer } from "@agentclientprotocol/sdk";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { McpServerConfig, McpServer as McpServerView, McpTransport, TenantMcpServerConfig } from "../../../generated/gateway/types.ts";
-import { isHeader } from "../../core/util/is-header.ts";
+import { isHeader } from "../../core/util/http-headers.ts";
 
 /* Pure functions on the configuration of an MCP server. */
 

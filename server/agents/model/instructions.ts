@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import type { ModelMessage } from "ai";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { isRecord } from "../../core/util/is-record.ts";
+import { isRecord } from "../../core/util/objects.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { ATTACHMENTS_FOLDER } from "../runtime/store-attachment.ts";

@@ -1,6 +1,6 @@
 import type { FilePart, ModelMessage, TextPart, UserModelMessage } from "ai";
 import type { Media } from "../../../generated/gateway/types.ts";
-import { isRecord } from "../../core/util/is-record.ts";
+import { isRecord } from "../../core/util/objects.ts";
 import { IMAGE_TYPES } from "../runtime/image-types.ts";
 import type { ToolCall, ToolResult } from "./tools/tool-set.ts";
 

@@ -1,8 +1,7 @@
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { PermissionOption, PlanEntry, QuestionOption } from "../../../generated/gateway/types.ts";
 import { safeMessage, truncate } from "../../core/security/error-message.ts";
-import { isRecord } from "../../core/util/is-record.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { isRecord, omitUndefined } from "../../core/util/objects.ts";
 import type { AgentEvent, AgentPermission, AgentQuestion } from "../runtime/agent-runtime.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
 import { type Fields, firstCount, firstText, type PodiumMessage, recordsIn } from "./podium-messages.ts";

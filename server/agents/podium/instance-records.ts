@@ -4,8 +4,8 @@ import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { Backoff } from "../../../packages/async/backoff.ts";
 import type { Layout } from "../../core/storage/layout.ts";
-import { parsedRecord } from "../../core/util/parsed-json.ts";
-import { replaceFile } from "../../core/util/replace-file.ts";
+import { replaceFile } from "../../core/util/durable-files.ts";
+import { parsedRecord } from "../../core/util/json.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { PodiumClient } from "./podium-client.ts";
 

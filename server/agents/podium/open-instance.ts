@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { PodiumAgent } from "../../../generated/gateway/types.ts";
-import { isRecord } from "../../core/util/is-record.ts";
+import { isRecord } from "../../core/util/objects.ts";
 import type { AgentContext, AgentMemory } from "../runtime/agent-runtime.ts";
 import type { MirroredFile } from "./file-mirror.ts";
 import type { PodiumAccess } from "./podium.ts";

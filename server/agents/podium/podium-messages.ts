@@ -1,6 +1,6 @@
 import type { HistoryMessage } from "../../../generated/gateway/types.ts";
-import { isRecord } from "../../core/util/is-record.ts";
-import { parsedRecord } from "../../core/util/parsed-json.ts";
+import { parsedRecord } from "../../core/util/json.ts";
+import { isRecord } from "../../core/util/objects.ts";
 import type { RequestAnswer } from "../runtime/turn-outcome.ts";
 
 /** Fields of a message from Podium. */

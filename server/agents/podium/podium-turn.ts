@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { PlanEntry } from "../../../generated/gateway/types.ts";
-import { hasTooManyValues } from "../../core/util/parsed-json.ts";
+import { hasTooManyValues } from "../../core/util/json.ts";
 import { AgentError, type AgentEvent, type TurnOutput } from "../runtime/agent-runtime.ts";
 import type { RequestAnswer, TurnOutcome } from "../runtime/turn-outcome.ts";
 import { type MappedMessage, mapMessage } from "./event-mapper.ts";

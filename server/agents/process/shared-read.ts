@@ -1,4 +1,4 @@
-import { CoalescedTask } from "../../core/util/coalesced-task.ts";
+import { CoalescedTask } from "../../core/util/queues.ts";
 
 /** Shares an expensive read among concurrent callers. Each gets the result of a read that began after its call. */
 export function sharedRead<Result>(read: () => Promise<Result>): () => Promise<Result> {

@@ -1,7 +1,6 @@
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import type { ModuleContext } from "../../core/modules/module.ts";
-import { CoalescedTask } from "../../core/util/coalesced-task.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { CoalescedTask, SerialQueue } from "../../core/util/queues.ts";
 import { type Database, leftCluster, type Prepared } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
 import type { Fence } from "../fence.ts";

@@ -1,5 +1,5 @@
-import { CoalescedTask } from "../../core/util/coalesced-task.ts";
 import type { Gateways, Peer } from "../../core/util/gateways.ts";
+import { CoalescedTask } from "../../core/util/queues.ts";
 import type { PeerCalls } from "../peers/peer-calls.ts";
 
 const CHANGED = "changed";

@@ -1,7 +1,7 @@
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Logger } from "../../core/observability/logger.ts";
-import { CoalescedTask } from "../../core/util/coalesced-task.ts";
 import { type Claim, OwnedElsewhereError } from "../../core/util/gateways.ts";
+import { CoalescedTask } from "../../core/util/queues.ts";
 import type { Database } from "../database/database.ts";
 import { type Claims, LOCK } from "./claims.ts";
 

@@ -1,5 +1,5 @@
 import { type Claim, OwnedElsewhereError, type Peer } from "../../core/util/gateways.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
 import { type Database, leftCluster, type Prepared } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
 import type { Fence } from "../fence.ts";

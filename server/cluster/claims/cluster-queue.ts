@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { Backoff } from "../../../packages/async/backoff.ts";
 import { type Gateways, OwnedElsewhereError } from "../../core/util/gateways.ts";
-import { type Queue, SerialQueue } from "../../core/util/serial-queue.ts";
+import { type Queue, SerialQueue } from "../../core/util/queues.ts";
 import { LOCK } from "./claims.ts";
 
 /** Delays before a lock that another gateway holds is tried again. */

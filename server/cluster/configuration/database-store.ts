@@ -2,7 +2,7 @@ import { CompactedError } from "#concordance-client";
 import { LIMITS as STORE } from "../../../generated/concordance/limits.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
-import { CoalescedTask } from "../../core/util/coalesced-task.ts";
+import { CoalescedTask } from "../../core/util/queues.ts";
 import type { ConnectStore } from "../../features/settings/store-connection.ts";
 import type { Database } from "../database/database.ts";
 import { ChangeFeed } from "./change-feed.ts";

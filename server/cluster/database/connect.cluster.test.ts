@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { Postgres } from "../../../scripts/cluster/postgres.ts";
 import { checkCluster } from "../../app/commands/doctor/check-cluster.ts";
 import { type ClusterConfig, readCluster } from "../../core/config/cluster.ts";
-import { withPasswordFile } from "../../core/util/password-file.ts";
+import { withPasswordFile } from "../../core/util/postgres/database-url.ts";
 import { PostgresAccounts } from "../../identity/provider/store/postgres-accounts.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";

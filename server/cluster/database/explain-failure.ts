@@ -1,4 +1,4 @@
-import { splitPasswordFile } from "../../core/util/password-file.ts";
+import { splitPasswordFile } from "../../core/util/postgres/database-url.ts";
 import { ConnectError } from "../../core/util/postgres/open-connection.ts";
 
 /** SQLSTATEs of a server that rejects the role or its password, lacks the database, or denies access to it. */

@@ -3,7 +3,7 @@ import { type FileHandle, open } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Logger } from "../../core/observability/logger.ts";
-import { CoalescedTask } from "../../core/util/coalesced-task.ts";
+import { CoalescedTask } from "../../core/util/queues.ts";
 
 /** Interval of looks for room on a full disk, in ms. */
 export const ROOM_RETRY_MS = 500;

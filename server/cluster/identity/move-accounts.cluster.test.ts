@@ -1,7 +1,7 @@
 import { TOTP } from "otpauth";
 import { expect, test } from "vitest";
+import { identityFolder } from "../../core/storage/layout.ts";
 import { SCHEMA_PARAMETER } from "../../core/util/postgres/database-url.ts";
-import { identityFolder } from "../../identity/builtin/identity-folder.ts";
 import { createRecovery } from "../../identity/provider/account-recovery.ts";
 import { PostgresAccounts } from "../../identity/provider/store/postgres-accounts.ts";
 import { deviceOf, PASSWORD } from "../../test/fixtures/identity-gateway.ts";

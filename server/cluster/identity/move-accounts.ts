@@ -5,7 +5,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import Database from "better-sqlite3";
 import { createLogger } from "../../core/observability/logger.ts";
 import { ACCOUNT_SECRETS } from "../../core/storage/folder-rules.ts";
-import { identityFolder } from "../../identity/builtin/identity-folder.ts";
+import { identityFolder } from "../../core/storage/layout.ts";
 import { type IdentityAnswers, OwnIdentity } from "../../identity/builtin/own-identity.ts";
 import { PostgresAccounts } from "../../identity/provider/store/postgres-accounts.ts";
 import { accountsSchemaSql } from "../../identity/provider/store/postgres-schema.ts";

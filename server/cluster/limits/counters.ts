@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
-import { CoalescedTask } from "../../core/util/coalesced-task.ts";
 import type { CounterIncrement, WindowCount } from "../../core/util/gateways.ts";
+import { CoalescedTask } from "../../core/util/queues.ts";
 import type { Database, Prepared } from "../database/database.ts";
 
 /** A window that ends later than a new one has begun before the clock was set back. */

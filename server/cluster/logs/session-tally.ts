@@ -1,14 +1,13 @@
 import type { DurableEvent } from "../../../generated/gateway/types.ts";
 import { SECTION, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
-import { releaseSession } from "../../core/storage/credit-entries.ts";
+import { accountingStatements, releaseSession } from "../../core/storage/credit-entries.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
 import { type KeptAnswer, storeLoggedAnswer } from "../../core/storage/kept-answer.ts";
 import { deletionOf, updateTotals } from "../../core/storage/registry-projection.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { isRecorded, journalStatements } from "../../core/storage/session-entries.ts";
 import { addEvent, type CountedEvent, isCounted, isUpdate, type SessionTotals } from "../../core/storage/session-totals.ts";
-import { accountingStatements } from "../../core/storage/turn-accounts.ts";
 import { eventTypeOf } from "../../core/util/event-json.ts";
 
 /** State of a session when this gateway has become its owner. */

@@ -1,7 +1,7 @@
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { type EncodedBatch, encodeSections, SECTION, type Section, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
 import { readSession } from "../../sessions/session-store.ts";
 import type { ChangeLog } from "../changes/change-log.ts";
 import type { Database } from "../database/database.ts";

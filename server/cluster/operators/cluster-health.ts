@@ -2,7 +2,7 @@ import { access } from "node:fs/promises";
 import { join } from "node:path";
 import type { Metrics } from "../../core/observability/metrics.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { CoalescedTask } from "../../core/util/coalesced-task.ts";
+import { CoalescedTask } from "../../core/util/queues.ts";
 import type { Cluster } from "../cluster.ts";
 import { CLUSTER_FILE } from "../files-folder.ts";
 

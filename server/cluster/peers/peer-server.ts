@@ -4,7 +4,7 @@ import type { AddressInfo, Socket } from "node:net";
 import { networkInterfaces } from "node:os";
 import type { Duplex } from "node:stream";
 import { type ClusterConfig, DEV_KEY } from "../../core/config/cluster.ts";
-import { isSameSecret } from "../../core/security/is-same-secret.ts";
+import { isSameSecret } from "../../core/security/tokens.ts";
 import { isKnownHost } from "../../transports/http/known-host.ts";
 
 /** Header with `PEER_KEY`. */

@@ -1,6 +1,6 @@
 import type { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import { CoalescedTask } from "../../core/util/coalesced-task.ts";
+import { CoalescedTask } from "../../core/util/queues.ts";
 import type { ChangeLog } from "../changes/change-log.ts";
 import type { Entry, StoredChange } from "../changes/entries.ts";
 import { type Database, leftCluster, type Prepared, type Query, violates } from "../database/database.ts";

@@ -6,7 +6,7 @@ import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { serializeServerShutdown } from "../../../generated/gateway/serializers.ts";
 import { OwnedElsewhereError } from "../../core/util/gateways.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
 import { MessagePipeline, type MessagePipelineOptions } from "../../transports/pipeline/message-pipeline.ts";
 import type { Admission } from "../../transports/websocket/admission.ts";
 import type { ClientConnection } from "../../transports/websocket/client-connection.ts";

@@ -4,7 +4,7 @@ import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import type { RoomDefinition } from "../../../packages/rooms/src/core/definitions.ts";
 import type { OpenedLog, Pruning, RemovedEvents } from "../../../packages/rooms/src/core/storage.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
 import { RoomLogs, type RoomLogsOptions, type StoredLog } from "../../features/rooms/room-logs.ts";
 import type { Cluster } from "../cluster.ts";
 import { LOCAL_LOG, type LocalLog, restoreState } from "./copy-statements.ts";

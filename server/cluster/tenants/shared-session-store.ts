@@ -1,7 +1,7 @@
 import { mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Layout } from "../../core/storage/layout.ts";
-import { readDatabase } from "../../core/storage/read-database.ts";
+import { readDatabase } from "../../core/storage/open-database.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import { removeAtOnce, type SessionStore } from "../../features/import-export/session-store.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";

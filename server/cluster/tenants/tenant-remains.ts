@@ -1,5 +1,5 @@
 import type { PurgeStep } from "../../core/modules/module.ts";
-import { onAllGateways } from "../../core/util/on-all-gateways.ts";
+import { onAllGateways } from "../../core/util/gateways.ts";
 import type { Cluster } from "../cluster.ts";
 import { purgeIndex } from "../search/index-tables.ts";
 import { removeFromSnapshots } from "../snapshots/stored-snapshots.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { splitPasswordFile } from "../util/password-file.ts";
+import { splitPasswordFile } from "../util/postgres/database-url.ts";
 import { type ConfigError, readConfig } from "./environment.ts";
 
 const CLUSTER = { DATABASE_URL: "postgres://ada:secret@db.example.com/diminuendo", FILES_DIR: "/files" };

@@ -1,6 +1,5 @@
 import { resolve } from "node:path";
-import { withPasswordFile } from "../util/password-file.ts";
-import { SCHEMA_PARAMETER, urlParameters, withDefaults } from "../util/postgres/database-url.ts";
+import { SCHEMA_PARAMETER, urlParameters, withDefaults, withPasswordFile } from "../util/postgres/database-url.ts";
 import { sslModeOf, tlsMistakeIn } from "../util/postgres/ssl-mode.ts";
 import type { VariableName } from "./variable-definitions.ts";
 import { type Variables, valueOrDefault } from "./variables.ts";

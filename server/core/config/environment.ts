@@ -2,21 +2,22 @@ import type { DataSync } from "../../../packages/event-log/data-sync.ts";
 import { proxyProblems } from "../../../packages/network/operator-proxy.ts";
 import { type AssistantConfig, readAssistant } from "./assistant.ts";
 import { type ClusterConfig, readCluster } from "./cluster.ts";
-import { type DrainConfig, readDrain } from "./drain.ts";
 import { type EmbeddingConfig, readEmbedding } from "./embedding.ts";
-import { type EncryptionKeyConfig, readEncryptionKeys } from "./encryption.ts";
 import { type IdentityConfig, readIdentity } from "./identity.ts";
-import { type NetworkConfig, readNetwork } from "./network.ts";
-import { type NotificationConfig, readNotifications } from "./notifications.ts";
+import { type NetworkConfig, readNetwork, readPrivateNetworks } from "./network.ts";
 import { type ObjectsConfig, readObjects } from "./objects.ts";
 import { type PodiumConfig, readPodium } from "./podium.ts";
-import { readPrivateNetworks } from "./private-networks.ts";
-import { type RateLimitConfig, readRateLimits } from "./rate-limits.ts";
 import { type RepositoryRoot, readRepositoryRoots } from "./repository-roots.ts";
 import { readSandbox, type SandboxConfig } from "./sandbox.ts";
 import { readStore, type StoreConfig } from "./store.ts";
 import { readTelemetry, type TelemetryConfig } from "./telemetry.ts";
-import { type Env, flag, oneOf, type Variables, valueOrDefault } from "./variables.ts";
+import type { VariableName } from "./variable-definitions.ts";
+import { type Env, flag, list, oneOf, type Variables, valueOrDefault } from "./variables.ts";
+
+const ENCRYPTION_KEY_BYTES = 32;
+const ENCRYPTION_KEY = /^([A-Za-z0-9][A-Za-z0-9._-]{0,63}):([A-Za-z0-9+/_-]+=?)$/;
+
+const MAX_DRAIN_MS = 24 * 60 * 60 * 1000;
 
 /** Gateway configuration, read from environment variables. */
 export interface Config
@@ -120,4 +121,83 @@ export function withoutLineEnds(env: Env): Env {
     ownKeys: () => Object.keys(env),
     getOwnPropertyDescriptor: (_target, name) => ({ value: read(name), enumerable: true, configurable: true }),
   });
+}
+
+/** A key that encrypts secrets before they are stored. */
+interface EncryptionKeyConfig {
+  /** Stored with each secret, to find its key again. */
+  readonly id: string;
+  /** 32 bytes in base64. */
+  readonly value: string;
+}
+
+/** Reads `ENCRYPTION_KEYS`. The problems never contain a key. */
+function readEncryptionKeys(env: Variables, problems: string[]): readonly EncryptionKeyConfig[] {
+  const keys = list(env, "ENCRYPTION_KEYS").map((text): EncryptionKeyConfig => {
+    const [, id = "", value = ""] = ENCRYPTION_KEY.exec(text) ?? [];
+    return { id, value };
+  });
+  if (keys.some(({ value }) => Buffer.from(value, "base64").length !== ENCRYPTION_KEY_BYTES)) {
+    problems.push(
+      `ENCRYPTION_KEYS: must be a comma-separated list of keys like 2026-12:BASE64, with ${ENCRYPTION_KEY_BYTES} bytes each. \`openssl rand -base64 ${ENCRYPTION_KEY_BYTES}\` prints one.`,
+    );
+  } else if (new Set(keys.map(({ id }) => id)).size < keys.length) {
+    problems.push("ENCRYPTION_KEYS: must not use the same name for two keys.");
+  }
+  return keys;
+}
+
+/** Times of a drain, in ms. */
+interface DrainConfig {
+  /** Time after which turns that still run end as in a shutdown. */
+  drainTime: number;
+  /** Time between the failure of `/ready` and the closing of clients, in which load balancers notice it. Only in a cluster. */
+  drainDelay: number;
+}
+
+function readDrain(env: Variables, problems: string[]): DrainConfig {
+  const time = (name: VariableName) => {
+    const text = valueOrDefault(env, name);
+    if (!/^\d+$/.test(text) || Number(text) > MAX_DRAIN_MS)
+      problems.push(`${name}: must be a number of milliseconds from 0 to ${MAX_DRAIN_MS}.`);
+    return Number(text);
+  };
+  return { drainTime: time("DRAIN_TIME"), drainDelay: time("DRAIN_DELAY") };
+}
+
+/** Maximum numbers of REST requests that a caller can send in a minute, by class. Null if a class has no limit. */
+export interface RateLimitConfig {
+  readLimit: number | null;
+  writeLimit: number | null;
+  expensiveLimit: number | null;
+}
+
+/** Reads `RATE_LIMIT_READ`, `RATE_LIMIT_WRITE` and `RATE_LIMIT_EXPENSIVE`. */
+function readRateLimits(env: Variables, problems: string[]): RateLimitConfig {
+  return {
+    readLimit: readRateLimit(env, "RATE_LIMIT_READ", problems),
+    writeLimit: readRateLimit(env, "RATE_LIMIT_WRITE", problems),
+    expensiveLimit: readRateLimit(env, "RATE_LIMIT_EXPENSIVE", problems),
+  };
+}
+
+function readRateLimit(env: Variables, name: VariableName, problems: string[]): number | null {
+  const text = env[name];
+  if (!text) return null;
+  if (!/^[1-9]\d{0,8}$/.test(text)) problems.push(`${name}: must be a number of requests per minute from 1 to 999999999.`);
+  return Number(text);
+}
+
+/** Settings of notifications. */
+interface NotificationConfig {
+  /** Time for which an agent waits for an answer before somebody is notified, in ms. */
+  reminderMs: number;
+}
+
+/** Reads `REMINDER_SECONDS`. */
+function readNotifications(env: Variables, problems: string[]): NotificationConfig {
+  const seconds = Number(valueOrDefault(env, "REMINDER_SECONDS"));
+  if (!Number.isInteger(seconds) || seconds < 1 || seconds > 86_400)
+    problems.push("REMINDER_SECONDS: must be a whole number from 1 to 86400.");
+  return { reminderMs: seconds * 1000 };
 }

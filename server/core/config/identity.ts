@@ -1,9 +1,11 @@
 import { ROLES } from "../../../generated/gateway/permissions.ts";
 import type { Role } from "../../../generated/gateway/types.ts";
 import { type AuthenticationConfig, readAuthentication } from "./authentication.ts";
-import { type BuiltinIdentityConfig, readBuiltinIdentity } from "./builtin-identity.ts";
-import { type EmailConfig, readEmailConfig } from "./email.ts";
-import { type Variables, valueOrDefault } from "./variables.ts";
+import { readPrivateNetworks } from "./network.ts";
+import { readSocialClients, type SocialClient } from "./social-sign-in.ts";
+import { oneOf, type Variables, valueOrDefault } from "./variables.ts";
+
+const IP_ADDRESS = /^(\d{1,3}(\.\d{1,3}){3}|\[.*\])$/;
 
 /** Configuration of authentication and of new users. */
 export interface IdentityConfig extends AuthenticationConfig {
@@ -31,4 +33,75 @@ function autoJoinRole(env: Variables, problems: string[]): Role | null {
   if (text === "none") return null;
   if (!ROLES.includes(text as Role)) problems.push(`AUTO_JOIN_ROLE: must be one of ${ROLES.join(", ")}, none.`);
   return text as Role;
+}
+
+/** Configuration of the gateway's own identity provider. */
+export interface BuiltinIdentityConfig {
+  /** URL at which people reach the gateway, without a trailing slash. */
+  readonly publicUrl: string;
+  /** Mail server; null to send no email. */
+  readonly smtpUrl: string | null;
+  /** Sender of email. */
+  readonly mailFrom: string;
+  /** Whether everybody may create an account, and joins the first tenant with a confirmed address. */
+  readonly isOpen: boolean;
+  /** Private addresses and ranges in which single sign-on providers may be. */
+  readonly providerNetworks: readonly string[];
+  /** Registrations at GitHub, Google and Microsoft; by default none. */
+  readonly socialClients?: readonly SocialClient[];
+}
+
+/** Context of the variables: other settings that decide whether people can sign in at the gateway. */
+interface BuiltinIdentityContext {
+  readonly devMode: boolean;
+  readonly authUrl: string | null;
+  readonly mail: EmailConfig | null;
+}
+
+/** Reads `IDENTITY`, `SIGN_UP` and `SIGN_IN_…`. Returns null if the gateway is no identity provider. */
+function readBuiltinIdentity(
+  env: Variables,
+  { devMode, authUrl, mail }: BuiltinIdentityContext,
+  problems: string[],
+): BuiltinIdentityConfig | null {
+  const fallback = env["NODE_ENV"] === "production" && !devMode && authUrl === null ? "builtin" : "off";
+  const hasAccounts = oneOf(env, "IDENTITY", ["builtin", "off"], fallback, problems) === "builtin";
+  const socialClients = readSocialClients(env, hasAccounts, problems);
+  if (!hasAccounts) return null;
+  if (devMode) problems.push("IDENTITY: must not be builtin in dev mode, which has no authentication. Set DEV_MODE=false as well.");
+  if (authUrl !== null) problems.push("IDENTITY: must not be builtin together with AUTH_URL. Remove one of them.");
+  const publicUrl = env["PUBLIC_URL"]?.trim().replace(/\/+$/, "") ?? "";
+  const { hostname, protocol } = URL.canParse(publicUrl) ? new URL(publicUrl) : { hostname: "", protocol: "" };
+  if (publicUrl === "") {
+    problems.push(
+      "PUBLIC_URL: is missing. Set it to the URL at which people reach the gateway, for instance https://agents.example.com. If they sign in elsewhere, set AUTH_URL to the issuer of their tokens.",
+    );
+  } else if (IP_ADDRESS.test(hostname)) {
+    problems.push("PUBLIC_URL: must have a host name instead of an IP address, because passkeys belong to a name.");
+  } else if (protocol === "http:" && hostname !== "localhost") {
+    problems.push("PUBLIC_URL: must begin with https://, because people send their passwords to it. Only localhost may use http.");
+  }
+  const providerNetworks = readPrivateNetworks(env, "SIGN_IN_PROVIDER_NETWORKS", devMode, problems);
+  const isOpen = oneOf(env, "SIGN_UP", ["invited", "open"], "invited", problems) === "open";
+  if (isOpen && !env["SMTP_URL"])
+    problems.push("SIGN_UP: must not be open without SMTP_URL, because people join only after they have confirmed their address by email.");
+  return { publicUrl, smtpUrl: mail?.smtpUrl ?? null, mailFrom: mail?.from ?? "", isOpen, providerNetworks, socialClients };
+}
+
+/** The mail server by which the gateway sends email. */
+interface EmailConfig {
+  readonly smtpUrl: string;
+  /** Sender. */
+  readonly from: string;
+}
+
+/** Reads `SMTP_URL` and `MAIL_FROM`. Returns null if the gateway sends no email. */
+function readEmailConfig(env: Variables, problems: string[]): EmailConfig | null {
+  const { SMTP_URL: smtpUrl, PUBLIC_URL: publicUrl = "", MAIL_FROM: from } = env;
+  if (!smtpUrl) return null;
+  if (!URL.canParse(smtpUrl) || !/^smtps?:$/.test(new URL(smtpUrl).protocol)) {
+    problems.push("SMTP_URL: must be the URL of a mail server, like smtps://user:password@mail.example.com.");
+  }
+  const host = URL.canParse(publicUrl) ? new URL(publicUrl).hostname : "localhost";
+  return { smtpUrl, from: from || `Diminuendo <no-reply@${host}>` };
 }

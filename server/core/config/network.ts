@@ -1,6 +1,10 @@
 import { isAddressRange } from "../../../packages/network/address-ranges.ts";
-import { readPreviewDomain } from "./preview-domain.ts";
+import type { VariableName } from "./variable-definitions.ts";
 import { list, type Variables, valueOrDefault } from "./variables.ts";
+
+const DOMAIN_NAME = /^(?=.{1,200}$)(?:[a-z\d](?:[a-z\d-]*[a-z\d])?\.)*[a-z](?:[a-z\d-]*[a-z\d])?$/;
+
+const LOOPBACK_RANGES = ["127.0.0.0/8", "::1"];
 
 /** Network configuration. */
 export interface NetworkConfig {
@@ -71,4 +75,29 @@ function publicUrl(env: Variables, problems: string[]): string | null {
   const isPlain = url !== null && /^https?:$/.test(url.protocol) && /^[^?#@\\]*$/.test(text) && !url.pathname.startsWith("//");
   if (!isPlain) problems.push("PUBLIC_URL: must be an http or https URL with or without a path, like https://example.com/gateway.");
   return text;
+}
+
+/**
+ * Reads `PREVIEW_DOMAIN`.
+ *
+ * @param ownUrls addresses of the gateway and of the pages that may use it
+ */
+function readPreviewDomain(env: Variables, ownUrls: readonly string[], problems: string[]): string | null {
+  const domain = env["PREVIEW_DOMAIN"]?.trim().toLowerCase();
+  if (!domain) return null;
+  const isRelated = (host: string) => `.${host}`.endsWith(`.${domain}`) || domain.endsWith(`.${host}`);
+  if (!DOMAIN_NAME.test(domain))
+    problems.push("PREVIEW_DOMAIN: must be a domain name without a scheme or a port, like example-previews.net.");
+  else if (env["DATABASE_URL"]) problems.push("PREVIEW_DOMAIN: a cluster has no previews. Remove this variable or DATABASE_URL.");
+  else if (domain !== "localhost" && ownUrls.some((url) => URL.canParse(url) && isRelated(new URL(url).hostname))) {
+    problems.push("PREVIEW_DOMAIN: must be a separate domain, neither above nor below the hosts of PUBLIC_URL and ALLOWED_ORIGINS.");
+  }
+  return domain;
+}
+
+/** Reads the private addresses and ranges that the gateway may contact for one purpose. Dev mode adds loopback. */
+export function readPrivateNetworks(env: Variables, name: VariableName, devMode: boolean, problems: string[]): readonly string[] {
+  const networks = list(env, name);
+  if (!networks.every(isAddressRange)) problems.push(`${name}: must be a comma-separated list of addresses and ranges, like 10.0.0.0/8.`);
+  return devMode ? [...networks, ...LOOPBACK_RANGES] : networks;
 }

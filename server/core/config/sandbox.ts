@@ -1,5 +1,4 @@
 import { isAbsolute } from "node:path";
-import { shellWords } from "../util/shell-words.ts";
 import { hostRuleProblems } from "./host-entries.ts";
 import { parseSize } from "./sizes.ts";
 import { VARIABLES } from "./variable-definitions.ts";
@@ -17,6 +16,9 @@ export const SETTING_VARIABLES = {
 /** The sandbox itself needs about a dozen threads. The upper bound is the largest process ID of Linux. */
 const PROCESSES = { min: 32, max: 4_194_304 };
 const MIN_MEMORY_MIB = 64;
+
+/** A run of blanks, a text in single or in double quotes, an escaped character, or other characters. */
+const SHELL_TOKEN = /(\s+)|'([^']*)'|"((?:[^"\\]|\\.)*)"|\\(.)|([^\s'"\\]+)/gsy;
 
 /** Settings of a sandbox as the operator writes them, in variables or in a catalogue entry. */
 export interface SandboxSettings {
@@ -79,4 +81,19 @@ export function settingProblems(settings: SandboxSettings): [setting: keyof Sand
   if (diskReserve !== undefined && parseSize(diskReserve) === null)
     problems.push(["diskReserve", "must be 0, or a size like 500MiB or 20GiB"]);
   return problems;
+}
+
+/** Splits a command line into words, with the quotes and backslashes of a shell. Expands nothing. Null if a quote is not closed. */
+function shellWords(line: string): string[] | null {
+  const words: string[] = [];
+  let word: string | null = null;
+  let length = 0;
+  for (const [piece, blanks, single, double, escaped, plain] of line.matchAll(SHELL_TOKEN)) {
+    length += piece.length;
+    if (escaped === "\n") continue;
+    if (blanks !== undefined && word !== null) words.push(word);
+    word = blanks === undefined ? (word ?? "") + (single ?? double?.replace(/\\(["\\$`])/g, "$1") ?? escaped ?? plain) : null;
+  }
+  if (length < line.length) return null;
+  return word === null ? words : [...words, word];
 }

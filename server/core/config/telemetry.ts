@@ -1,5 +1,4 @@
-import { OtelVariables } from "./otel-variables.ts";
-import { type OtlpConfig, readOtlp } from "./otlp.ts";
+import { OtelVariables, type OtlpConfig, readOtlp } from "./otlp.ts";
 import { type Env, oneOf } from "./variables.ts";
 
 /** Configuration of logs, metrics and traces. */

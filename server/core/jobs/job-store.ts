@@ -1,7 +1,7 @@
 import type { SqlValue, Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
-import { MAX_ATTEMPTS } from "./backoff.ts";
 import type { Job, JobDefinition } from "./job.ts";
+import { MAX_ATTEMPTS } from "./retries.ts";
 
 declare module "../storage/change-notifications.ts" {
   interface ChangeNotifications {

@@ -8,7 +8,7 @@ import { found, retryOnConflict, versioned } from "../request/resource.ts";
 import { journalEntry } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
-import { isoTime } from "../util/iso-time.ts";
+import { isoTime } from "../util/text.ts";
 import { PRIORITIES } from "./add-job.ts";
 import type { JobRunner } from "./job-runner.ts";
 import { cancelRow, countDead, givenUp, type JobRow, listJobs, readJob, runDead, runRow } from "./job-store.ts";

@@ -6,7 +6,7 @@ import type { StoredEntry } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
 import { ALONE, type Gateways } from "../util/gateways.ts";
-import { SerialQueue } from "../util/serial-queue.ts";
+import { SerialQueue } from "../util/queues.ts";
 import { ReadingSchedule } from "./reading-schedule.ts";
 import { isRoutine } from "./routine-entries.ts";
 

@@ -1,6 +1,6 @@
 import type { NotificationSource } from "../storage/change-notifications.ts";
 import type { Gateways } from "../util/gateways.ts";
-import { isResponsible } from "../util/responsible.ts";
+import { isResponsible } from "../util/gateways.ts";
 import { isRoutine } from "./routine-entries.ts";
 
 /** Delay before new entries are read, so that those of one request are read together, in ms. */

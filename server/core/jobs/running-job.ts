@@ -3,10 +3,9 @@ import type { Logger } from "../observability/logger.ts";
 import { BY_GATEWAY, journalEntry } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
 import type { Storage } from "../storage/storage.ts";
-import { MAX_ATTEMPTS, REVIVE_AFTER_MS, retryDelay } from "./backoff.ts";
-import { type AttemptFailure, classifyFailure } from "./failure.ts";
 import { FinalError, type JobDefinition, JobError } from "./job.ts";
 import { buryJob, endJob, givenUp, jobOf, postponeJob, removeDoneJob, reportProgress, retryJob, type TakenJob } from "./job-store.ts";
+import { type AttemptFailure, classifyFailure, MAX_ATTEMPTS, REVIVE_AFTER_MS, retryDelay } from "./retries.ts";
 
 /** Time that a handler has to end after its signal was aborted, in ms. */
 const GRACE_MS = 10_000;

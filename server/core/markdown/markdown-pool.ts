@@ -1,6 +1,6 @@
 import { GatewayError } from "../request/gateway-error.ts";
-import { TaskLimitError } from "../threads/task-limit-error.ts";
 import { TaskPool } from "../threads/task-pool.ts";
+import { TaskLimitError } from "../threads/task-protocol.ts";
 
 /** The task of a `*.worker.ts` that converts Markdown. */
 export interface MarkdownTasks<Result> {

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { BY_GATEWAY } from "../storage/journal-entry.ts";
 import { openTestStorage } from "../storage/testing/test-storage.ts";
 import { EmailDomains, normalizeDomain } from "./email-domains.ts";
-import { GatewayDatabase } from "./gateway-database.ts";
+import { GatewayDatabase } from "./platform-database.ts";
 
 test("a domain is confirmed for one tenant, and covers its own addresses only", async () => {
   const { storage } = await openTestStorage();

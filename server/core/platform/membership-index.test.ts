@@ -5,8 +5,8 @@ import { expect, test } from "vitest";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { testLog } from "../observability/testing/test-log.ts";
 import { openTestStorage } from "../storage/testing/test-storage.ts";
-import { GatewayDatabase } from "./gateway-database.ts";
 import { MembershipIndex } from "./membership-index.ts";
+import { GatewayDatabase } from "./platform-database.ts";
 
 const MEMBER = "INSERT INTO members (user_id, role, created_at, updated_at, removed) VALUES (?, 'member', 1, 1, ?)";
 

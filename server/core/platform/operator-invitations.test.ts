@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { openTestStorage } from "../storage/testing/test-storage.ts";
-import { GatewayDatabase } from "./gateway-database.ts";
 import { OperatorInvitations } from "./operator-invitations.ts";
+import { GatewayDatabase } from "./platform-database.ts";
 import { BY_HOST } from "./platform-entry.ts";
 
 const DAY = 86_400_000;

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
-import { hashOfToken, newToken } from "../security/random-token.ts";
+import { hashOfToken, newToken } from "../security/tokens.ts";
 import type { Actor } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";
 import type { PlatformDatabase } from "./platform-database.ts";

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { testLog } from "../observability/testing/test-log.ts";
-import { Call } from "./call.ts";
+import { Call, prefersToJson } from "./call.ts";
 import { Member } from "./membership.ts";
 import { keyWithout, stub } from "./testing/access-checks.ts";
 
@@ -27,4 +27,21 @@ test("a repeated request gets the ID and the body of the first one", async () =>
   const idempotent = stub({ resourceId: async () => "first", once: async () => '"first"' });
   const call = new Call({ ...CONTEXT, connection: null, http: null, address: null, idempotent });
   expect([await call.resourceId(), await call.startOnce(async () => ({ status: 200, body: "second" }))]).toEqual(["first", "first"]);
+});
+
+test.each([
+  ["text/event-stream", true],
+  ["Text/Event-Stream; charset=utf-8", true],
+  ["text/event-stream, application/json", true],
+  ["application/json;q=0.5, text/event-stream", true],
+  ["*/*, text/event-stream", true],
+  // Generated clients name every type that they may receive.
+  ["application/json, text/event-stream, application/problem+json", false],
+  ["text/event-stream;q=0.9, application/json", false],
+  ["text/event-stream;q=0", false],
+  ["application/json", false],
+  ["*/*", false],
+  ["", false],
+])("%j asks for a stream: %s", (accept, isWanted) => {
+  expect(prefersToJson(accept, "text/event-stream")).toBe(isWanted);
 });

@@ -1,10 +1,10 @@
+import { AsyncLocalStorage } from "node:async_hooks";
 import { randomUUID } from "node:crypto";
 import type { OperationResult } from "../../../generated/runtime/operation-types.ts";
 import type { Logger } from "../observability/logger.ts";
 import type { Actor } from "../storage/journal-entry.ts";
 import { type KeptAnswer, storeAnswer } from "../storage/kept-answer.ts";
 import type { Statement } from "../storage/requests.ts";
-import { prefersToJson } from "./media-types.ts";
 import type { Membership } from "./membership.ts";
 
 /** The part of a session that the layers below `sessions/` use. */
@@ -173,4 +173,25 @@ export class Call<Session = SessionRef, Connection = unknown> {
   replied(): void {
     for (const run of this.#afterReply.splice(0)) run();
   }
+}
+
+/**
+ * Caller of the request that is being handled. For changes in the configuration store, whose entries in the journal are written later and
+ * from what the store reports. All other changes pass `Call.actor` on.
+ */
+export const currentActor = new AsyncLocalStorage<Actor>();
+
+/** Whether an `Accept` header names a media type, and prefers it to JSON: by a higher `q`, or by its place if both have the same. */
+export function prefersToJson(accept: string, mediaType: string): boolean {
+  const ranges = accept.toLowerCase().split(",");
+  const [wanted, json] = [mediaType, "application/json"].map((type) => {
+    const index = ranges.findIndex((range) => range.split(";")[0]?.trim() === type);
+    return { index, quality: index < 0 ? 0 : Number(/;\s*q=([\d.]+)/.exec(ranges[index] ?? "")?.[1] ?? 1) };
+  }) as [MediaRange, MediaRange];
+  return wanted.quality > json.quality || (wanted.quality > 0 && wanted.quality === json.quality && wanted.index < json.index);
+}
+
+interface MediaRange {
+  index: number;
+  quality: number;
 }

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { Backoff } from "../../../packages/async/backoff.ts";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
-import { isRecord } from "../util/is-record.ts";
+import { isRecord } from "../util/objects.ts";
 import { etagOf, includesEtag, type Version, withoutStates } from "./etag.ts";
 import { GatewayError, invalidField } from "./gateway-error.ts";
 

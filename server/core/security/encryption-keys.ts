@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
-import { createFileOnce } from "../util/create-file-once.ts";
-import { readIfExists } from "../util/missing-files.ts";
+import { createFileOnce } from "../util/durable-files.ts";
+import { readIfExists } from "../util/files.ts";
 
 /** A key that encrypts secrets before they are stored. */
 export interface EncryptionKey {

@@ -1,7 +1,7 @@
 import { createHash, createHmac } from "node:crypto";
-import { isRecord } from "../util/is-record.ts";
-import { parsedJson } from "../util/parsed-json.ts";
-import { isSameSecret } from "./is-same-secret.ts";
+import { parsedJson } from "../util/json.ts";
+import { isRecord } from "../util/objects.ts";
+import { isSameSecret } from "./tokens.ts";
 
 /** Maximum difference in seconds between the clock and the time in a signature. An older request may be a copy that somebody has kept. */
 export const SIGNATURE_SECONDS = 300;
@@ -141,4 +141,11 @@ function isCurrent(seconds: string, now: number): boolean {
 
 function textHash(text: string): string {
   return createHash("sha256").update(text).digest("base64url");
+}
+
+/** Whether a signature is the HMAC-SHA256 of some data with a secret, as hexadecimal digits. */
+export function isHmacOf(signature: string, secret: string, ...data: readonly (string | Buffer)[]): boolean {
+  const hmac = createHmac("sha256", secret);
+  for (const part of data) hmac.update(part);
+  return isSameSecret(signature, hmac.digest("hex"));
 }

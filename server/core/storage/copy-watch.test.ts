@@ -4,10 +4,10 @@ import Database from "better-sqlite3";
 import { expect, onTestFinished, test } from "vitest";
 import { MIGRATIONS } from "../../features/migrations.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { databaseCalls } from "./database-calls.ts";
 import { type DatabaseName, DatabasePool } from "./database-pool.ts";
 import { Layout, segmentName } from "./layout.ts";
 import { LogApplier } from "./log-applier.ts";
+import { databaseCalls } from "./writer.ts";
 
 const REGISTRY = { kind: "registry", tenantId: "acme" } as const;
 const PAGE = 4096;

@@ -2,7 +2,7 @@ import { closeSync, existsSync, mkdirSync, openSync, renameSync, statSync, write
 import { dirname } from "node:path";
 import Database from "better-sqlite3";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
-import { syncUpToBlocking } from "../util/sync-files.ts";
+import { syncUpToBlocking } from "../util/files.ts";
 import { CONTAINS_WORDS, containsWords } from "./fold-text.ts";
 import { nameTerms, termSuffixes } from "./name-terms.ts";
 import { type DatabaseHooks, OpenDatabase } from "./open-database.ts";

@@ -1,7 +1,6 @@
 import { type DataSync, SyncTimer } from "../../../packages/event-log/data-sync.ts";
-import { CoalescedTask } from "../util/coalesced-task.ts";
-import { namesIn } from "../util/missing-files.ts";
-import { syncPath } from "../util/sync-files.ts";
+import { namesIn, syncPath } from "../util/files.ts";
+import { CoalescedTask } from "../util/queues.ts";
 import type { Layout } from "./layout.ts";
 import type { OpenDatabase } from "./open-database.ts";
 

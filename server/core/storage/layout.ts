@@ -318,3 +318,8 @@ export function segmentNumber(name: string): number | undefined {
   const match = SEGMENT_NAME.exec(name);
   return match ? Number(match[1]) : undefined;
 }
+
+/** Returns the folder of the identity process within `DATA_DIR`, or within `FILES_DIR` of a cluster. */
+export function identityFolder(root: string): string {
+  return join(root, "identity");
+}

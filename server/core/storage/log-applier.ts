@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from "node:util";
 import { epochAfterLoss } from "../../../packages/event-log/epoch.ts";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { decodeBatches, encodeSections, SECTION } from "../../../packages/event-log/wal-format.ts";
-import { syncUpToBlocking } from "../util/sync-files.ts";
+import { syncUpToBlocking } from "../util/files.ts";
 import { damagedCopy, isDamage } from "./copy-watch.ts";
 import { migrateTemporarily, openExclusively, openInMemory } from "./database-files.ts";
 import type { DatabaseName, DatabasePool, OpenDatabase } from "./database-pool.ts";

@@ -5,10 +5,9 @@ import { readBootId } from "../../../packages/event-log/boot-id.ts";
 import type { DataSync } from "../../../packages/event-log/data-sync.ts";
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { SECTION, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
-import { CoalescedTask } from "../util/coalesced-task.ts";
-import { readIfExists } from "../util/missing-files.ts";
-import { replaceFile } from "../util/replace-file.ts";
-import { syncPath } from "../util/sync-files.ts";
+import { replaceFile } from "../util/durable-files.ts";
+import { readIfExists, syncPath } from "../util/files.ts";
+import { CoalescedTask } from "../util/queues.ts";
 
 /** In place of a boot ID: the log needs a new epoch. */
 const CRASHED = "crashed";

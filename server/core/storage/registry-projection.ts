@@ -1,13 +1,12 @@
 import type { DurableEvent } from "../../../generated/gateway/types.ts";
 import { SECTION, type Section } from "../../../packages/event-log/wal-format.ts";
+import { accountingStatements } from "./credit-entries.ts";
 import type { DatabasePool, OpenDatabase } from "./database-pool.ts";
 import { type Actor, journalEntry } from "./journal-entry.ts";
 import { type KeptAnswer, storeLoggedAnswer } from "./kept-answer.ts";
 import type { Statement } from "./requests.ts";
-import { addSection, isGap } from "./section-totals.ts";
 import { journalStatements, recordedEvents } from "./session-entries.ts";
-import { type SessionTotals, type StoredTotals, totalsOf } from "./session-totals.ts";
-import { accountingStatements } from "./turn-accounts.ts";
+import { addSection, isGap, type SessionTotals, type StoredTotals, totalsOf } from "./session-totals.ts";
 
 /** Data that the registry copies from the database of a session. */
 export interface ProjectedSession extends SessionTotals {

@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, readFileSync, rmSync } from "node:fs";
 import { type StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { decodeBatches, encodeSections } from "../../../packages/event-log/wal-format.ts";
-import { syncUpToBlocking } from "../util/sync-files.ts";
+import { syncUpToBlocking } from "../util/files.ts";
 import type { DatabasePool, OpenDatabase } from "./database-pool.ts";
 import type { Fault } from "./fault.ts";
 import type { Layout } from "./layout.ts";

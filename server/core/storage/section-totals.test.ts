@@ -1,8 +1,7 @@
 import { expect, test } from "vitest";
 import { textFrames } from "../../../packages/event-log/text-frame.ts";
 import { SECTION } from "../../../packages/event-log/wal-format.ts";
-import { addSection } from "./section-totals.ts";
-import { EMPTY_TOTALS } from "./session-totals.ts";
+import { addSection, EMPTY_TOTALS } from "./session-totals.ts";
 
 test.each([
   [{ type: "checkpoint.created" }, 1],

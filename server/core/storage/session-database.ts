@@ -6,8 +6,7 @@ import { SECTION, type Section } from "../../../packages/event-log/wal-format.ts
 import type { AcceptedTurn } from "./accepted-turn.ts";
 import type { OpenDatabase } from "./database-pool.ts";
 import { EventInserter } from "./event-inserter.ts";
-import { addSection, isGap } from "./section-totals.ts";
-import { type CountedEvent, EMPTY_TOTALS, type SessionTotals, type StoredTotals, totalsOf } from "./session-totals.ts";
+import { addSection, type CountedEvent, EMPTY_TOTALS, isGap, type SessionTotals, type StoredTotals, totalsOf } from "./session-totals.ts";
 
 /** SQLite uses the index `turns_to_run` only if a query repeats its condition. */
 const QUEUED = "state <> 'ended' AND state = 'queued'";

@@ -3,7 +3,7 @@ import { readdir, stat } from "node:fs/promises";
 import type { EventSource } from "../../../packages/event-log/replay.ts";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { SectionDraft } from "../../../packages/event-log/wal-format.ts";
-import { namesIn } from "../util/missing-files.ts";
+import { namesIn } from "../util/files.ts";
 import type { ChangeNotification, NotificationListener, NotificationSource, NotificationType } from "./change-notifications.ts";
 import { ChangeQueue } from "./change-queue.ts";
 import type { DatabaseName } from "./database-pool.ts";

@@ -4,8 +4,8 @@ import { dirname, join } from "node:path";
 import { type DataSync, SyncTimer } from "../../../packages/event-log/data-sync.ts";
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { BATCH_HEADER, encodeBatch, SECTION, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
-import { CoalescedTask } from "../util/coalesced-task.ts";
-import { syncPath, syncUpTo } from "../util/sync-files.ts";
+import { syncPath, syncUpTo } from "../util/files.ts";
+import { CoalescedTask } from "../util/queues.ts";
 import { segmentName } from "./layout.ts";
 import { DirectWrites } from "./pacing.ts";
 

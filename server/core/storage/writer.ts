@@ -1,7 +1,7 @@
 import { mkdirSync } from "node:fs";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
-import { syncPath } from "../util/sync-files.ts";
-import { databaseCalls } from "./database-calls.ts";
+import { syncPath } from "../util/files.ts";
+import { applyChanges, readStatement } from "./apply-changes.ts";
 import { DatabasePool, type OpenDatabase, WRITER_IDLE_MS } from "./database-pool.ts";
 import { DatabaseSyncer } from "./database-syncer.ts";
 import { type Fault, syncFault } from "./fault.ts";
@@ -234,4 +234,31 @@ function reportingFailures(checkpoint: () => void): void {
     const { failure, message } = toStorageError(error);
     report([{ sessionId: "", tenantId: "", error: new StorageError(failure, `Emptying a write-ahead log failed: ${message}`) }]);
   }
+}
+
+/** Names of the writer's calls that do not involve the write-ahead log. */
+type DatabaseCall = "transact" | "transactAndRead" | "verify" | "vacuum" | "remove";
+
+type DatabaseCalls = { [Name in DatabaseCall]: (request: WriterCalls[Name]["request"]) => WriterCalls[Name]["result"] };
+
+export function databaseCalls(pool: DatabasePool): DatabaseCalls {
+  return {
+    transact: ({ changes }) => applyChanges(pool, changes),
+    transactAndRead({ database, statements }) {
+      const opened = pool.get(database);
+      return opened.transaction(() => statements.map((statement) => readStatement(opened, statement)));
+    },
+    verify({ databases }) {
+      for (const database of databases) pool.verify(database);
+      return null;
+    },
+    vacuum({ database }) {
+      pool.get(database).vacuum();
+      return null;
+    },
+    remove({ databases }) {
+      for (const database of databases) pool.remove(database);
+      return null;
+    },
+  };
 }

@@ -1,5 +1,5 @@
 import { GatewayError } from "../request/gateway-error.ts";
-import { type Queue, SerialQueue } from "../util/serial-queue.ts";
+import { type Queue, SerialQueue } from "../util/queues.ts";
 
 const RETRY_AFTER_MS = 1000;
 

@@ -2,7 +2,7 @@ import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { createFileOnce } from "./create-file-once.ts";
+import { createFileOnce } from "./durable-files.ts";
 
 test("all who create a file at once get the same text, and leave nothing else", async () => {
   const folder = await temporaryFolder();

@@ -1,4 +1,11 @@
-import { type Queue, SerialQueue } from "./serial-queue.ts";
+import { hash } from "node:crypto";
+import { setTimeout as delay } from "node:timers/promises";
+import { type Queue, SerialQueue } from "./queues.ts";
+
+/** Delay before a gateway that did not answer is called again, in ms. */
+const CALL_RETRY_MS = 250;
+/** Number of calls to a gateway that neither answers nor is gone. Together they take longer than a takeover. */
+const MAX_CALL_ATTEMPTS = 80;
 
 /** A gateway of a cluster. Each process has a new ID. */
 export interface Peer {
@@ -121,3 +128,43 @@ export const ALONE: Gateways = {
   serve: ignore,
   call: () => Promise.reject(new Unreachable("There is no other gateway.")),
 };
+
+/**
+ * Defines a task that every gateway has to do. The returned function resolves when each one has done it or is gone. The task must be
+ * idempotent, and each gateway must define it under the same name.
+ *
+ * @returns a function that rejects with the first error, once all gateways have answered; with `Unreachable` if one does not
+ */
+export function onAllGateways<Request>(
+  gateways: Pick<Gateways, "others" | "serve" | "call" | "isGone">,
+  name: string,
+  task: (request: Request) => Promise<void>,
+): (request: Request) => Promise<void> {
+  gateways.serve(name, task);
+  const callUnlessGone = async (peer: Peer, request: Request) => {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await gateways.call<void>(peer, name, request);
+      } catch (error) {
+        if (await gateways.isGone(peer.id)) return;
+        if (!(error instanceof Unreachable) || attempt === MAX_CALL_ATTEMPTS) throw error;
+      }
+      await delay(CALL_RETRY_MS, undefined, { ref: false });
+    }
+  };
+  return async (request) => {
+    const results = await Promise.allSettled([task(request), ...gateways.others.map((peer) => callUnlessGone(peer, request))]);
+    for (const result of results) if (result.status === "rejected") throw result.reason;
+  };
+}
+
+/**
+ * Returns whether this gateway is the one that takes care of a key. Keys spread evenly, and only those of a gateway that comes or goes move.
+ * While the gateways differ on who is there, two may take care of a key: use it to save work, and a claim or a condition for correctness.
+ */
+export function isResponsible({ id, others }: Pick<Gateways, "id" | "others">, key: string): boolean {
+  if (others.length === 0) return true;
+  const rankOf = (gateway: string) => hash("sha1", `${gateway} ${key}`);
+  const own = rankOf(id);
+  return others.every((other) => rankOf(other.id) < own);
+}

@@ -1,4 +1,4 @@
-import { isRecord } from "./is-record.ts";
+import { isRecord } from "./objects.ts";
 
 /* JSON Schema ignores unknown keywords, so an object that is meant as a schema but is none accepts nearly every value. */
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { exceededBound, outerFields } from "./json-bounds.ts";
+import { exceededBound, outerFields } from "./json.ts";
 
 const VALUE = fc.jsonValue({ stringUnit: fc.constantFrom(...'"\\[]{},ü') });
 

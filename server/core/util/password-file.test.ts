@@ -2,7 +2,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { readPasswordFile, splitPasswordFile, withPasswordFile } from "./password-file.ts";
+import { readPasswordFile, splitPasswordFile, withPasswordFile } from "./postgres/database-url.ts";
 
 const PASSWORD = " pä/ss #1% ";
 

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { range, useSample } from "../../../scripts/test/sample.ts";
-import { exceededBound } from "./json-bounds.ts";
-import { parsedJson } from "./parsed-json.ts";
+import { exceededBound, parsedJson } from "./json.ts";
 import { parseInSlices } from "./sliced-json.ts";
 
 const sample = useSample();

@@ -1,3 +1,5 @@
+import { isAscii } from "node:buffer";
+import { StringDecoder } from "node:string_decoder";
 import { setTimeout as delay, setImmediate as nextIteration } from "node:timers/promises";
 
 /** Time that long loops get together in one iteration of the event loop, in ms. A turn needs several iterations. */
@@ -7,6 +9,8 @@ const SLICE_MS = 3;
 const LARGE_LENGTH = 2 * 1024 * 1024;
 /** Time in which a turn can finish, in ms. */
 const PAUSE_MS = 15;
+
+const DECODED_PIECE_BYTES = 256 * 1024;
 
 let slice: { readonly endsAt: number; readonly next: Promise<void> } | null = null;
 
@@ -34,4 +38,17 @@ export function pauseIfLarge({ length }: { readonly length: number }): Promise<v
 
 function endSlice(): void {
   slice = null;
+}
+
+/** Decodes UTF-8 as `toString` does, and lets other work run meanwhile. */
+export async function decodeInSlices(bytes: Buffer): Promise<string> {
+  await pauseIfLarge(bytes);
+  if (isAscii(bytes)) return bytes.toString("latin1");
+  const decoder = new StringDecoder();
+  const pieces: string[] = [];
+  for (let at = 0; at < bytes.length; at += DECODED_PIECE_BYTES) {
+    await yieldIfBusy();
+    pieces.push(decoder.write(bytes.subarray(at, at + DECODED_PIECE_BYTES)));
+  }
+  return [...pieces, decoder.end()].join("");
 }

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { AgUiAnswer, DurableEvent, NewAnswer, PendingRequest } from "../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
-import { isRecord } from "../../core/util/is-record.ts";
+import { isRecord } from "../../core/util/objects.ts";
 import { threadCallId } from "./messages.ts";
 
 /** Converts a question or permission request to an interrupt of AG-UI. Its metadata is the event, with options and previews. */

@@ -4,7 +4,7 @@ import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { AgUiRun, DurableEvent } from "../../../generated/gateway/types.ts";
 import type { SessionRef } from "../../core/request/call.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
-import { isRecord } from "../../core/util/is-record.ts";
+import { isRecord } from "../../core/util/objects.ts";
 import type { HistoryService } from "../../sessions/history/history-service.ts";
 
 /** Number of prompts and answers that a snapshot goes back. */

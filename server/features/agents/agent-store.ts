@@ -3,7 +3,7 @@ import type { AgentDefinition } from "../../../generated/gateway/types.ts";
 import { type Columns, fromRows, json, type Row } from "../../core/storage/columns.ts";
 import { type Actor, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 
 /** A row of the table `agents`. */
 export interface StoredAgent {

@@ -1,7 +1,7 @@
 import { serializeAuditEntry } from "../../../generated/gateway/serializers.ts";
 import type { AuditEntry } from "../../../generated/gateway/types.ts";
 import type { Person } from "../../core/request/membership.ts";
-import { csvCell } from "../../core/util/csv-cell.ts";
+import { csvCell } from "../../core/util/escaping.ts";
 import type { EntryFilter, JournalReader } from "./journal-reader.ts";
 import { toAuditEntry } from "./present-entry.ts";
 

@@ -3,8 +3,8 @@ import { isConditionFailure } from "../../../packages/event-log/storage-error.ts
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { type Actor, BY_GATEWAY, byUser, type EntryDraft, eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import { isRecord } from "../../core/util/is-record.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { isRecord } from "../../core/util/objects.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
 import type { ChangeRecorder, ChangeSource, StoredChange } from "../settings/store-connection.ts";
 
 /** Originators in the store that are not users: of entries that have expired, and of those that the gateway removes with a session. */

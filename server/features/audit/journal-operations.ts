@@ -1,7 +1,6 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import { serializeAuditEntry, serializeJournalEntry } from "../../../generated/gateway/serializers.ts";
-import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
-import { limitPageBytes } from "../../core/request/limit-page-bytes.ts";
+import { decodeCursor, encodeCursor, limitPageBytes } from "../../core/request/paging.ts";
 import { SSE_TYPE } from "../../sessions/api/event-streams.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { exportCsv, exportJsonLines } from "./audit-export.ts";

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
 import type { AuditEntry, AuditPage, JournalEntry, JournalPage } from "../../../generated/gateway/types.ts";
-import { csvCell } from "../../core/util/csv-cell.ts";
+import { csvCell } from "../../core/util/escaping.ts";
 import { changeRows, registryPath } from "../../test/fixtures/disk-state.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import type { TestGateway } from "../../test/fixtures/test-gateway.ts";

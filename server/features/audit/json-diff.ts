@@ -1,5 +1,5 @@
 import type { PatchOperation } from "../../../generated/gateway/types.ts";
-import { isRecord } from "../../core/util/is-record.ts";
+import { isRecord } from "../../core/util/objects.ts";
 
 /** Returns the JSON Patch (RFC 6902) that leads from one value to another. Arrays that differ are replaced as a whole. */
 export function jsonDiff(before: unknown, after: unknown, path = ""): PatchOperation[] {

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { AgentStep, AutomationPolicy, EffectivePolicy, SessionRestrictions, SettingValues } from "../../../generated/gateway/types.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import type { Definition, StoredRun } from "./automation.ts";
 import { stepAgent } from "./automation.ts";
 import type { AgentTerms } from "./turns/local-turn.ts";

@@ -1,5 +1,5 @@
 import type { Automation, AutomationStep, RecordedRun, RecordedStep } from "../../../generated/gateway/types.ts";
-import { isoTime } from "../../core/util/iso-time.ts";
+import { isoTime } from "../../core/util/text.ts";
 import type { StoredAutomation, StoredRun } from "./automation.ts";
 import { toPost } from "./github/stored-post.ts";
 import { effectivePolicy, statedPolicy } from "./policy.ts";

@@ -6,8 +6,8 @@ import { type Columns, flag, fromRow, group, json, type Row } from "../../core/s
 import { type Actor, BY_GATEWAY, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { shortened } from "../../core/util/shortened.ts";
 import { parseInSlices, SMALL_JSON } from "../../core/util/sliced-json.ts";
+import { shortened } from "../../core/util/text.ts";
 import { hasNothingToReport } from "./answer.ts";
 import type { Definition, StoredAutomation, StoredRun } from "./automation.ts";
 import { endSteps, forgetAnswers } from "./steps/step-store.ts";

@@ -1,5 +1,5 @@
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
-import { codePointCount, excerpt } from "../../core/util/excerpt.ts";
+import { codePointCount, excerpt } from "../../core/util/text.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 
 /** Data for the placeholders of a prompt, by their first name. */

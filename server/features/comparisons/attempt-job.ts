@@ -1,9 +1,9 @@
 import { randomUUID } from "node:crypto";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { JobDefinition } from "../../core/jobs/job.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
-import { shortened } from "../../core/util/shortened.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
+import { shortened } from "../../core/util/text.ts";
 import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
 import { TurnFollower } from "../../sessions/api/background/turn-follower.ts";
 import type { SessionOperation } from "../../sessions/directory/owner-calls.ts";

@@ -1,9 +1,8 @@
 import { existsSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import type { ChangedFile, FileDiff } from "../../../generated/gateway/types.ts";
-import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
-import { paginate } from "../../core/request/paging.ts";
+import { decodeCursor, encodeCursor, paginate } from "../../core/request/paging.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import { type DiffPaths, diffPaths, pathDiff, SNIFFED_BYTES } from "../../sessions/changes/file-diff.ts";

@@ -9,7 +9,7 @@ import { BY_GATEWAY, eventEntry } from "../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import { IS_VISIBLE } from "../../core/storage/session-visibility.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
 import { ANNOUNCE_JOB, ATTEMPT_JOB, TEST_JOB } from "./job-types.ts";
 import { comparisonState, isOpen, planRuns } from "./progress.ts";
 import type { ComparisonKey, Progress, StoredComparison } from "./stored-comparison.ts";

@@ -1,7 +1,7 @@
 import { v5 as uuidv5 } from "uuid";
 import type { Attempt, Comparison, TestRun } from "../../../generated/gateway/types.ts";
-import { isoTime } from "../../core/util/iso-time.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
+import { isoTime } from "../../core/util/text.ts";
 import { TAIL_LENGTH } from "./comparison-store.ts";
 import { type CellResult, matrixOf, resultsOf } from "./progress.ts";
 import { BASE, type StoredAttempt, type StoredComparison } from "./stored-comparison.ts";

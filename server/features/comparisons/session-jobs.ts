@@ -1,7 +1,7 @@
 import type { Comparison } from "../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../packages/async/timeout.ts";
 import type { JobDefinition } from "../../core/jobs/job.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
 import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
 import { openTurnsOf, stopTurn } from "../../sessions/runtime/stop-turns.ts";
 import { type ComparisonParts, callFor } from "./comparison-parts.ts";

@@ -1,6 +1,6 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import type { Person } from "../../core/request/membership.ts";
-import type { SealedRecords } from "../../core/security/sealed-record.ts";
+import type { SealedRecords } from "../../core/security/sealed-secrets.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { ProvisionSource, StartingSession } from "../../sessions/agent/provisions.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";

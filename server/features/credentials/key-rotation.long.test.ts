@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { expect, test } from "vitest";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { EncryptionKeys } from "../../core/security/encryption-keys.ts";
-import type { SealedRecord } from "../../core/security/sealed-record.ts";
+import type { SealedRecord } from "../../core/security/sealed-secrets.ts";
 import { SealedSecrets } from "../../core/security/sealed-secrets.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import { openTestStorage } from "../../core/storage/testing/test-storage.ts";

@@ -1,5 +1,5 @@
 import type { EncryptedColumn } from "../../core/modules/module.ts";
-import type { SealedRecords } from "../../core/security/sealed-record.ts";
+import type { SealedRecords } from "../../core/security/sealed-secrets.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 
 /** Returns the secrets in a column, for their encryption with another key. */

@@ -5,7 +5,7 @@ import type { SignInFiles } from "../../agents/runtime/sign-in-context.ts";
 import type { Person } from "../../core/request/membership.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
-import { syncUpTo } from "../../core/util/sync-files.ts";
+import { syncUpTo } from "../../core/util/files.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 
 /** The stored sign-in of an agent. */

@@ -3,9 +3,8 @@ import type { GatewayStatus } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { platformEvent } from "../../core/platform/platform-entry.ts";
 import type { Call } from "../../core/request/call.ts";
-import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { keyInCursor, listed, pageByKey, paginate } from "../../core/request/paging.ts";
+import { decodeCursor, encodeCursor, keyInCursor, listed, pageByKey, paginate } from "../../core/request/paging.ts";
 import { Unreachable } from "../../core/util/gateways.ts";
 import { claimKey, type GatewayRegister, type RegisteredGateway, type TakeoverPosition } from "./gateway-register.ts";
 

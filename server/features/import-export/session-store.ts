@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Layout } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { syncUpTo } from "../../core/util/sync-files.ts";
+import { syncUpTo } from "../../core/util/files.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 
 /** Destination of the files and logs of imported sessions. */

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { OmittedParts, TransferCount, TransferProblem, TransferReport } from "../../../generated/gateway/types.ts";
 import { truncate } from "../../core/security/error-message.ts";
-import { inOneLine } from "../../core/util/in-one-line.ts";
+import { inOneLine } from "../../core/util/text.ts";
 
 /** Position of a problem in an archive. */
 export type Location = Pick<TransferProblem, "entry" | "position">;

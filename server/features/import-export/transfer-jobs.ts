@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { type JobContext, type JobDefinition, JobError, LaterError } from "../../core/jobs/job.ts";
-import { currentActor } from "../../core/request/current-actor.ts";
+import { currentActor } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { Layout } from "../../core/storage/layout.ts";

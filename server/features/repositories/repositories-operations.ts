@@ -11,7 +11,7 @@ import { hashVersion } from "../../core/request/etag.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { listed, pageByKey, pageNewestFirst } from "../../core/request/paging.ts";
 import { checkPreconditions, created, found, rejectFixedFields, retryOnConflict, versioned } from "../../core/request/resource.ts";
-import { isoTime } from "../../core/util/iso-time.ts";
+import { isoTime } from "../../core/util/text.ts";
 import { PathSearch } from "../../files/workspace/path-search.ts";
 import { reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import { MAX_NAMED_PATHS } from "../../sessions/changes/store-queries.ts";

@@ -6,7 +6,7 @@ import { seqOf } from "../../../packages/rooms/src/core/events.ts";
 import type { Room } from "../../../packages/rooms/src/core/room.ts";
 import type { Rooms } from "../../../packages/rooms/src/core/rooms.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
-import { CoalescedTask } from "../../core/util/coalesced-task.ts";
+import { CoalescedTask } from "../../core/util/queues.ts";
 import { type Quota, quotaExceeded } from "../../files/uploads/quota.ts";
 import type { RoomLogs } from "./room-logs.ts";
 

@@ -7,7 +7,7 @@ import { requirePermission } from "../../core/request/authorize.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { checkPreconditions, type Preconditions, rejectFixedFields } from "../../core/request/resource.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import { checkKeywords, checkSettings, isRoomId, specViolations } from "./check-settings.ts";
 import { settingsOf, toDefinition } from "./room-record.ts";
 import { definitionOf, type RecordedDefinition, type RoomRecord, type RoomSettings } from "./room-resource.ts";

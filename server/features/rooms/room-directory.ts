@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { OwnedElsewhereError, Unreachable } from "../../core/util/gateways.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
 import type { RoomLogs, RoomLogsOptions } from "./room-logs.ts";
 import type { TenantRooms, TenantRoomsOptions } from "./tenant-rooms.ts";
 

@@ -3,7 +3,7 @@ import type { ErrorCode } from "../../../generated/gateway/types.ts";
 import { RoomError, type RoomErrorCode } from "../../../packages/rooms/src/core/room-error.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { truncate } from "../../core/security/error-message.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 
 /**
  * Runs a request, and converts errors of the core of rooms to those of the gateway.

@@ -13,7 +13,7 @@ import type { DatabaseName } from "../../core/storage/database-pool.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { RoomSelection, SelectedEvents } from "../../core/storage/room-database.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { exceededBound } from "../../core/util/json-bounds.ts";
+import { exceededBound } from "../../core/util/json.ts";
 
 export interface RoomLogsOptions extends Pick<ModuleContext, "storage" | "gate" | "now"> {
   readonly eventLog: EventLog;

@@ -9,8 +9,8 @@ import type { RoomJoined, RoomSummary } from "../../../generated/gateway/types.t
 import type { Joined } from "../../../packages/rooms/src/core/client.ts";
 import type { Room } from "../../../packages/rooms/src/core/room.ts";
 import type { Notice } from "../../../packages/rooms/src/core/wire.ts";
-import { limitPageBytes } from "../../core/request/limit-page-bytes.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { limitPageBytes } from "../../core/request/paging.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 
 /** Returns a room or an inbox as lists show it. */
 export function toSummary({ definition, size, isInbox }: Room): RoomSummary {

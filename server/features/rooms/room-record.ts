@@ -3,7 +3,7 @@ import type { PredefinedRoom, RoomEventDefinition } from "../../../generated/gat
 import type { EventDefinition } from "../../../packages/rooms/src/core/definitions.ts";
 import { HISTORY_EVENTS } from "../../../packages/rooms/src/core/limits.ts";
 import { andThen } from "../../../packages/rooms/src/core/time-limit.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import { eventsOf, type RecordedDefinition, type RoomRecord, type RoomSettings } from "./room-resource.ts";
 import { EventSchema } from "./schemas/event-schema.ts";
 

@@ -2,7 +2,7 @@ import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { PredefinedRoom, RoomsFile } from "../../../generated/gateway/types.ts";
 import { ConfigError } from "../../core/config/environment.ts";
 import { parseSettingsFile, readSettingsFile } from "../../core/config/settings-file.ts";
-import { isRecord } from "../../core/util/is-record.ts";
+import { isRecord } from "../../core/util/objects.ts";
 import { isRoomId, settingsProblems, specViolations } from "./check-settings.ts";
 import { settingsOf } from "./room-record.ts";
 import { schemaProblem } from "./schemas/compiled-schemas.ts";

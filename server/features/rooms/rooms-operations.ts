@@ -4,7 +4,7 @@ import type { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { listed, pageByKey } from "../../core/request/paging.ts";
 import { created, versioned } from "../../core/request/resource.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import type { OpenAccess } from "../../identity/people/access/open-access.ts";
 import { type EventStreams, SSE_TYPE } from "../../sessions/api/event-streams.ts";
 import type { RoomAgents } from "./agents/room-agents.ts";

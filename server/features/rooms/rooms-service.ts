@@ -5,7 +5,7 @@ import type { Client } from "../../../packages/rooms/src/core/client.ts";
 import type { Transport, Wire } from "../../../packages/rooms/src/core/wire.ts";
 import type { Call, SessionRef } from "../../core/request/call.ts";
 import type { Membership } from "../../core/request/membership.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import { ACCESS_ENDS, type AccessEnd, type AccessHolder, type OpenAccess } from "../../identity/people/access/open-access.ts";
 import type { RoomDirectory } from "./room-directory.ts";
 import { withGatewayErrors } from "./room-errors.ts";

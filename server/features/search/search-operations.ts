@@ -1,9 +1,9 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Permission, SearchFacets } from "../../../generated/gateway/types.ts";
 import type { Call } from "../../core/request/call.ts";
-import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import type { Membership, Person } from "../../core/request/membership.ts";
+import { decodeCursor, encodeCursor } from "../../core/request/paging.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { currentHits } from "./current-hits.ts";
 import type { QueryRequest } from "./index/calls.ts";

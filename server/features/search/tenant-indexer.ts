@@ -2,7 +2,7 @@ import { Backoff } from "../../../packages/async/backoff.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
-import { CoalescedTask } from "../../core/util/coalesced-task.ts";
+import { CoalescedTask } from "../../core/util/queues.ts";
 import type { EmbeddingModel } from "./embedding/embedding-model.ts";
 import type { IndexCalls, StepRequest, StepResult } from "./index/calls.ts";
 import type { Document } from "./index/document.ts";

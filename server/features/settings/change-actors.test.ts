@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { currentActor } from "../../core/request/current-actor.ts";
+import { currentActor } from "../../core/request/call.ts";
 import { ChangeActors } from "./change-actors.ts";
 
 const PLACE = { namespace: "tenant:acme/settings", key: "theme" };

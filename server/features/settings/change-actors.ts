@@ -1,4 +1,4 @@
-import { currentActor } from "../../core/request/current-actor.ts";
+import { currentActor } from "../../core/request/call.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
 import type { Gateways } from "../../core/util/gateways.ts";

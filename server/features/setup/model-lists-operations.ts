@@ -5,7 +5,7 @@ import type { Call } from "../../core/request/call.ts";
 import { type GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { HostNotPermittedError, restrictedFetch } from "../../core/security/restricted-fetch.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
-import { isHeader } from "../../core/util/is-header.ts";
+import { isHeader } from "../../core/util/http-headers.ts";
 import type { Credentials } from "../credentials/credentials.ts";
 
 /** Time for all pages of a list, in ms. */

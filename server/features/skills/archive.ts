@@ -9,7 +9,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { encodingOf, tryDecode } from "../../../packages/text-files/decode-text.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { isTopFile, nameDecoder, storedName } from "../../core/util/archive-names.ts";
-import { syncPath } from "../../core/util/sync-files.ts";
+import { syncPath } from "../../core/util/files.ts";
 import { checkPath, invalidSkill, isIgnored, quoted, SKILL_FILE } from "./file-rules.ts";
 import type { RawFile } from "./skill-files.ts";
 

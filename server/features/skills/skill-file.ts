@@ -2,7 +2,7 @@ import { type Document, isScalar, LineCounter, parseDocument, type Scalar } from
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { Skill } from "../../../generated/gateway/types.ts";
 import { decodeText, TextFileError } from "../../../packages/text-files/decode-text.ts";
-import { shortened } from "../../core/util/shortened.ts";
+import { shortened } from "../../core/util/text.ts";
 import { invalidSkill, quoted, SKILL_FILE } from "./file-rules.ts";
 
 /** The fields of a `SKILL.md` that the gateway uses. */

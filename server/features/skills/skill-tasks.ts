@@ -1,8 +1,7 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ReceivedFile } from "../../../generated/runtime/operation-types.ts";
-import { asBuffer } from "../../core/threads/as-buffer.ts";
-import { TaskLimitError } from "../../core/threads/task-limit-error.ts";
 import { TaskPool } from "../../core/threads/task-pool.ts";
+import { asBuffer, TaskLimitError } from "../../core/threads/task-protocol.ts";
 import { invalidSkill } from "./file-rules.ts";
 import type { RawFile, SkillFiles } from "./skill-files.ts";
 

@@ -6,7 +6,7 @@ import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Call } from "../../core/request/call.ts";
 import { checkPreconditions, versioned } from "../../core/request/resource.ts";
-import type { Queue } from "../../core/util/serial-queue.ts";
+import type { Queue } from "../../core/util/queues.ts";
 import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import { enabledFlags, normalizeFlags } from "./flag-rules.ts";

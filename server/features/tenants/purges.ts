@@ -6,7 +6,7 @@ import { platformEntry } from "../../core/platform/platform-entry.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import { OwnedElsewhereError } from "../../core/util/gateways.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
 import type { TenantLifecycle } from "./tenant-lifecycle.ts";
 import { type StoredTenant, type TenantStore, tenantSubject, writeTenant } from "./tenant-store.ts";
 

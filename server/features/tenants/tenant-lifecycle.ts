@@ -3,9 +3,8 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { platformEntry } from "../../core/platform/platform-entry.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
-import { Unreachable } from "../../core/util/gateways.ts";
-import { onAllGateways } from "../../core/util/on-all-gateways.ts";
-import { type Queue, SerialQueue } from "../../core/util/serial-queue.ts";
+import { onAllGateways, Unreachable } from "../../core/util/gateways.ts";
+import { type Queue, SerialQueue } from "../../core/util/queues.ts";
 import { type StoredTenant, type TenantStore, tenantSubject, writeTenant } from "./tenant-store.ts";
 
 /** A part of the gateway that keeps connections or work of tenants. Every gateway of a cluster calls both functions, possibly twice in a row. */

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import type { TenantState, TenantTotals } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
-import { GatewayDatabase } from "../../core/platform/gateway-database.ts";
+import { GatewayDatabase } from "../../core/platform/platform-database.ts";
 import type { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { type Columns, fromRows, json, toSql } from "../../core/storage/columns.ts";
 import type { Statement } from "../../core/storage/requests.ts";

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Jobs } from "../../core/modules/jobs-module.ts";
 import type { Module, ModuleContext, PurgeStep } from "../../core/modules/module.ts";
-import { onAllGateways } from "../../core/util/on-all-gateways.ts";
+import { onAllGateways } from "../../core/util/gateways.ts";
 import type { BuiltinIdentity } from "../../identity/builtin/builtin-identity.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";

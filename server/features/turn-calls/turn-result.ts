@@ -1,7 +1,7 @@
 import type { ModelUsage, TurnFile, TurnResult, TurnUsage } from "../../../generated/gateway/types.ts";
 import { MAX_MODELS } from "../../agents/runtime/token-counts.ts";
-import { addDecimals } from "../../core/util/decimal.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { addDecimals } from "../../core/util/money.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import type { TurnReport } from "../../sessions/history/turn-report.ts";
 
 /* Combines the turn of a call and its corrections to one result. Pure. */

@@ -3,7 +3,7 @@ import type { TurnResult } from "../../../generated/gateway/types.ts";
 import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
 import type { SessionsService } from "../../sessions/api/sessions-service.ts";
 import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";

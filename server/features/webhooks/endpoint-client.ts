@@ -5,7 +5,7 @@ import type { OpenRequest } from "../../../packages/network/fetch.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { HostNotPermittedError } from "../../core/security/restricted-fetch.ts";
-import { retryTime } from "../../core/util/retry-time.ts";
+import { retryTime } from "../../core/util/http-headers.ts";
 
 /** Time in which an endpoint has to answer, in ms. */
 export const ANSWER_MS = 15_000;

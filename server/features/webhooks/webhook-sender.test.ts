@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { MAX_ATTEMPTS } from "../../core/jobs/backoff.ts";
+import { MAX_ATTEMPTS } from "../../core/jobs/retries.ts";
 import { type StoredDelivery, storeOutcome } from "./delivery-store.ts";
 import { FAILURES_BEFORE_REST } from "./endpoint-health.ts";
 import { accept, answerWith, Endpoint, type ReceivedDelivery } from "./testing/endpoint.ts";

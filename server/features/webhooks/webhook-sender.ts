@@ -1,12 +1,12 @@
 import { addJob, cancelJob, runJobsNow } from "../../core/jobs/add-job.ts";
-import { MAX_ATTEMPTS, retryDelay } from "../../core/jobs/backoff.ts";
 import { type JobContext, type JobDefinition, LaterError } from "../../core/jobs/job.ts";
+import { MAX_ATTEMPTS, retryDelay } from "../../core/jobs/retries.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { withoutPrivate } from "../../core/storage/session-visibility.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { ALONE, type Gateways } from "../../core/util/gateways.ts";
-import { type Queue, SerialQueue } from "../../core/util/serial-queue.ts";
+import { type Queue, SerialQueue } from "../../core/util/queues.ts";
 import type { JournalReader } from "../audit/journal-reader.ts";
 import { toEntry } from "../audit/present-entry.ts";
 import {

@@ -10,7 +10,7 @@ import { listed, pageNewestFirst } from "../../core/request/paging.ts";
 import { checkPreconditions, created, found, retryOnConflict, versioned } from "../../core/request/resource.ts";
 import { NOT_PERMITTED } from "../../core/security/restricted-fetch.ts";
 import { eventEntry } from "../../core/storage/journal-entry.ts";
-import { isoTime } from "../../core/util/iso-time.ts";
+import { isoTime } from "../../core/util/text.ts";
 import { checkEntryTypes } from "../audit/entry-types.ts";
 import { addDeliveryOfNewest, type DeliveryStore, type StoredDelivery, storeAttempt } from "./delivery-store.ts";
 import { newSecret } from "./signature.ts";

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { TaskLimitError } from "../../core/threads/task-limit-error.ts";
 import { TaskPool } from "../../core/threads/task-pool.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { TaskLimitError } from "../../core/threads/task-protocol.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
 import { detectContainer } from "./container.ts";
 import type { DocumentTasks } from "./documents.worker.ts";
 import { cutTo, type ExtractedText, unreadable } from "./extracted-text.ts";

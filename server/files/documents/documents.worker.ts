@@ -1,5 +1,5 @@
-import { asBuffer } from "../../core/threads/as-buffer.ts";
 import { serveTasks } from "../../core/threads/serve-tasks.ts";
+import { asBuffer } from "../../core/threads/task-protocol.ts";
 import { cutTo, type ExtractedText, TextCollector } from "./extracted-text.ts";
 import type { TextDocument } from "./text-document.ts";
 

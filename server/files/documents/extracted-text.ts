@@ -1,5 +1,5 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { toCpuMs } from "../../core/threads/messages.ts";
+import { toCpuMs } from "../../core/threads/task-protocol.ts";
 
 /** Readers stop before the deadline of their thread, so that a slow document still yields its beginning. */
 const MAX_CPU_MS = LIMITS.documentTime * 0.7;

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { JournalEntry, UploadedFile } from "../../../generated/gateway/types.ts";
 import { Layout } from "../../core/storage/layout.ts";
-import { namesIn } from "../../core/util/missing-files.ts";
+import { namesIn } from "../../core/util/files.ts";
 import { ADA, FilesUser, hashOf, startFilesGateway } from "./testing/files-gateway.ts";
 
 const statusOf = async (url: string) => (await fetch(url, { method: "HEAD" })).status;

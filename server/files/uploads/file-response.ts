@@ -2,7 +2,7 @@ import type * as rest from "../../../generated/gateway/operations.ts";
 import type { UploadedFile } from "../../../generated/gateway/types.ts";
 import { contentDisposition } from "../../core/request/file-name.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { SAFE_FILE_HEADERS } from "../../core/security/file-headers.ts";
+import { SAFE_FILE_HEADERS } from "../../core/util/http-headers.ts";
 import { requestedRange } from "./byte-range.ts";
 import { isShown } from "./media-type.ts";
 import type { ByteRange } from "./objects/object-store.ts";

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
 import { type Condition, deletion, type FileRow, isPresent, purge } from "./file-rows.ts";
 import type { ResumableUploads } from "./resumable-uploads.ts";
 import type { Uploads, UploadsOptions } from "./uploads.ts";

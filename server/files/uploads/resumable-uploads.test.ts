@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { Layout } from "../../core/storage/layout.ts";
-import { namesIn } from "../../core/util/missing-files.ts";
+import { namesIn } from "../../core/util/files.ts";
 import { until } from "../../test/fixtures/concordance-process.ts";
 import { BYTES_TYPE, beginAppending, FilesUser, hashOf, metadata, startFilesGateway } from "./testing/files-gateway.ts";
 import { readMetadata } from "./tus-protocol.ts";

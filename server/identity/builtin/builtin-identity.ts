@@ -1,7 +1,8 @@
-import type { BuiltinIdentityConfig } from "../../core/config/builtin-identity.ts";
+import type { BuiltinIdentityConfig } from "../../core/config/identity.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Claims } from "../../core/request/membership.ts";
+import { identityFolder } from "../../core/storage/layout.ts";
 import type { Gateways } from "../../core/util/gateways.ts";
 import { audienceFile } from "../people/auth/audience-file.ts";
 import { AudienceGuard } from "../people/auth/audience-guard.ts";
@@ -10,7 +11,6 @@ import { IssuerKeys } from "../people/auth/issuer-keys.ts";
 import { JwtVerifier } from "../people/auth/jwt-verifier.ts";
 import type { AccountCommand } from "../provider/directory-protocol.ts";
 import { AUDIENCE, AUTH_PATH, KEYS_PATH } from "../provider/protocol.ts";
-import { identityFolder } from "./identity-folder.ts";
 import { type IdentityAnswers, OwnIdentity } from "./own-identity.ts";
 
 export interface BuiltinIdentityOptions extends Pick<ModuleContext, "gateways" | "log" | "now"> {

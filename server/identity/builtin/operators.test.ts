@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { testLog } from "../../core/observability/testing/test-log.ts";
-import { GatewayDatabase } from "../../core/platform/gateway-database.ts";
 import { OperatorInvitations } from "../../core/platform/operator-invitations.ts";
+import { GatewayDatabase } from "../../core/platform/platform-database.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import { openTestStorage } from "../../core/storage/testing/test-storage.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
 import type { MemberRow } from "../people/members/member-store.ts";
 import { Operators } from "./operators.ts";
 

@@ -4,7 +4,7 @@ import type { MembershipIndex } from "../../core/platform/membership-index.ts";
 import type { NewOperator, OperatorInvitations, Person } from "../../core/platform/operator-invitations.ts";
 import { predefinedGrant } from "../../core/request/role-grant.ts";
 import { BY_GATEWAY, journalEntry } from "../../core/storage/journal-entry.ts";
-import type { Queue } from "../../core/util/serial-queue.ts";
+import type { Queue } from "../../core/util/queues.ts";
 import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 import type { MemberDirectory } from "../people/members/member-directory.ts";
 import { makeOwner } from "../people/members/member-store.ts";

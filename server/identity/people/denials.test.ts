@@ -4,8 +4,8 @@ import { requirePermission, requireRecentSignIn } from "../../core/request/autho
 import { CredentialAccess, Member, type Membership } from "../../core/request/membership.ts";
 import { NO_ROLE, predefinedGrant } from "../../core/request/role-grant.ts";
 import { expectNeeds, keyWithout, memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
-import { hashOfToken } from "../../core/security/random-token.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { hashOfToken } from "../../core/security/tokens.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
 import { AccessTenant } from "../../test/fixtures/access-tenant.ts";
 import { Directories } from "./directory/directories.ts";
 import { DirectoriesOperations } from "./directory/directories-operations.ts";

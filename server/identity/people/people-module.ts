@@ -3,7 +3,7 @@ import { EmailDomains } from "../../core/platform/email-domains.ts";
 import { MembershipIndex } from "../../core/platform/membership-index.ts";
 import { OperatorAuthority } from "../../core/platform/operator-authority.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
-import type { Queue } from "../../core/util/serial-queue.ts";
+import type { Queue } from "../../core/util/queues.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { ClaimAnswers } from "../provider/claim-protocol.ts";
 import type { DirectoryAccounts, DirectoryAnswers } from "../provider/directory-protocol.ts";

@@ -1,6 +1,6 @@
 import type { IncomingMessage, RequestListener } from "node:http";
 import { buffer } from "node:stream/consumers";
-import { isSameSecret } from "../../core/security/is-same-secret.ts";
+import { isSameSecret } from "../../core/security/tokens.ts";
 import { AUTH_PATH, KEYS_PATH, PROXY_KEY_HEADER } from "./protocol.ts";
 
 export interface HttpHandlerOptions {

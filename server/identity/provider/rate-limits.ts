@@ -1,6 +1,6 @@
 import { BoundedMap } from "../../core/util/bounded-map.ts";
 import type { CounterIncrement, WindowCount } from "../../core/util/gateways.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
 import type { Callers } from "./callers.ts";
 import {
   CHECKS,

@@ -1,4 +1,4 @@
-import { hashOfToken, newToken } from "../../core/security/random-token.ts";
+import { hashOfToken, newToken } from "../../core/security/tokens.ts";
 import { type Accounts, statement } from "./store/account-store.ts";
 
 /** Time for which the previous token still works, in ms: two terminals may have read the same one. */

@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { parsedJson } from "../../core/util/parsed-json.ts";
-import { syncUpToBlocking } from "../../core/util/sync-files.ts";
+import { syncUpToBlocking } from "../../core/util/files.ts";
+import { parsedJson } from "../../core/util/json.ts";
 
 /** A secret of the identity process. The first one encrypts, all of them decrypt. */
 export interface Secret {

@@ -3,10 +3,10 @@ import { appendFile, copyFile, mkdir, readFile, writeFile } from "node:fs/promis
 import { basename } from "node:path";
 import type { AgentMemory, TranscriptStore } from "../../agents/runtime/agent-runtime.ts";
 import type { Layout } from "../../core/storage/layout.ts";
-import { isRecord } from "../../core/util/is-record.ts";
-import { namesIn, nullIfAbsent, readIfExists } from "../../core/util/missing-files.ts";
-import { parsedRecord } from "../../core/util/parsed-json.ts";
-import { replaceFile } from "../../core/util/replace-file.ts";
+import { replaceFile } from "../../core/util/durable-files.ts";
+import { namesIn, nullIfAbsent, readIfExists } from "../../core/util/files.ts";
+import { parsedRecord } from "../../core/util/json.ts";
+import { isRecord } from "../../core/util/objects.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 
 /** The session from which another one was forked. */

@@ -1,7 +1,7 @@
 import type { AgentCatalogue, Catalogues } from "../../agents/catalogue.ts";
 import { MISSING_AGENT } from "../../agents/driven-agent.ts";
 import { AgentError, type AgentProvisions, NO_PROVISIONS } from "../../agents/runtime/agent-runtime.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import type { SessionRecord } from "../session-record.ts";
 
 /** The session whose agent starts. */

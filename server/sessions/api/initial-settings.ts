@@ -1,6 +1,6 @@
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
 import type { SettingValues } from "../../../generated/gateway/types.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import type { SessionDefaults } from "../session-repositories.ts";
 
 /** The part of a request for a new session that determines its settings. */

@@ -1,9 +1,9 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Session } from "../../../generated/gateway/types.ts";
-import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
+import { decodeCursor, encodeCursor } from "../../core/request/paging.ts";
 import { created, rejectFixedFields, versioned } from "../../core/request/resource.ts";
 import type { Layout } from "../../core/storage/layout.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import { exportJsonLines, exportMarkdown } from "../history/export.ts";
 import type { HistoryService } from "../history/history-service.ts";
 import type { RestoreService } from "../restoring/restore-service.ts";

@@ -30,7 +30,7 @@ import { checkPreconditions, hasPreconditions, type Preconditions } from "../../
 import { readersOf } from "../../core/request/session-access.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
 import { type Approvers, modeChoices } from "../approvers.ts";
 import { changeEntry, creationEntry } from "../audited-session.ts";
 import type { InitialScope } from "../credential-scope.ts";

@@ -9,7 +9,7 @@ import type {
 } from "../../../generated/gateway/handlers.ts";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { KeepAnswer } from "../../core/storage/kept-answer.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import { sessionArchived } from "../errors.ts";
 import type { AcceptedReply, AcceptTerms } from "../runtime/turn-intake.ts";
 import type { SessionCall } from "../session-call.ts";

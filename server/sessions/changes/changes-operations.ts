@@ -1,11 +1,10 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { ChangedFile, ChangedFilePage } from "../../../generated/gateway/types.ts";
-import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
-import { paginate } from "../../core/request/paging.ts";
+import { decodeCursor, encodeCursor, paginate } from "../../core/request/paging.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import { EMPTY_TREE, OBJECT_ID } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";

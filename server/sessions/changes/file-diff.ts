@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DiffHunk, FileDiff } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import { pauseIfLarge, yieldIfBusy } from "../../core/util/time-slice.ts";
 import { normalizePath } from "../../files/workspace/workspace-path.ts";
 import type { Git } from "../git/git.ts";

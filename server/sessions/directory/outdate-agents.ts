@@ -1,6 +1,6 @@
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Gateways } from "../../core/util/gateways.ts";
-import { onAllGateways } from "../../core/util/on-all-gateways.ts";
+import { onAllGateways } from "../../core/util/gateways.ts";
 import type { SessionDirectory } from "./session-directory.ts";
 
 /** Agents whose provisions have changed. */

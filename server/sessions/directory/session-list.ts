@@ -1,8 +1,8 @@
 import type { ListSessionsReceived } from "../../../generated/gateway/handlers.ts";
 import type { Session } from "../../../generated/gateway/types.ts";
 import { isDelayed } from "../../../packages/event-log/storage-error.ts";
-import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
 import type { Person } from "../../core/request/membership.ts";
+import { decodeCursor, encodeCursor } from "../../core/request/paging.ts";
 import { maySee } from "../../core/request/session-access.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";

@@ -2,8 +2,8 @@ import { realpathSync } from "node:fs";
 import { mkdir, rm } from "node:fs/promises";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { namesIn, readIfExists } from "../../core/util/missing-files.ts";
-import { replaceFile } from "../../core/util/replace-file.ts";
+import { replaceFile } from "../../core/util/durable-files.ts";
+import { namesIn, readIfExists } from "../../core/util/files.ts";
 import { type Checkpoint, decodeCheckpoint, OBJECT_ID } from "./checkpoint.ts";
 import { expectSuccess, Git } from "./git.ts";
 

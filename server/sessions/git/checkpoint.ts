@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { SkippedPath } from "../../../generated/gateway/types.ts";
-import { isRecord } from "../../core/util/is-record.ts";
-import { parsedJson } from "../../core/util/parsed-json.ts";
+import { parsedJson } from "../../core/util/json.ts";
+import { isRecord } from "../../core/util/objects.ts";
 
 /**
  * State of a workspace's repository. In the store it is a commit of the working tree, whose parents are a commit of the index, HEAD and

@@ -11,7 +11,7 @@ import { startBySpawner } from "../../agents/sandbox/runner/spawner.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
-import { namesIn, nullIfAbsent } from "../../core/util/missing-files.ts";
+import { namesIn, nullIfAbsent } from "../../core/util/files.ts";
 import { reportAsLines } from "../agent/sandbox-reports.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { workspaceOf } from "../session-record.ts";

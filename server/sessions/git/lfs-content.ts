@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { isHash } from "../../core/storage/content-hash.ts";
-import { namesIn } from "../../core/util/missing-files.ts";
+import { namesIn } from "../../core/util/files.ts";
 import { openContent } from "../../files/workspace/versions/version-blobs.ts";
 import { copyToWorkspace, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { type CheckpointStore, STORED_LFS_CONTENT } from "./checkpoint-store.ts";

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { stat } from "node:fs/promises";
 import { resolve } from "node:path";
 import type { Layout } from "../../core/storage/layout.ts";
-import { nullIfAbsent } from "../../core/util/missing-files.ts";
+import { nullIfAbsent } from "../../core/util/files.ts";
 import type { SessionRecord } from "../session-record.ts";
 
 /** The repository and ref that a session began from. */

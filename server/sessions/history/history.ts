@@ -11,7 +11,7 @@ import type {
 } from "../../../generated/gateway/types.ts";
 import type { SqlValue } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import { limitTurnText } from "../state/limit-event.ts";
 import { SEPARATORS_SQL, separate, TEXT_COLUMNS } from "../state/turn-text.ts";
 

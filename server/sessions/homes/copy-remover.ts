@@ -6,7 +6,7 @@ import { addJob } from "../../core/jobs/add-job.ts";
 import { FinalError, type JobDefinition, JobError, type JobType, LaterError } from "../../core/jobs/job.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { onAllGateways } from "../../core/util/on-all-gateways.ts";
+import { onAllGateways } from "../../core/util/gateways.ts";
 import type { AgentChecks } from "../agent/agent-checks.ts";
 import { MemoryFile } from "../agent/agent-files.ts";
 import type { SessionCall } from "../session-call.ts";

@@ -10,7 +10,7 @@ import { copySettings, copySignInFields } from "../../agents/home/settings-files
 import type { Isolation } from "../../agents/process/isolation.ts";
 import { linkSetup, NO_SETUP, type UserSetup } from "../../agents/user-setup/user-setup.ts";
 import type { Layout } from "../../core/storage/layout.ts";
-import { parsedRecord } from "../../core/util/parsed-json.ts";
+import { parsedRecord } from "../../core/util/json.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import { MemoryFile } from "../agent/agent-files.ts";
 

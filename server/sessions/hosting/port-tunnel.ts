@@ -1,6 +1,6 @@
 import { connect, createServer, type Server, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
-import { joinStreams } from "../../core/util/join-streams.ts";
+import { joinStreams } from "../../core/util/streams.ts";
 
 /*
  * Connections to the ports of sessions, through a socket of their agent host. The gateway sends the session's ID and the port. The host

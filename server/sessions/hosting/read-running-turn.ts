@@ -11,7 +11,7 @@ import type {
 } from "../../../generated/gateway/types.ts";
 import type { RequestAnswer } from "../../agents/runtime/turn-outcome.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import type { Query } from "../history/history.ts";
 import { retryIn, usageIn } from "../state/open-turn.ts";
 import { SEPARATORS_SQL, TEXT_COLUMNS, type TextEvent, type TurnText, trackText } from "../state/turn-text.ts";

@@ -18,7 +18,7 @@ import { SandboxSharing, TERMINAL_MARKER } from "../../agents/sandbox/sandbox-sh
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { found } from "../../core/request/resource.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
 import { RejectedHosts } from "../agent/sandbox-reports.ts";
 import { callOutcome } from "./calls.ts";
 import type { FromHost } from "./host-protocol.ts";

@@ -1,8 +1,8 @@
 import type { TurnUsage } from "../../../generated/gateway/types.ts";
-import { isRecord } from "../../core/util/is-record.ts";
-import { readIfExists } from "../../core/util/missing-files.ts";
-import { parsedRecord } from "../../core/util/parsed-json.ts";
-import { replaceFile } from "../../core/util/replace-file.ts";
+import { replaceFile } from "../../core/util/durable-files.ts";
+import { readIfExists } from "../../core/util/files.ts";
+import { parsedRecord } from "../../core/util/json.ts";
+import { isRecord } from "../../core/util/objects.ts";
 import { type OpenTurn, usageIn } from "../state/open-turn.ts";
 import type { HeldInputs } from "./held-inputs.ts";
 

@@ -2,7 +2,7 @@ import type * as rest from "../../../generated/gateway/operations.ts";
 import type { SessionProcess } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { eventEntry } from "../../core/storage/journal-entry.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import type { AgentHosts } from "../hosting/agent-hosts.ts";
 import type { PortWatcher } from "../previews/port-watcher.ts";
 import type { SessionCall } from "../session-call.ts";

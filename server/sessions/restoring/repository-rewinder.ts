@@ -1,6 +1,6 @@
 import { readFile, rm } from "node:fs/promises";
 import { safeMessage } from "../../core/security/error-message.ts";
-import { replaceFile } from "../../core/util/replace-file.ts";
+import { replaceFile } from "../../core/util/durable-files.ts";
 import { removeTreeInside } from "../../files/workspace/workspace.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";

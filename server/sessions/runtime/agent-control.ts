@@ -1,6 +1,6 @@
 import type { SettingValues } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import type { SessionDriver } from "../agent/session-driver.ts";
 import { type Approvers, modeChoices } from "../approvers.ts";
 import { closingError, sessionArchived } from "../errors.ts";

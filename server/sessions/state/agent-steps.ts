@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { AgentCommand, SettingValues } from "../../../generated/gateway/types.ts";
 import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import { type SessionState, type StepBuilder, SYSTEM_USER } from "./session-state.ts";
 
 /* Steps of the state machine for the start, the end and the settings of the agent. */

@@ -1,7 +1,7 @@
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
 import type { ModelRetry, StateSnapshot, TurnUsage, UsageUpdated } from "../../../generated/gateway/types.ts";
 import type { LogBody } from "../../../generated/runtime/handler-types.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import { limitTurnText } from "./limit-event.ts";
 import { NO_WORK, type OpenWork, trackWork } from "./open-work.ts";
 import type { ActiveTurn, OpenRequest } from "./session-state.ts";

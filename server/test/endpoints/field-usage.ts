@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { JsonSchema } from "@diminuendo/typespec-protocol/model";
 import { refName, resolved } from "../../../spec/test/gateway-model.ts";
-import { isRecord } from "../../core/util/is-record.ts";
+import { isRecord } from "../../core/util/objects.ts";
 
 type Fields = Record<string, unknown>;
 

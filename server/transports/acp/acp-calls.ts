@@ -8,7 +8,7 @@ import { resultFrame } from "../../../generated/runtime/rpc.ts";
 import { explain, type Validator } from "../../../generated/runtime/validation.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { canonicalId, requirePermissionOrOwn } from "../../core/request/authorize.ts";
-import { currentActor } from "../../core/request/current-actor.ts";
+import { currentActor } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
 import type { Denials } from "../../features/audit/denials.ts";

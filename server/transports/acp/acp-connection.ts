@@ -6,7 +6,7 @@ import type { Committed } from "../../../packages/event-log/event-log.ts";
 import { payloads } from "../../../packages/event-log/text-frame.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { isSameCaller, type Membership } from "../../core/request/membership.ts";
-import { isRecord } from "../../core/util/is-record.ts";
+import { isRecord } from "../../core/util/objects.ts";
 import type { ConfigSubscriber } from "../../features/settings/config-caller.ts";
 import type { AccessEnd, AccessHolder } from "../../identity/people/access/open-access.ts";
 import type { Subscriber } from "../../sessions/log/broadcaster.ts";

@@ -1,7 +1,7 @@
 import type { AuthenticateRequest, AuthMethod, InitializeRequest, InitializeResponse } from "@agentclientprotocol/sdk";
 import type { ServerInfo } from "../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
-import { isRecord } from "../../core/util/is-record.ts";
+import { isRecord } from "../../core/util/objects.ts";
 import type { Authenticator } from "../../identity/people/auth/authenticator.ts";
 import type { AcpAdmission } from "./acp-admission.ts";
 import type { AcpConnection } from "./acp-connection.ts";

@@ -2,7 +2,7 @@ import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
 import type { AcpErrorData } from "../../../generated/gateway/types.ts";
 import { type CallId, errorFrame } from "../../../generated/runtime/rpc.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { isRecord } from "../../core/util/is-record.ts";
+import { isRecord } from "../../core/util/objects.ts";
 import { isLegible, parseJson, parseJsonInSlices, salvage } from "../pipeline/decode.ts";
 
 /** A JSON-RPC 2.0 message from a client. */

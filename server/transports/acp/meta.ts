@@ -2,7 +2,7 @@ import * as validators from "../../../generated/gateway/config-validators.js";
 import type { AcpAuthenticateMeta, AcpNewSessionMeta, AcpPromptMeta, AcpResumeMeta } from "../../../generated/gateway/types.ts";
 import { explain, type Validator } from "../../../generated/runtime/validation.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { isRecord } from "../../core/util/is-record.ts";
+import { isRecord } from "../../core/util/objects.ts";
 
 /* Validation of the `_meta` field of client messages. */
 

@@ -25,7 +25,7 @@ import type { Logger } from "../../core/observability/logger.ts";
 import { canonicalId, type SessionFinder } from "../../core/request/authorize.ts";
 import { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import type { SessionsService } from "../../sessions/api/sessions-service.ts";
 import type { EditorProjects } from "../../sessions/editor-projects.ts";
 import { sessionNotFound } from "../../sessions/errors.ts";

@@ -4,11 +4,9 @@ import { MESSAGES, type MessageRow, type MessageType } from "../../../generated/
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import { codePoints, explain } from "../../../generated/runtime/validation.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { exceededBound, outerFields } from "../../core/util/json-bounds.ts";
-import { parsedJson } from "../../core/util/parsed-json.ts";
+import { exceededBound, outerFields, parsedJson } from "../../core/util/json.ts";
 import { parseInSlices, SMALL_JSON } from "../../core/util/sliced-json.ts";
-import { decodeInSlices } from "../../core/util/sliced-text.ts";
-import { pauseIfLarge } from "../../core/util/time-slice.ts";
+import { decodeInSlices, pauseIfLarge } from "../../core/util/time-slice.ts";
 
 /** A message that matches its schema. */
 export interface DecodedMessage {

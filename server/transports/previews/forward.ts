@@ -1,6 +1,6 @@
 import { type ClientRequest, type IncomingMessage, type OutgoingHttpHeaders, type ServerResponse, request as send } from "node:http";
 import { type Duplex, pipeline } from "node:stream";
-import { joinStreams } from "../../core/util/join-streams.ts";
+import { joinStreams } from "../../core/util/streams.ts";
 import type { PreviewGrant } from "../../sessions/previews/preview-grants.ts";
 import { requestHeaders, responseHeaders } from "./preview-headers.ts";
 

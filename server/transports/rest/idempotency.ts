@@ -8,7 +8,7 @@ import type { DatabaseName } from "../../core/storage/database-pool.ts";
 import { type KeptAnswer, storeAnswer } from "../../core/storage/kept-answer.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { Gateways } from "../../core/util/gateways.ts";
-import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
 import type { Answer } from "./http-reply.ts";
 
 /**

@@ -1,5 +1,5 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import type { McpOptions } from "./mcp-server.ts";
 

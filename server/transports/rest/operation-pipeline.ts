@@ -7,8 +7,7 @@ import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts"
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { authorize, type SessionFinder } from "../../core/request/authorize.ts";
-import { Call, type HttpContext } from "../../core/request/call.ts";
-import { currentActor } from "../../core/request/current-actor.ts";
+import { Call, currentActor, type HttpContext } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { Layout } from "../../core/storage/layout.ts";

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { RouteRow } from "../../../generated/gateway/routes.ts";
-import type { RateLimitConfig } from "../../core/config/rate-limits.ts";
+import type { RateLimitConfig } from "../../core/config/environment.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { Gateways, WindowCount } from "../../core/util/gateways.ts";

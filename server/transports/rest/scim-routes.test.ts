@@ -1,8 +1,8 @@
 import Fastify from "fastify";
 import { expect, onTestFinished, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { RateLimitConfig } from "../../core/config/rate-limits.ts";
-import { hashOfToken } from "../../core/security/random-token.ts";
+import type { RateLimitConfig } from "../../core/config/environment.ts";
+import { hashOfToken } from "../../core/security/tokens.ts";
 import { ALONE } from "../../core/util/gateways.ts";
 import { RequestLimits } from "./request-limits.ts";
 import { addScimRoutes, type ScimRoutesOptions } from "./scim-routes.ts";

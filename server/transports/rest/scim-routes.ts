@@ -5,7 +5,7 @@ import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
 import { found } from "../../core/request/resource.ts";
-import { hashOfToken } from "../../core/security/random-token.ts";
+import { hashOfToken } from "../../core/security/tokens.ts";
 import type { Scim } from "../../identity/people/directory/directory-parts.ts";
 import { type Attributes, checkAttributeCount, storedAttributes } from "../../identity/people/directory/scim/attributes.ts";
 import { resourceTypes, schemas, serviceProviderConfig } from "../../identity/people/directory/scim/discovery.ts";

@@ -14,7 +14,7 @@ import { requirePermission } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
-import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import type { Denials } from "../../features/audit/denials.ts";
 import type { RoomDirectory } from "../../features/rooms/room-directory.ts";
 import { GUEST, holdRoomAccess, type MemberUser } from "../../features/rooms/room-user.ts";

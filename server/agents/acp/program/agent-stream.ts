@@ -3,11 +3,10 @@ import { type AnyMessage, methods, type Stream } from "@agentclientprotocol/sdk"
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { wellFormedJson } from "../../../../packages/event-log/well-formed-json.ts";
 import { LineSplitter } from "../../../../packages/text-files/line-splitter.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
-import { hasTooManyValues } from "../../../core/util/parsed-json.ts";
+import { hasTooManyValues } from "../../../core/util/json.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { SMALL_JSON } from "../../../core/util/sliced-json.ts";
-import { decodeInSlices } from "../../../core/util/sliced-text.ts";
-import { pause, pauseIfLarge } from "../../../core/util/time-slice.ts";
+import { decodeInSlices, pause, pauseIfLarge } from "../../../core/util/time-slice.ts";
 import { Backpressure, OutputThrottle, readChunks } from "../../process/output-flow.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
 import { requestErrorText } from "../requests/handle-request.ts";

@@ -1,5 +1,5 @@
 import { redactPaths } from "../../../core/security/paths.ts";
-import { withoutEscapes } from "../../../core/util/without-escapes.ts";
+import { withoutEscapes } from "../../../core/util/text.ts";
 
 /** Number of lines to keep. */
 const KEPT_LINES = 200;

@@ -1,4 +1,4 @@
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 
 /** Length of a text that is logged and sent within a few ms. */
 const PIECE_LENGTH = 512 * 1024;

@@ -1,5 +1,5 @@
 import type { AnyMessage } from "@agentclientprotocol/sdk";
-import { parsedLargeRecord, parsedRecord } from "../../../core/util/parsed-json.ts";
+import { parsedLargeRecord, parsedRecord } from "../../../core/util/json.ts";
 
 export type RpcId = string | number | null;
 

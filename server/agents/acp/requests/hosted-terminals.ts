@@ -1,5 +1,5 @@
 import type { CreateTerminalRequest, CreateTerminalResponse, TerminalExitStatus, TerminalOutputResponse } from "@agentclientprotocol/sdk";
-import { splitText } from "../../../core/util/split-text.ts";
+import { splitText } from "../../../core/util/text.ts";
 import { relativeToWorkspace, resolveInside } from "../../../files/workspace/workspace-path.ts";
 import { AgentError, type TurnOutput } from "../../runtime/agent-runtime.ts";
 import type { HostExit, HostOutput, HostTerminals } from "../../runtime/turn-host.ts";

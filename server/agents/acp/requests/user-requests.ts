@@ -9,7 +9,7 @@ import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { PermissionOption } from "../../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../../generated/runtime/validation.ts";
 import { truncate } from "../../../core/security/error-message.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
 import type { RequestAnswer } from "../../runtime/turn-outcome.ts";
 import type { AcpTurn } from "../acp-turn.ts";

@@ -1,8 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
-import { isRecord } from "../../../core/util/is-record.ts";
-import { omitUndefined } from "../../../core/util/omit-undefined.ts";
-import { parsedRecord } from "../../../core/util/parsed-json.ts";
+import { parsedRecord } from "../../../core/util/json.ts";
+import { isRecord, omitUndefined } from "../../../core/util/objects.ts";
 import type { AgentContext, AgentCopies, AgentMemory } from "../../runtime/agent-runtime.ts";
 import { textField } from "../json-fields.ts";
 import type { FormerCost } from "../updates/cost-counter.ts";

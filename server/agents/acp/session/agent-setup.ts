@@ -1,6 +1,6 @@
 import { methods } from "@agentclientprotocol/sdk";
 import type { AgentAccount, SessionModes, SessionOption } from "../../../../generated/gateway/types.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { type KnownAgent, knownAgentNamed } from "../../known-agents.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
 import { modeOptionOf } from "../../runtime/agent-settings.ts";

@@ -1,7 +1,7 @@
 import { type ClientContext, methods, RequestError } from "@agentclientprotocol/sdk";
 import type { AcpAgent, AgentAccount } from "../../../../generated/gateway/types.ts";
 import { safeMessage, truncate } from "../../../core/security/error-message.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { announcesSignIn } from "../../known-agents.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
 import { blamesKey } from "../../runtime/blames-key.ts";

@@ -10,8 +10,7 @@ import {
   type PromptCapabilities,
   RequestError,
 } from "@agentclientprotocol/sdk";
-import { isRecord } from "../../../core/util/is-record.ts";
-import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import { isRecord, omitUndefined } from "../../../core/util/objects.ts";
 import { ownVersion } from "../../../core/util/own-version.ts";
 import type { ForkFacts, KnownAgent } from "../../known-agents.ts";
 import { sessionMcpServers } from "../../mcp/agent-servers.ts";

@@ -4,7 +4,7 @@ import { posix, sep } from "node:path";
 import { type ClientContext, methods } from "@agentclientprotocol/sdk";
 import type { AcpAgent } from "../../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../../packages/async/timeout.ts";
-import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
 import { nullIfMissing, nullIfOutside, withFolder } from "../../../files/workspace/workspace-path.ts";
 import { readHomeFile, removeFromHome } from "../../home/home-files.ts";
 import type { DeleteCommand, KnownAgent, ProjectFolders } from "../../known-agents.ts";

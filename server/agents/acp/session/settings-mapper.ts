@@ -1,7 +1,7 @@
 import type { AgentCommand, SessionMode, SessionModes, SessionOption, SessionOptionChoice } from "../../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../../generated/runtime/validation.ts";
 import { truncate } from "../../../core/security/error-message.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { type Fields, objectsIn, textField } from "../json-fields.ts";
 
 /*

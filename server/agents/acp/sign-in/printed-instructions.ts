@@ -1,4 +1,4 @@
-import { withoutEscapes } from "../../../core/util/without-escapes.ts";
+import { withoutEscapes } from "../../../core/util/text.ts";
 import type { SignInProgress } from "../../runtime/sign-in-context.ts";
 
 const MAX_LINES = 8;

@@ -4,7 +4,7 @@ import { type ClientCapabilities, client, type InitializeResponse, methods, Requ
 import type { AcpAgent, AgentSignInMethod } from "../../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../../packages/async/timeout.ts";
 import { truncate } from "../../../core/security/error-message.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { type KnownAgent, knownAgentNamed, knownAgentOf } from "../../known-agents.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
 import type { SignInContext } from "../../runtime/sign-in-context.ts";

@@ -2,7 +2,7 @@ import { fileURLToPath } from "node:url";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { Media, ToolContent } from "../../../../generated/gateway/types.ts";
 import { truncate } from "../../../core/security/error-message.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
 import { type Fields, objectsIn, textField } from "../json-fields.ts";
 import { relativeLocation } from "./workspace-location.ts";

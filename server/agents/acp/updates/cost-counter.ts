@@ -1,5 +1,5 @@
 import type { Cost } from "../../../../generated/gateway/types.ts";
-import { fromScaled, toScaled } from "../../../core/util/decimal.ts";
+import { fromScaled, toScaled } from "../../../core/util/money.ts";
 
 /** Number of decimal places of a cost. */
 export const COST_PLACES = 12;

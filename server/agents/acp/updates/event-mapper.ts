@@ -1,6 +1,6 @@
 import type { PlanEntry } from "../../../../generated/gateway/types.ts";
 import { truncate } from "../../../core/security/error-message.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import type { AgentPermission, TextDetail, TurnOutput } from "../../runtime/agent-runtime.ts";
 import { type Fields, objectsIn, textField } from "../json-fields.ts";
 import { blockMedia, blockText } from "./content-blocks.ts";

@@ -1,6 +1,6 @@
 import type { TerminalComplete } from "../../../../generated/gateway/types.ts";
 import { truncate } from "../../../core/security/error-message.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { type Fields, textField } from "../json-fields.ts";
 
 /** Maximum length of the name of a signal, in code points. */

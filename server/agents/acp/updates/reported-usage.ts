@@ -1,6 +1,6 @@
 import type { ModelUsage } from "../../../../generated/gateway/types.ts";
 import { truncate } from "../../../core/security/error-message.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import {
   MAX_MODEL_LENGTH,
   MAX_MODELS,

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { truncate } from "../../../core/security/error-message.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import type { KnownAgent } from "../../known-agents.ts";
 import type { AgentContext, AgentEvent, TurnOutput } from "../../runtime/agent-runtime.ts";
 import { type Fields, fieldsAt, objectsIn, textField } from "../json-fields.ts";

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { validTokenCount } from "../../runtime/token-counts.ts";
 import { type Fields, fieldsAt, textField } from "../json-fields.ts";
 import { withParent } from "./tool-calls.ts";

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { ToolContent, ToolKind, ToolLocation } from "../../../../generated/gateway/types.ts";
 import { truncate } from "../../../core/security/error-message.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import type { AgentEvent, AgentPermission, TurnOutput } from "../../runtime/agent-runtime.ts";
 import { type Fields, fieldsAt, objectsIn, textField } from "../json-fields.ts";
 import { toolContent, toolContentText } from "./content-blocks.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { fromScaled } from "../../../core/util/decimal.ts";
+import { fromScaled } from "../../../core/util/money.ts";
 import { decimalAmount, UsageMeter } from "./usage-meter.ts";
 
 const usd = (amount: number) => ({ amount, currency: "USD" });

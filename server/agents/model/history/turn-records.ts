@@ -1,6 +1,6 @@
 import type { ModelMessage } from "ai";
 import { z } from "zod";
-import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { parsedJson } from "../../../core/util/json.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
 import type { Transcript } from "./transcript.ts";
 

@@ -1,5 +1,5 @@
 import type { JSONSchema7 } from "ai";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 
 /** llama.cpp rejects a grammar that repeats something more often. */
 const MAX_REPETITIONS = 1999;

@@ -1,8 +1,8 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { AgentModel, EnsembleAgent, ModelChoice } from "../../../../generated/gateway/types.ts";
-import { isHeader } from "../../../core/util/is-header.ts";
-import { modelPricing } from "../../../core/util/model-pricing.ts";
-import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import { isHeader } from "../../../core/util/http-headers.ts";
+import { modelPricing } from "../../../core/util/money.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
 import { headerSecrets } from "../../entry-secrets.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
 import type { TenantLimits } from "../../tenant-agent.ts";

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { ListedModel, ModelList, ModelListRequest } from "../../../../generated/gateway/types.ts";
-import { omitUndefined } from "../../../core/util/omit-undefined.ts";
-import { parsedLargeJson } from "../../../core/util/parsed-json.ts";
+import { parsedLargeJson } from "../../../core/util/json.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
 import { PROVIDERS, providerAddress } from "./providers.ts";
 
 const MAX_MODELS = 1000;

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { parsedLargeJson } from "../../../core/util/parsed-json.ts";
+import { parsedLargeJson } from "../../../core/util/json.ts";
 import type { ModelEndpoint, ModelTraits } from "../model-request.ts";
 import { fetchWithin } from "./fetch-within.ts";
 import { withHeaders } from "./language-model.ts";

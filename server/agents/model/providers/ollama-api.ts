@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { outgoingFetch } from "../../../../packages/network/fetch.ts";
-import { parsedLargeJson } from "../../../core/util/parsed-json.ts";
+import { parsedLargeJson } from "../../../core/util/json.ts";
 
 /** Time in which Ollama must describe its models, in ms. */
 const ANSWER_MS = 3_000;

@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { Backoff, type BackoffLimits } from "../../../../packages/async/backoff.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
-import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
 import type { TurnOutput } from "../../runtime/agent-runtime.ts";
 import { ModelError } from "../requests/model-client.ts";
 

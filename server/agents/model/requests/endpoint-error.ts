@@ -1,6 +1,6 @@
 import { APICallError, StreamProviderError } from "ai";
-import { isRecord } from "../../../core/util/is-record.ts";
-import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { parsedJson } from "../../../core/util/json.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import type { EndpointError } from "./endpoint-limit.ts";
 
 /** Wordings by which endpoints reject a conversation that exceeds the model's context. */

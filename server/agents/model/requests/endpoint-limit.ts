@@ -1,5 +1,5 @@
 import type { ModelRetry } from "../../../../generated/gateway/types.ts";
-import { retryTime } from "../../../core/util/retry-time.ts";
+import { retryTime } from "../../../core/util/http-headers.ts";
 
 const TOO_MANY_REQUESTS = 429;
 const SERVER_ERROR = 500;

@@ -2,7 +2,7 @@ import { APICallError, StreamProviderError } from "ai";
 import { BrokenCircuitError } from "cockatiel";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import { HostNotPermittedError } from "../../../core/security/restricted-fetch.ts";
-import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { parsedJson } from "../../../core/util/json.ts";
 import { blamesKey } from "../../runtime/blames-key.ts";
 import { hasImages } from "../model-messages.ts";
 import type { ModelFailure, ModelRequest } from "../model-request.ts";

@@ -10,7 +10,7 @@ import {
   type ToolSet,
   tool,
 } from "ai";
-import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { parsedJson } from "../../../core/util/json.ts";
 import { hasImages, toolInput } from "../model-messages.ts";
 import type { ModelAnswer, ModelCall, ModelPart, ModelRequest } from "../model-request.ts";
 import { languageModel } from "../providers/language-model.ts";

@@ -1,4 +1,4 @@
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { modelPage } from "./model-pages.ts";
 import { MOCK_KEY, type MockApi, type MockRequest, rejection } from "./provider-mock.ts";
 

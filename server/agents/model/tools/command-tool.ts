@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { z } from "zod";
-import { withoutEscapes } from "../../../core/util/without-escapes.ts";
+import { withoutEscapes } from "../../../core/util/text.ts";
 import { relativeToWorkspace } from "../../../files/workspace/workspace-path.ts";
 import { HostedTerminals } from "../../acp/requests/hosted-terminals.ts";
 import { type TerminalHandler, TerminalRequests } from "../../acp/requests/terminal-requests.ts";

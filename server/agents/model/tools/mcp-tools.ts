@@ -1,6 +1,6 @@
 import type { McpServer } from "@agentclientprotocol/sdk";
 import type { CallToolResult, Tool as McpTool } from "@modelcontextprotocol/client";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { keepLargeMedia, toolContent, toolContentText } from "../../acp/updates/content-blocks.ts";
 import { McpConnection, type McpServerContext } from "../../mcp/mcp-connection.ts";
 import { type McpFailure, mcpFailureOf } from "../../mcp/mcp-failure.ts";

@@ -1,5 +1,5 @@
 import { parseEnv } from "node:util";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { parseSettings } from "../../home/settings-files.ts";
 import { type Fields, fieldsOf } from "./model-apis.ts";
 

@@ -1,6 +1,6 @@
 import { basename, dirname, isAbsolute } from "node:path";
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { isWithin } from "../../../files/workspace/workspace-path.ts";
 import { readHomeFile } from "../../home/home-files.ts";
 import { hasTokens } from "../../home/refreshed-tokens.ts";

@@ -4,7 +4,7 @@ import type { ClientRequest } from "node:http";
 import type { McpServer } from "@agentclientprotocol/sdk";
 import { Outgoing, type RequestOptions, requestBy } from "../../../../packages/network/route.ts";
 import { HostNotPermittedError, permittedRoute } from "../../../core/security/restricted-fetch.ts";
-import { readIfExists } from "../../../core/util/missing-files.ts";
+import { readIfExists } from "../../../core/util/files.ts";
 import { knownAgentOf } from "../../known-agents.ts";
 import type { PrivateHome } from "../../process/isolation.ts";
 import type { Environment } from "../../process/process-environment.ts";

@@ -8,8 +8,8 @@ import {
 } from "node:http";
 import type { Duplex } from "node:stream";
 import type { RequestOptions } from "../../../../packages/network/route.ts";
-import { isSameSecret } from "../../../core/security/is-same-secret.ts";
 import { SecretValues } from "../../../core/security/secret-values.ts";
+import { isSameSecret } from "../../../core/security/tokens.ts";
 import { Exchange } from "./exchange.ts";
 import type { KeyPlan, Upstream } from "./key-plan.ts";
 import { MAX_BODY_BYTES, readBody } from "./message-body.ts";

@@ -1,9 +1,9 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ModelUsage } from "../../../../generated/gateway/types.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
-import { parsedLargeRecord, parsedRecord } from "../../../core/util/parsed-json.ts";
+import { parsedLargeRecord, parsedRecord } from "../../../core/util/json.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { SMALL_JSON } from "../../../core/util/sliced-json.ts";
-import { decodeInSlices } from "../../../core/util/sliced-text.ts";
+import { decodeInSlices } from "../../../core/util/time-slice.ts";
 import {
   ANSWER_TOKENS,
   BYTES_PER_TOKEN,

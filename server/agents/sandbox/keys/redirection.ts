@@ -1,5 +1,5 @@
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { readHomeFile, writeHomeFile } from "../../home/home-files.ts";
 import type { ProviderConfig } from "../../known-agents.ts";
 import type { Environment } from "../../process/process-environment.ts";

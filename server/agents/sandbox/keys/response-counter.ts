@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ModelUsage } from "../../../../generated/gateway/types.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
-import { parsedJson, parsedLargeRecord, parsedRecord } from "../../../core/util/parsed-json.ts";
+import { parsedJson, parsedLargeRecord, parsedRecord } from "../../../core/util/json.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { parseInSlices, SMALL_JSON } from "../../../core/util/sliced-json.ts";
 import { BYTES_PER_TOKEN } from "../../runtime/token-counts.ts";
 import { type Fields, fieldsOf, isFailure, type ModelApi, modelName } from "./model-apis.ts";

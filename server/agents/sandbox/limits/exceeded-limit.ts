@@ -1,6 +1,6 @@
 import { SETTING_VARIABLES } from "../../../core/config/sandbox.ts";
 import { sizeText } from "../../../core/config/sizes.ts";
-import { inOneLine } from "../../../core/util/in-one-line.ts";
+import { inOneLine } from "../../../core/util/text.ts";
 import type { SandboxLimits } from "../../process/isolation.ts";
 import type { AgentEvent } from "../../runtime/agent-runtime.ts";
 

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { getPriority, release, setPriority } from "node:os";
 import { promisify } from "node:util";
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import type { Isolation, SandboxLimits } from "../../process/isolation.ts";
 import type { Command } from "../../process/process-group.ts";
 import { listProc, orElse } from "../../process/process-table.ts";

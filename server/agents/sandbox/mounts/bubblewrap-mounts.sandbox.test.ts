@@ -1,7 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { replaceFile } from "../../../core/util/replace-file.ts";
+import { replaceFile } from "../../../core/util/durable-files.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { explainExit } from "../../acp/agent-failure.ts";
 import { startProgram } from "../../acp/program/run-program.ts";

@@ -11,7 +11,7 @@ import type { Route } from "../../../../packages/network/route.ts";
 import type { Variables } from "../../../../packages/network/variables.ts";
 import { HostRules } from "../../../core/security/host-rules.ts";
 import { PROXIED_LOOKUP_MS, type Resolve } from "../../../core/security/proxied-lookup.ts";
-import { SerialQueue } from "../../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../../core/util/queues.ts";
 import { HostRejectedError, type HostsSetting } from "./rejected-host.ts";
 
 /** Maximum number of names that wait for their look-up. */

@@ -5,8 +5,8 @@ import { type Endpoint, formatEndpoint } from "../../../../packages/network/endp
 import { connectBy, type Route } from "../../../../packages/network/route.ts";
 import { certificateVariables, type Variables } from "../../../../packages/network/variables.ts";
 import type { Resolve } from "../../../core/security/proxied-lookup.ts";
-import { readIfExists } from "../../../core/util/missing-files.ts";
-import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { readIfExists } from "../../../core/util/files.ts";
+import { parsedJson } from "../../../core/util/json.ts";
 import { knownAgentOf } from "../../known-agents.ts";
 import type { Isolation } from "../../process/isolation.ts";
 import type { Command } from "../../process/process-group.ts";

@@ -1,6 +1,6 @@
 import type { Layout } from "../../../core/storage/layout.ts";
-import { createFileOnce } from "../../../core/util/create-file-once.ts";
-import { namesIn, readIfExists } from "../../../core/util/missing-files.ts";
+import { createFileOnce } from "../../../core/util/durable-files.ts";
+import { namesIn, readIfExists } from "../../../core/util/files.ts";
 
 /** Contents of the file `Layout.sandboxDefaults`. */
 const EARLIER = "compatible";

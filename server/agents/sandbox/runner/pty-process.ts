@@ -3,7 +3,7 @@ import type { ScreenUpdate } from "../../../../generated/gateway/types.ts";
 import { waitAtMost } from "../../../../packages/async/timeout.ts";
 import { LineSplitter } from "../../../../packages/text-files/line-splitter.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { parsedRecord } from "../../../core/util/parsed-json.ts";
+import { parsedRecord } from "../../../core/util/json.ts";
 import type { Isolation } from "../../process/isolation.ts";
 import { OutputThrottle } from "../../process/output-flow.ts";
 import { OutputTail } from "../../process/output-tail.ts";

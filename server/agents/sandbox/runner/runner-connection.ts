@@ -1,6 +1,6 @@
 import { type ClientHttp2Session, type ClientHttp2Stream, connect, type IncomingHttpHeaders } from "node:http2";
 import { Duplex, finished, type Readable, type Writable } from "node:stream";
-import { parsedRecord } from "../../../core/util/parsed-json.ts";
+import { parsedRecord } from "../../../core/util/json.ts";
 import { workGuard } from "../../../core/util/work-guard.ts";
 import type { RunningProcess } from "../../process/process-group.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";

@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders } from "node:http2";
 import { constants } from "node:os";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import type { ExitStatus } from "../../process/process-group.ts";
 import type { SandboxProcess } from "../../process/sandbox.ts";
 

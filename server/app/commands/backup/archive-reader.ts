@@ -4,7 +4,7 @@ import { text as textOf } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { createGunzip } from "node:zlib";
 import { extract, type Header } from "tar-stream";
-import { parsedRecord } from "../../../core/util/parsed-json.ts";
+import { parsedRecord } from "../../../core/util/json.ts";
 import { CommandFailure } from "../operator/command-failure.ts";
 import { type BytePath, checkedText, type Entry, fromHeader, shown } from "./entry.ts";
 import { checkSchemas, ENTRIES, FORMAT, type Manifest } from "./manifest.ts";

@@ -5,7 +5,7 @@ import { copyFile, mkdir, open, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
-import { namesIn, nullIfAbsent } from "../../../core/util/missing-files.ts";
+import { namesIn, nullIfAbsent } from "../../../core/util/files.ts";
 import { COMMANDS, NODE_ID } from "../../../features/settings/concordance/own-concordance.ts";
 import { CommandFailure } from "../operator/command-failure.ts";
 

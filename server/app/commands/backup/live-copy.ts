@@ -4,7 +4,7 @@ import { join, posix } from "node:path";
 import { CONFIGURATION_FILE, isOmitted, KEY_VARIABLE_FILE, lossWithout } from "../../../core/storage/folder-rules.ts";
 import { type Layout, segmentName } from "../../../core/storage/layout.ts";
 import { readFileIdentity } from "../../../core/storage/session-database.ts";
-import { namesIn } from "../../../core/util/missing-files.ts";
+import { namesIn } from "../../../core/util/files.ts";
 import { ownVersion } from "../../../core/util/own-version.ts";
 import { OWN_FOLDER } from "../../../features/settings/config-store.ts";
 import { DATABASE_FILE } from "../../../identity/provider/store/sqlite-accounts.ts";

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { decodeBatches, encodeBatch, encodeSections, SECTION, type Section } from "../../../../packages/event-log/wal-format.ts";
 import { segmentNumber } from "../../../core/storage/layout.ts";
-import { namesIn, nullIfAbsent } from "../../../core/util/missing-files.ts";
+import { namesIn, nullIfAbsent } from "../../../core/util/files.ts";
 import { withDatabase } from "./database-copies.ts";
 
 /** A session as the copy of its registry has it. */

@@ -1,6 +1,5 @@
 import pg from "pg";
-import { readPasswordFile, splitPasswordFile } from "../password-file.ts";
-import { urlParameters, withoutParameters } from "./database-url.ts";
+import { readPasswordFile, splitPasswordFile, urlParameters, withoutParameters } from "./database-url.ts";
 import { TLS_PARAMETERS, tlsAttempts } from "./ssl-mode.ts";
 
 /** A connection to PostgreSQL could not be opened, so no statement was sent. */

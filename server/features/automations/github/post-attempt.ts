@@ -5,7 +5,7 @@ import { requirePermission } from "../../../core/request/authorize.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Member } from "../../../core/request/membership.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
 import type { GithubRequest } from "../../integrations/github/github-client.ts";
 import type { GithubIntegration } from "../../integrations/github/github-integration.ts";

@@ -1,7 +1,7 @@
 import { ERROR_CODES } from "../../../../generated/gateway/error-codes.ts";
 import { addJob } from "../../../core/jobs/add-job.ts";
-import { classifyFailure } from "../../../core/jobs/failure.ts";
 import { FinalError, type JobDefinition, LaterError } from "../../../core/jobs/job.ts";
+import { classifyFailure } from "../../../core/jobs/retries.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { BY_GATEWAY, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { AutomationStore } from "../automation-store.ts";

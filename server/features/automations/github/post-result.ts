@@ -3,8 +3,8 @@ import type { GithubPostKind, GithubResults } from "../../../../generated/gatewa
 import { addJob } from "../../../core/jobs/add-job.ts";
 import type { JobType } from "../../../core/jobs/job.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import { omitUndefined } from "../../../core/util/omit-undefined.ts";
-import { shortened } from "../../../core/util/shortened.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
+import { shortened } from "../../../core/util/text.ts";
 import { hasNothingToReport } from "../answer.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
 import type { RunEnd } from "../run-store.ts";

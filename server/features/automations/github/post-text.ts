@@ -1,6 +1,6 @@
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { markdownWithoutMentions, withoutMentions } from "../../../core/markdown/without-mentions.ts";
-import { shortened } from "../../../core/util/shortened.ts";
+import { shortened } from "../../../core/util/text.ts";
 import { type Poster, postMarker } from "./stored-post.ts";
 
 /** Precedes the answer, whose cut may leave a block of code, a comment or a folded section open. */

@@ -1,6 +1,6 @@
 import type { GithubPost } from "../../../../generated/gateway/types.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
 
 const MARKER = /^<!-- diminuendo automation=([0-9a-f-]{36}) run=([0-9a-f-]{36}) -->/;
 

@@ -5,7 +5,7 @@ import type { ReaderDefinition } from "../../../core/jobs/journal-readers.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { StoredEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
 import type { AutomationStore } from "../automation-store.ts";
 import { renewRun } from "../repeat-run.ts";

@@ -1,6 +1,6 @@
 import type { NotificationKind } from "../../../../generated/gateway/types.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { notificationReason } from "../../notifications/channels/message.ts";
 import { findPostingRun, findPushingRun } from "../github/own-work.ts";
 

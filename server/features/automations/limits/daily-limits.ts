@@ -1,4 +1,4 @@
-import { fromScaled, toScaled } from "../../../core/util/decimal.ts";
+import { fromScaled, toScaled } from "../../../core/util/money.ts";
 import type { Definition } from "../automation.ts";
 import type { RunEnd } from "../run-store.ts";
 

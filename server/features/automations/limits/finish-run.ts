@@ -3,7 +3,7 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { RunError } from "../../../../generated/gateway/types.ts";
 import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
 import { EXHAUSTED } from "../../../agents/model/requests/endpoint-limit.ts";
-import { retryDelay } from "../../../core/jobs/backoff.ts";
+import { retryDelay } from "../../../core/jobs/retries.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";

@@ -8,7 +8,7 @@ import type { Member } from "../../../core/request/membership.ts";
 import type { StoredEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { withoutPrivate } from "../../../core/storage/session-visibility.ts";
-import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
 import type { MemberDirectory } from "../../../identity/people/members/member-directory.ts";
 import type { Broadcaster } from "../../../sessions/log/broadcaster.ts";
 import { toEntry } from "../../audit/present-entry.ts";

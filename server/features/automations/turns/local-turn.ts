@@ -6,7 +6,7 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Member } from "../../../core/request/membership.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import { toScaled } from "../../../core/util/decimal.ts";
+import { toScaled } from "../../../core/util/money.ts";
 import { currentSettings } from "../../../sessions/agent/settings/chosen-settings.ts";
 import { TurnFollower } from "../../../sessions/api/background/turn-follower.ts";
 import type { TurnsService } from "../../../sessions/api/turns-service.ts";

@@ -1,7 +1,7 @@
 /* The settings of a test runner belong to the tests. Otherwise code could pass any test by turning it off. Pure. */
 import { basename, normalize } from "node:path/posix";
-import { isRecord } from "../../../core/util/is-record.ts";
-import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { parsedJson } from "../../../core/util/json.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 
 const RUNNER_FILE =
   /^((jest|vitest|playwright|cypress|ava|karma)\.(conf|config|workspace|setup)\..+|\.mocharc\..+|\.?pytest\.(ini|toml)|\.rspec|phpunit\.xml(\.dist)?|nextest\.toml)$/;

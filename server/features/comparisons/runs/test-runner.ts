@@ -2,7 +2,7 @@ import { untilAborted } from "../../../../packages/async/timeout.ts";
 import { AgentError } from "../../../agents/runtime/agent-runtime.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { SerialQueue } from "../../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../../core/util/queues.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import { RunGroup } from "./run-group.ts";

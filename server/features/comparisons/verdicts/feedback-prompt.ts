@@ -1,5 +1,5 @@
-import { fenced } from "../../../core/util/fenced.ts";
-import { withoutEscapes } from "../../../core/util/without-escapes.ts";
+import { fenced } from "../../../core/util/escaping.ts";
+import { withoutEscapes } from "../../../core/util/text.ts";
 
 export interface FeedbackFailure {
   /** The name of the attempt that wrote the tests; null for the existing tests. */

@@ -1,5 +1,5 @@
 /* Reads the output of test runners and compilers. Pure. */
-import { withoutEscapes } from "../../../core/util/without-escapes.ts";
+import { withoutEscapes } from "../../../core/util/text.ts";
 import { MAX_LINE_LENGTH } from "./file-change.ts";
 
 export interface MissingReference {

@@ -1,6 +1,6 @@
 import type { TestChange, TestRun } from "../../../../generated/gateway/types.ts";
-import { TaskLimitError } from "../../../core/threads/task-limit-error.ts";
 import { TaskPool } from "../../../core/threads/task-pool.ts";
+import { TaskLimitError } from "../../../core/threads/task-protocol.ts";
 import type { FeedbackFailure } from "./feedback-prompt.ts";
 import type { FileChange } from "./file-change.ts";
 import type { FailedRun } from "./missing-names.ts";

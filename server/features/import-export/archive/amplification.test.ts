@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { ArchiveManifest } from "../../../../generated/gateway/archive-validators.js";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { Layout } from "../../../core/storage/layout.ts";
-import { hasMoreValues } from "../../../core/util/json-bounds.ts";
+import { hasMoreValues } from "../../../core/util/json.ts";
 import { newRecord } from "../../../sessions/session-record.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { Tally } from "../tally.ts";

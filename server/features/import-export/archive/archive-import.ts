@@ -5,7 +5,7 @@ import type { Validator } from "../../../../generated/runtime/validation.ts";
 import { EventFormat } from "../../../../packages/rooms/src/core/events.ts";
 import { DATA_BYTES, META_BYTES } from "../../../../packages/rooms/src/core/limits.ts";
 import { type Folders, Layout } from "../../../core/storage/layout.ts";
-import { hasMoreValues } from "../../../core/util/json-bounds.ts";
+import { hasMoreValues } from "../../../core/util/json.ts";
 import { giveWay } from "../../../core/util/thread-priority.ts";
 import type { Location } from "../tally.ts";
 import { TransferError } from "../transfer-error.ts";

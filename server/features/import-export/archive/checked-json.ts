@@ -1,8 +1,7 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { explain, type Validator } from "../../../../generated/runtime/validation.ts";
 import { truncate } from "../../../core/security/error-message.ts";
-import { hasMoreValues } from "../../../core/util/json-bounds.ts";
-import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { hasMoreValues, parsedJson } from "../../../core/util/json.ts";
 import { TransferError } from "../transfer-error.ts";
 
 /** Maximum length of the reason that a validator gives. It may list all types of events. */

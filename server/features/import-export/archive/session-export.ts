@@ -15,7 +15,7 @@ import { wellFormedJson } from "../../../../packages/event-log/well-formed-json.
 import { isHash } from "../../../core/storage/content-hash.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
 import type { StoredTotals } from "../../../core/storage/session-totals.ts";
-import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
 import { readPlacedSkills } from "../../../files/workspace/placed-skills.ts";
 import { BaselinePack } from "../../../files/workspace/versions/baseline-pack.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";

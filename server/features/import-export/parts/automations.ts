@@ -1,8 +1,8 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ArchivedAutomation } from "../../../../generated/gateway/types.ts";
 import { canonicalId, requirePermission } from "../../../core/request/authorize.ts";
-import { newToken } from "../../../core/security/random-token.ts";
-import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import { newToken } from "../../../core/security/tokens.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
 import { transactAsMember } from "../../../identity/people/members/holdings.ts";
 import type { Definition, StoredAutomation } from "../../automations/automation.ts";
 import { insertAutomation } from "../../automations/automation-store.ts";

@@ -1,7 +1,7 @@
 import { ProjectsCreate_body } from "../../../../generated/gateway/body-validators.js";
 import type { Project } from "../../../../generated/gateway/types.ts";
 import { canonicalId, requirePermission } from "../../../core/request/authorize.ts";
-import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
 import { storeActor } from "../../settings/config-caller.ts";
 import { listRecords, readRecord, writeRecord } from "../../settings/indexed-records.ts";
 import { projectPlaces } from "../../settings/projects/projects-operations.ts";

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { canonicalId, requirePermission } from "../../../core/request/authorize.ts";
-import { isoTime } from "../../../core/util/iso-time.ts";
+import { isoTime } from "../../../core/util/text.ts";
 import { isSameRepository } from "../../repositories/origins/git-address.ts";
 import type { RepositoryFields } from "../../repositories/origins/repository-store.ts";
 import { checkSettings, defaultName, presentCloneSettings, storedCloneSettings } from "../../repositories/registration.ts";

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { ArchivedSetting } from "../../../../generated/gateway/types.ts";
 import { canonicalId, requirePermission } from "../../../core/request/authorize.ts";
-import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
 import { storeActor } from "../../settings/config-caller.ts";
 import { projectsNamespace } from "../../settings/namespaces.ts";
 import { hasProject, writeBesideProjects } from "../../settings/projects/project-checks.ts";

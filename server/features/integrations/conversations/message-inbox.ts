@@ -2,7 +2,7 @@ import { ERROR_CODES } from "../../../../generated/gateway/error-codes.ts";
 import { Backoff } from "../../../../packages/async/backoff.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { SerialQueue } from "../../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../../core/util/queues.ts";
 import type { IncomingMessage } from "./channel.ts";
 import type { ConversationStore } from "./conversation-store.ts";
 

@@ -1,6 +1,6 @@
 import type { PermissionRequested, QuestionRequested, ToolContent } from "../../../../generated/gateway/types.ts";
 import type { RequestAnswer } from "../../../agents/runtime/turn-outcome.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import type { Choice, RequestPost } from "./post.ts";
 
 /** A question or permission request as the log has it. */

@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import { HostNotPermittedError } from "../../../core/security/restricted-fetch.ts";
-import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { parsedJson } from "../../../core/util/json.ts";
 import { RateError } from "./channel.ts";
 
 /** Answer of a service to a request. */

@@ -1,4 +1,4 @@
-import { SerialQueue } from "../../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../../core/util/queues.ts";
 
 /** Something that is open while a tenant is connected to a service. */
 interface Connection {

@@ -1,6 +1,6 @@
 import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { Call } from "../../../core/request/call.ts";
-import { decodeCursor, encodeCursor } from "../../../core/request/cursor.ts";
+import { decodeCursor, encodeCursor } from "../../../core/request/paging.ts";
 import type { GithubRequest } from "./github-client.ts";
 import type { GithubIntegration } from "./github-integration.ts";
 import type { GithubJournal } from "./github-journal.ts";

@@ -1,4 +1,4 @@
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { RejectedError } from "../conversations/channel.ts";
 import { retryAfterOf, ServiceApi, type ServiceResponse } from "../conversations/service-api.ts";
 

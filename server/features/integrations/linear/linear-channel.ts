@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { markdownWithoutMentions } from "../../../core/markdown/without-mentions.ts";
-import { fenced } from "../../../core/util/fenced.ts";
+import { fenced } from "../../../core/util/escaping.ts";
 import { type Channel, type Person, type PostContext, RejectedError, type ThreadHistory } from "../conversations/channel.ts";
 import type { Post } from "../conversations/post.ts";
 import type { Progress } from "../conversations/thread-posts.ts";

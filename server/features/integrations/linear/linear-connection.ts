@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { SerialQueue } from "../../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../../core/util/queues.ts";
 import { RejectedError } from "../conversations/channel.ts";
 import { ConversationStore } from "../conversations/conversation-store.ts";
 import type { Conversations } from "../conversations/conversations.ts";

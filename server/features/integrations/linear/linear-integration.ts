@@ -1,9 +1,9 @@
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import type { Membership } from "../../../core/request/membership.ts";
-import { isHmacOf } from "../../../core/security/hmac-signature.ts";
 import { restrictedFetch } from "../../../core/security/restricted-fetch.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
-import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { isHmacOf } from "../../../core/security/signature-schemes.ts";
+import { parsedJson } from "../../../core/util/json.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { RejectedError } from "../conversations/channel.ts";
 import type { ConversationParts } from "../conversations/open-conversations.ts";
 import { unansweredCheck } from "../conversations/service-api.ts";

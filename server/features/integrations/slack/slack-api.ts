@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { restrictedFetch } from "../../../core/security/restricted-fetch.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { FormatError, type IncomingFile, RejectedError } from "../conversations/channel.ts";
 import { retryAfterOf, ServiceApi, type ServiceApiOptions } from "../conversations/service-api.ts";
 

@@ -1,4 +1,4 @@
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import {
   type Channel,
   FormatError,

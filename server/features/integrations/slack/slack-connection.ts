@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { WebSocket } from "ws";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import type { Conversations } from "../conversations/conversations.ts";
 import { type ConversationParts, openConversations, reportCall } from "../conversations/open-conversations.ts";
 import type { Connection } from "../integration.ts";

@@ -1,5 +1,5 @@
-import { excerpt } from "../../../core/util/excerpt.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
+import { excerpt } from "../../../core/util/text.ts";
 import type { IncomingFile } from "../conversations/channel.ts";
 import { linkText, markupText } from "./slack-markup.ts";
 

@@ -1,5 +1,5 @@
-import { isRecord } from "../../../core/util/is-record.ts";
-import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { parsedJson } from "../../../core/util/json.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import type { IncomingMessage } from "../conversations/channel.ts";
 import { isByProgram, messageContent, type SlackText } from "./slack-content.ts";
 import { mentionsOf } from "./slack-markup.ts";

@@ -1,5 +1,5 @@
-import { excerpt } from "../../../core/util/excerpt.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
+import { excerpt } from "../../../core/util/text.ts";
 import type { Addressee, IncomingFile, IncomingMessage, Person, ThreadHistory } from "../conversations/channel.ts";
 import { isByProgram, messageContent, type SlackText } from "./slack-content.ts";
 import { parseThreadId, writtenMessage } from "./slack-events.ts";

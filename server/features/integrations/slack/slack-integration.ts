@@ -3,7 +3,7 @@ import type { Membership } from "../../../core/request/membership.ts";
 import { restrictedFetch } from "../../../core/security/restricted-fetch.ts";
 import { restrictedSocket } from "../../../core/security/restricted-socket.ts";
 import { checkSignature } from "../../../core/security/signature-schemes.ts";
-import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { parsedJson } from "../../../core/util/json.ts";
 import { RejectedError } from "../conversations/channel.ts";
 import type { ConversationParts } from "../conversations/open-conversations.ts";
 import { unansweredCheck } from "../conversations/service-api.ts";

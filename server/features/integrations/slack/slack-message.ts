@@ -1,5 +1,5 @@
 import { MarkdownPool } from "../../../core/markdown/markdown-pool.ts";
-import { shortened } from "../../../core/util/shortened.ts";
+import { shortened } from "../../../core/util/text.ts";
 import type { PostContext } from "../conversations/channel.ts";
 import type { AnswerPost, Post, RequestPost } from "../conversations/post.ts";
 import { preformatted, quoted, type RichElement } from "./rich-text.ts";

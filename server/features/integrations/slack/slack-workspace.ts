@@ -1,4 +1,4 @@
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import type { Person } from "../conversations/channel.ts";
 
 /** The bot, and the workspace that it belongs to. */

@@ -1,7 +1,7 @@
 import type { WebSocket } from "ws";
 import { Backoff } from "../../../../packages/async/backoff.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
-import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { parsedJson } from "../../../core/util/json.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import type { SlackApi } from "./slack-api.ts";
 
 export interface SocketModeOptions {

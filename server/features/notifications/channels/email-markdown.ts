@@ -1,5 +1,5 @@
 import { Marked } from "marked";
-import { escapedHtml } from "../../../core/util/escaped-html.ts";
+import { escapedHtml } from "../../../core/util/escaping.ts";
 
 const CODE = "font:14px/1.4 ui-monospace,Menlo,Consolas,monospace";
 const CELL = "padding:4px 10px;border:1px solid #d9d4cb";

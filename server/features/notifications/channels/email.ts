@@ -1,7 +1,6 @@
 import { MarkdownPool } from "../../../core/markdown/markdown-pool.ts";
-import { escapedHtml } from "../../../core/util/escaped-html.ts";
-import { inOneLine } from "../../../core/util/in-one-line.ts";
-import { shortened } from "../../../core/util/shortened.ts";
+import { escapedHtml } from "../../../core/util/escaping.ts";
+import { inOneLine, shortened } from "../../../core/util/text.ts";
 import type { Email } from "../../../identity/provider/email.ts";
 import type { Message } from "./message.ts";
 import { answerPath, consolePath, notificationReason } from "./message.ts";

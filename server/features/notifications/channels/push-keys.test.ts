@@ -2,8 +2,8 @@ import { createECDH } from "node:crypto";
 import { importJWK, jwtVerify } from "jose";
 import { expect, test } from "vitest";
 import { getVapidHeaders } from "web-push";
-import { GatewayDatabase } from "../../../core/platform/gateway-database.ts";
 import { writeFact } from "../../../core/platform/gateway-facts.ts";
+import { GatewayDatabase } from "../../../core/platform/platform-database.ts";
 import { openTestStorage } from "../../../core/storage/testing/test-storage.ts";
 import { PushKeys } from "./push-keys.ts";
 

@@ -3,7 +3,7 @@ import { withoutMentions } from "../../../core/markdown/without-mentions.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { HostNotPermittedError } from "../../../core/security/restricted-fetch.ts";
-import { shortened } from "../../../core/util/shortened.ts";
+import { shortened } from "../../../core/util/text.ts";
 import type { NotificationSettingsStore } from "../settings-store.ts";
 import { type Channel, consolePath, type Message, notificationReason, type Recipient } from "./message.ts";
 

@@ -4,7 +4,7 @@ import { type Actor, BY_GATEWAY, journalEntry } from "../../../core/storage/jour
 import type { SqlValue, Statement } from "../../../core/storage/requests.ts";
 import { IS_VISIBLE, sessionInSubject } from "../../../core/storage/session-visibility.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
-import { shortened } from "../../../core/util/shortened.ts";
+import { shortened } from "../../../core/util/text.ts";
 
 /** A notification to be stored for a person. */
 export interface NewItem {

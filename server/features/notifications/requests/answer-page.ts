@@ -1,4 +1,4 @@
-import { escapedHtml } from "../../../core/util/escaped-html.ts";
+import { escapedHtml } from "../../../core/util/escaping.ts";
 import { contentSecurityPolicy, htmlPage } from "../../../core/util/html-page.ts";
 import type { RequestPost } from "../../integrations/conversations/post.ts";
 import { offeredChoices } from "./open-request.ts";

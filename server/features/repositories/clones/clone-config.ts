@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import { readIfExists } from "../../../core/util/missing-files.ts";
+import { readIfExists } from "../../../core/util/files.ts";
 import { statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { readInside } from "../../../files/workspace/workspace-path.ts";
 import { ALTERNATES, alternatesLine } from "../../../sessions/git/checkpoint-store.ts";

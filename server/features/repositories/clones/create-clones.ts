@@ -1,5 +1,5 @@
 import type { Module, ModuleContext } from "../../../core/modules/module.ts";
-import { isResponsible } from "../../../core/util/responsible.ts";
+import { isResponsible } from "../../../core/util/gateways.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import { tenantsUsingRepository } from "../../../sessions/session-store.ts";
 import { readOnlyGit } from "../origins/proxy/push-guard.ts";

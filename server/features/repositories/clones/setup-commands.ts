@@ -6,9 +6,9 @@ import { AgentError, type AgentProvisions } from "../../../agents/runtime/agent-
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { SecretValues } from "../../../core/security/secret-values.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
-import { readIfExists } from "../../../core/util/missing-files.ts";
-import { replaceFile } from "../../../core/util/replace-file.ts";
-import { SerialQueue } from "../../../core/util/serial-queue.ts";
+import { replaceFile } from "../../../core/util/durable-files.ts";
+import { readIfExists } from "../../../core/util/files.ts";
+import { SerialQueue } from "../../../core/util/queues.ts";
 import type { StartingSession } from "../../../sessions/agent/provisions.ts";
 import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
 import { runCommand } from "./run-command.ts";

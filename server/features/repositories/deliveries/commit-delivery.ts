@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import type { DeliveryReceipt, NewDelivery } from "../../../../generated/gateway/types.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
-import type { Queue } from "../../../core/util/serial-queue.ts";
+import type { Queue } from "../../../core/util/queues.ts";
 import { CheckpointHistory } from "../../../sessions/changes/checkpoint-history.ts";
 import { isSessionCommit, resolveRevisions } from "../../../sessions/changes/store-queries.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { namesIn } from "../../../core/util/missing-files.ts";
+import { namesIn } from "../../../core/util/files.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
 import { isAncestor, resolveRevisions } from "../../../sessions/changes/store-queries.ts";
 import { copyLfsContent } from "./lfs-objects.ts";

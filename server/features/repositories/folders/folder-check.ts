@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { readIfExists } from "../../../core/util/missing-files.ts";
+import { readIfExists } from "../../../core/util/files.ts";
 import { Git, gitFailure } from "../../../sessions/git/git.ts";
 import type { FolderAccess } from "./folder-access.ts";
 

@@ -5,7 +5,7 @@ import { createLogger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { stub } from "../../../core/request/testing/access-checks.ts";
 import { Layout } from "../../../core/storage/layout.ts";
-import { SerialQueue } from "../../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../../core/util/queues.ts";
 import { writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";

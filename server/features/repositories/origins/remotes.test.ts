@@ -9,7 +9,7 @@ import { testWith } from "../../../../scripts/test/needs.ts";
 import { createLogger } from "../../../core/observability/logger.ts";
 import { stub } from "../../../core/request/testing/access-checks.ts";
 import { restrictedRequest } from "../../../core/security/restricted-fetch.ts";
-import { SerialQueue } from "../../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../../core/util/queues.ts";
 import { commitFiles, createRepository, GitServer, git } from "../../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { Mirrors } from "./mirrors.ts";

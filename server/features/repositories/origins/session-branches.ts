@@ -1,8 +1,8 @@
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
-import { readIfExists } from "../../../core/util/missing-files.ts";
-import { replaceFile } from "../../../core/util/replace-file.ts";
-import { SerialQueue } from "../../../core/util/serial-queue.ts";
+import { replaceFile } from "../../../core/util/durable-files.ts";
+import { readIfExists } from "../../../core/util/files.ts";
+import { SerialQueue } from "../../../core/util/queues.ts";
 import { isSessionBranch } from "../../../sessions/git/session-branch.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { GithubIntegration } from "../../integrations/github/github-integration.ts";

@@ -1,10 +1,10 @@
 import { rm } from "node:fs/promises";
 import type { Layout } from "../../../core/storage/layout.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import { readIfExists } from "../../../core/util/missing-files.ts";
-import { parsedJson } from "../../../core/util/parsed-json.ts";
-import { replaceFile } from "../../../core/util/replace-file.ts";
-import { SerialQueue } from "../../../core/util/serial-queue.ts";
+import { replaceFile } from "../../../core/util/durable-files.ts";
+import { readIfExists } from "../../../core/util/files.ts";
+import { parsedJson } from "../../../core/util/json.ts";
+import { SerialQueue } from "../../../core/util/queues.ts";
 import { readHead } from "../../../sessions/git/read-head.ts";
 import type { RefUpdate } from "./proxy/ref-updates.ts";
 

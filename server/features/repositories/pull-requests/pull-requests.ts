@@ -3,7 +3,7 @@ import type { NewPush, PullRequestProposal, PushReceipt, SessionPullRequest } fr
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
-import { SerialQueue } from "../../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../../core/util/queues.ts";
 import { expectCloned, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import { sessionArchived, sessionNotFound } from "../../../sessions/errors.ts";
 import { OBJECT_ID } from "../../../sessions/git/checkpoint.ts";

@@ -4,7 +4,7 @@ import type { JobType } from "../../../core/jobs/job.ts";
 import { type Columns, fromRows, group, json } from "../../../core/storage/columns.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
-import type { Queue } from "../../../core/util/serial-queue.ts";
+import type { Queue } from "../../../core/util/queues.ts";
 import { type Backlog, NO_EVENTS } from "./backlog.ts";
 
 /** Identifies an agent in a room of a tenant. */

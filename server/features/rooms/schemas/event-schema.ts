@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { countValues } from "../../../../packages/rooms/src/count-values.ts";
-import { TaskLimitError } from "../../../core/threads/task-limit-error.ts";
 import { TaskPool } from "../../../core/threads/task-pool.ts";
+import { TaskLimitError } from "../../../core/threads/task-protocol.ts";
 import { inTenantSlice } from "../../../core/threads/tenant-slice.ts";
 import { pause, pauseIfBusy } from "../../../core/util/time-slice.ts";
 import type { Issues } from "./compiled-schemas.ts";

@@ -1,6 +1,6 @@
 import { outgoingFetch } from "../../../../packages/network/fetch.ts";
 import type { EmbeddingConfig } from "../../../core/config/embedding.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { EMBEDDING_MS, type Vector } from "../index/vectors.ts";
 import { beginningOf } from "../text/words.ts";
 

@@ -1,8 +1,7 @@
 import { rmSync } from "node:fs";
 import Database from "better-sqlite3";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
-import { OpenDatabase } from "../../../core/storage/open-database.ts";
-import { openSnapshot } from "../../../core/storage/read-database.ts";
+import { OpenDatabase, openSnapshot } from "../../../core/storage/open-database.ts";
 import type { SqlValue } from "../../../core/storage/requests.ts";
 import { FORMAT, type RunSql } from "../index/engine.ts";
 import { decodeRow, USUAL_AUDIENCE } from "./stored-document.ts";

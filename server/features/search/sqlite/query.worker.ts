@@ -5,7 +5,7 @@ import { toStorageError } from "../../../../packages/event-log/storage-error.ts"
 import { Layout } from "../../../core/storage/layout.ts";
 import type { ThreadOptions } from "../../../core/storage/requests.ts";
 import { post, serveCalls } from "../../../core/storage/thread.ts";
-import { SerialQueue } from "../../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../../core/util/queues.ts";
 import type { FindRequest, QueryCalls, QueryRequest } from "../index/calls.ts";
 import { find } from "../index/find.ts";
 import { suggest } from "../index/suggest.ts";

@@ -1,6 +1,5 @@
 import { statfsSync } from "node:fs";
-import { OpenDatabase } from "../../../core/storage/open-database.ts";
-import { openSnapshot } from "../../../core/storage/read-database.ts";
+import { OpenDatabase, openSnapshot } from "../../../core/storage/open-database.ts";
 import type { StepRequest, StepResult } from "../index/calls.ts";
 import { NO_TENANT, type StepOptions, step } from "../index/index-step.ts";
 import { SqliteWriter } from "./document-writer.ts";

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import { withoutEscapes } from "../../../core/util/without-escapes.ts";
+import { withoutEscapes } from "../../../core/util/text.ts";
 
 /** A line. A long one, such as minified JSON, counts as several, which end between words if possible. */
 const LINE = /\S.{0,399}(?!\S)|\S{1,400}(?![\p{L}\p{N}])|\S{1,400}/gu;

@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { mkdir, readFile } from "node:fs/promises";
 import { dirname } from "node:path";
-import { replaceFile } from "../../../core/util/replace-file.ts";
-import { syncPath } from "../../../core/util/sync-files.ts";
+import { replaceFile } from "../../../core/util/durable-files.ts";
+import { syncPath } from "../../../core/util/files.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
 
 /** API keys of the embedded Concordance. */

@@ -1,5 +1,5 @@
 import type { Project } from "../../../../generated/gateway/types.ts";
-import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
 import type { ConfigStore } from "../config-store.ts";
 import { projectNamespace } from "../namespaces.ts";
 

@@ -8,7 +8,7 @@ import type { Call } from "../../../core/request/call.ts";
 import { checkSettingFields } from "../../../core/request/known-fields.ts";
 import type { Membership } from "../../../core/request/membership.ts";
 import { checkPreconditions, created, found, isWriteConflict, retryOnConflict, versioned } from "../../../core/request/resource.ts";
-import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
 import { type Approvers, modeChoices } from "../../../sessions/approvers.ts";
 import { checkRepositoryChoice } from "../../../sessions/session-repositories.ts";
 import { storeActor } from "../config-caller.ts";

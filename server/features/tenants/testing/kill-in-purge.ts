@@ -1,5 +1,5 @@
 import { isMainThread } from "node:worker_threads";
-import { GatewayDatabase } from "../../../core/platform/gateway-database.ts";
+import { GatewayDatabase } from "../../../core/platform/platform-database.ts";
 import { seededRandom } from "../../../test/fixtures/seeded-random.ts";
 
 /*

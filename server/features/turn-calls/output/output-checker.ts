@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
-import { TaskLimitError } from "../../../core/threads/task-limit-error.ts";
 import { TaskPool } from "../../../core/threads/task-pool.ts";
+import { TaskLimitError } from "../../../core/threads/task-protocol.ts";
 import type { OutputCheck } from "./check-output.ts";
 
 /** Reason why a schema cannot be used. It continues the words "The schema". */

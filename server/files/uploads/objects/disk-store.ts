@@ -5,8 +5,7 @@ import { dirname, join } from "node:path";
 import { addAbortSignal } from "node:stream";
 import { isHash } from "../../../core/storage/content-hash.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
-import { namesIn, nullIfAbsent } from "../../../core/util/missing-files.ts";
-import { syncPath, syncUpTo } from "../../../core/util/sync-files.ts";
+import { namesIn, nullIfAbsent, syncPath, syncUpTo } from "../../../core/util/files.ts";
 import type { ObjectStore, ReadOptions, StoredObject } from "./object-store.ts";
 
 /** Size of the pieces in which objects are read, in bytes. */

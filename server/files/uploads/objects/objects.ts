@@ -7,7 +7,7 @@ import type { BucketConfig } from "../../../core/config/objects.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
-import type { Queue } from "../../../core/util/serial-queue.ts";
+import type { Queue } from "../../../core/util/queues.ts";
 import { DiskStore } from "./disk-store.ts";
 import type { ObjectStore, ReadOptions } from "./object-store.ts";
 

@@ -19,7 +19,7 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { isHash } from "../../../core/storage/content-hash.ts";
-import { withIdleTimeout } from "../../../core/util/idle-timeout.ts";
+import { withIdleTimeout } from "../../../core/util/streams.ts";
 import type { ObjectStore, ReadOptions, StoredObject } from "./object-store.ts";
 
 /** Size of the parts of large objects, in bytes. S3 accepts 10,000 parts. */

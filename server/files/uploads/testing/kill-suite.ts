@@ -3,7 +3,7 @@ import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { JournalEntry } from "../../../../generated/gateway/types.ts";
-import { namesIn } from "../../../core/util/missing-files.ts";
+import { namesIn } from "../../../core/util/files.ts";
 import { until } from "../../../test/fixtures/concordance-process.ts";
 import { GatewayProcess } from "../../../test/fixtures/gateway-process.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";

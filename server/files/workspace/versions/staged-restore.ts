@@ -7,7 +7,7 @@ import type { FileMode } from "../../../../generated/gateway/types.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
-import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { parsedJson } from "../../../core/util/json.ts";
 import { whenNotHeld } from "../../../core/util/work-guard.ts";
 import { listFolder, removeFromWorkspace } from "../workspace.ts";
 import { nullIfMissing, nullIfOutside, openInside, resolveInside, withEntry } from "../workspace-path.ts";

@@ -4,7 +4,7 @@ import { AddressRanges } from "../../../../packages/network/address-ranges.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { CredentialAccess, type KeyAccess } from "../../../core/request/membership.ts";
-import { isSameSecret } from "../../../core/security/is-same-secret.ts";
+import { isSameSecret } from "../../../core/security/tokens.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
 import type { Signer } from "../../../files/uploads/file-links.ts";

@@ -1,10 +1,8 @@
 import { createHmac, randomBytes } from "node:crypto";
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { createFileOnce } from "../../../core/util/create-file-once.ts";
-import { readIfExists } from "../../../core/util/missing-files.ts";
-import { replaceFile } from "../../../core/util/replace-file.ts";
-import { syncUpTo } from "../../../core/util/sync-files.ts";
+import { createFileOnce, replaceFile } from "../../../core/util/durable-files.ts";
+import { readIfExists, syncUpTo } from "../../../core/util/files.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
 
 const SECRET_BYTES = 32;

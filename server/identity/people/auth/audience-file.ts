@@ -1,7 +1,7 @@
 import { mkdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { readIfExists } from "../../../core/util/missing-files.ts";
-import { replaceFile } from "../../../core/util/replace-file.ts";
+import { replaceFile } from "../../../core/util/durable-files.ts";
+import { readIfExists } from "../../../core/util/files.ts";
 
 /** Stored audiences by issuer. */
 export type RememberedAudiences = Readonly<Record<string, readonly string[]>>;

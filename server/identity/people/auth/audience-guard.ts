@@ -2,7 +2,7 @@ import type { AuthenticationConfig } from "../../../core/config/authentication.t
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import { ALONE, type Gateways } from "../../../core/util/gateways.ts";
-import type { Queue } from "../../../core/util/serial-queue.ts";
+import type { Queue } from "../../../core/util/queues.ts";
 import { type RememberedAudiences, readAudiences, writeAudiences } from "./audience-file.ts";
 import { authFailed } from "./token-claims.ts";
 

@@ -1,7 +1,7 @@
 import { createLocalJWKSet, type JSONWebKeySet } from "jose";
 import { outgoingFetch } from "../../../../packages/network/fetch.ts";
 import { OperatorProxyError } from "../../../../packages/network/operator-proxy.ts";
-import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { parsedJson } from "../../../core/util/json.ts";
 
 /** Public keys that verify tokens. */
 export type KeySet = ReturnType<typeof createLocalJWKSet>;

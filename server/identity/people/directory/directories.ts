@@ -1,9 +1,8 @@
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { isSameSecret } from "../../../core/security/is-same-secret.ts";
-import { hashOfToken } from "../../../core/security/random-token.ts";
+import { hashOfToken, isSameSecret } from "../../../core/security/tokens.ts";
 import type { Actor } from "../../../core/storage/journal-entry.ts";
-import type { Queue } from "../../../core/util/serial-queue.ts";
+import type { Queue } from "../../../core/util/queues.ts";
 import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
 import { AttemptLimiter } from "../auth/attempt-limiter.ts";
 import type { ProviderStore, StoredProvider } from "../providers/provider-store.ts";

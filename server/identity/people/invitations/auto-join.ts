@@ -1,7 +1,7 @@
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
 import { byUser, journalEntry } from "../../../core/storage/journal-entry.ts";
-import type { Queue } from "../../../core/util/serial-queue.ts";
+import type { Queue } from "../../../core/util/queues.ts";
 import { grantOf, type MemberDirectory } from "../members/member-directory.ts";
 import { hasOwner, insertMember } from "../members/member-store.ts";
 import type { RoleChanges } from "../members/role-changes.ts";

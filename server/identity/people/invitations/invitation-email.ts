@@ -1,6 +1,6 @@
 import { withTimeout } from "../../../../packages/async/timeout.ts";
 import type { Config } from "../../../core/config/environment.ts";
-import { inOneLine } from "../../../core/util/in-one-line.ts";
+import { inOneLine } from "../../../core/util/text.ts";
 import type { Email } from "../../provider/email.ts";
 
 export interface EmailedInvitation {

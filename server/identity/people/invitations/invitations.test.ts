@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { predefinedGrant } from "../../../core/request/role-grant.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
 import { openTestStorage } from "../../../core/storage/testing/test-storage.ts";
-import { SerialQueue } from "../../../core/util/serial-queue.ts";
+import { SerialQueue } from "../../../core/util/queues.ts";
 import { Invitations } from "./invitations.ts";
 
 const REGISTRY = { kind: "registry", tenantId: "main" } as const;

@@ -6,11 +6,11 @@ import type { MembershipIndex } from "../../../core/platform/membership-index.ts
 import { mayManageOwners, requirePermission } from "../../../core/request/authorize.ts";
 import type { Call } from "../../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
-import { limitPageBytes } from "../../../core/request/limit-page-bytes.ts";
+import { limitPageBytes } from "../../../core/request/paging.ts";
 import { customGrant, isPredefined, neededToGrant, predefinedGrant, type RoleGrant, roleFields } from "../../../core/request/role-grant.ts";
 import { type EntryDraft, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import type { Queue } from "../../../core/util/serial-queue.ts";
+import type { Queue } from "../../../core/util/queues.ts";
 import { canSucceed, type Departures, SUCCESSOR_NEEDS } from "./departures.ts";
 import type { Erasures } from "./erasures.ts";
 import { grantOf, type MemberDirectory } from "./member-directory.ts";

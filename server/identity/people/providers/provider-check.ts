@@ -1,7 +1,7 @@
 import { OperatorProxyError } from "../../../../packages/network/operator-proxy.ts";
 import { type GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { HostNotPermittedError, REQUEST_MS, restrictedFetch } from "../../../core/security/restricted-fetch.ts";
-import { parsedRecord } from "../../../core/util/parsed-json.ts";
+import { parsedRecord } from "../../../core/util/json.ts";
 import type { ProviderEndpoints } from "../../provider/protocol.ts";
 
 /** A provider as its administrator has described it. */

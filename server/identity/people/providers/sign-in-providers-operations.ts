@@ -9,7 +9,7 @@ import { checkPreconditions, created, found, versioned } from "../../../core/req
 import { neededToGrant } from "../../../core/request/role-grant.ts";
 import { SealedSecretError } from "../../../core/security/sealed-secrets.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import type { Queue } from "../../../core/util/serial-queue.ts";
+import type { Queue } from "../../../core/util/queues.ts";
 import { AUTH_PATH } from "../../provider/protocol.ts";
 import type { RoleStore } from "../roles/role-store.ts";
 import { checkProvider } from "./provider-check.ts";

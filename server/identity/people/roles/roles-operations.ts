@@ -8,7 +8,7 @@ import type { Membership } from "../../../core/request/membership.ts";
 import { pageByKey } from "../../../core/request/paging.ts";
 import { checkPreconditions, created, found, versioned } from "../../../core/request/resource.ts";
 import { customGrant, isPredefined } from "../../../core/request/role-grant.ts";
-import type { Queue } from "../../../core/util/serial-queue.ts";
+import type { Queue } from "../../../core/util/queues.ts";
 import type { RoleChanges } from "../members/role-changes.ts";
 import type { RoleStore, StoredRole } from "./role-store.ts";
 

@@ -2,7 +2,7 @@ import { vi } from "vitest";
 import type { Role } from "../../../../generated/gateway/types.ts";
 import type { Module } from "../../../core/modules/module.ts";
 import { testLog } from "../../../core/observability/testing/test-log.ts";
-import { GatewayDatabase } from "../../../core/platform/gateway-database.ts";
+import { GatewayDatabase } from "../../../core/platform/platform-database.ts";
 import { TenantGate } from "../../../core/platform/tenant-gate.ts";
 import { Call, type SessionRef } from "../../../core/request/call.ts";
 import { type Claims, Member, type Membership } from "../../../core/request/membership.ts";

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import type { Logger } from "../../../core/observability/logger.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
-import { replaceFile } from "../../../core/util/replace-file.ts";
+import { replaceFile } from "../../../core/util/durable-files.ts";
 import { upToDateQuery } from "../../history/history.ts";
 import { addChoiceEvent, type ChoiceEvent, type Choices, NO_CHOICES } from "./chosen-settings.ts";
 

@@ -3,7 +3,7 @@ import { link, mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { SessionSource } from "../../../../generated/gateway/types.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
-import { nullIfAbsent } from "../../../core/util/missing-files.ts";
+import { nullIfAbsent } from "../../../core/util/files.ts";
 import { prependExclusions } from "../../../files/workspace/git-exclusions.ts";
 import { writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { nullIfOutside, openInside } from "../../../files/workspace/workspace-path.ts";

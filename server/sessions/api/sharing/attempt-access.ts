@@ -8,7 +8,7 @@ import type { ChangeNotification } from "../../../core/storage/change-notificati
 import { type Actor, BY_GATEWAY, type StoredEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
-import type { Queue } from "../../../core/util/serial-queue.ts";
+import type { Queue } from "../../../core/util/queues.ts";
 import { changeEntry } from "../../audited-session.ts";
 import type { SessionDirectory } from "../../directory/session-directory.ts";
 import type { SessionList } from "../../directory/session-list.ts";

@@ -9,7 +9,7 @@ import type {
   StringPropertySchema,
 } from "@agentclientprotocol/sdk";
 import type { QuestionOption } from "../../../../generated/gateway/types.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 
 /** An unchecked JSON Schema. */
 type Schema = Readonly<Record<string, unknown>>;

@@ -5,7 +5,7 @@ import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { Attachment } from "../../../../generated/gateway/types.ts";
 import { codePoints, explain } from "../../../../generated/runtime/validation.ts";
 import { type GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
-import { fenced } from "../../../core/util/fenced.ts";
+import { fenced } from "../../../core/util/escaping.ts";
 import { workspacePathOf } from "./client-folder.ts";
 
 /** Text of a turn whose prompt contains only files, because a turn requires a text. */

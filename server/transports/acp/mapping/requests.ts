@@ -7,7 +7,7 @@ import type {
 } from "@agentclientprotocol/sdk";
 import type { AcpRequestMeta, PermissionRequested, QuestionRequested } from "../../../../generated/gateway/types.ts";
 import type { RequestAnswer } from "../../../agents/runtime/turn-outcome.ts";
-import { isRecord } from "../../../core/util/is-record.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 import { shownContent } from "./content-blocks.ts";
 import { formOfFields, formOfOptions, formOfText, OPTION_FIELD } from "./elicitation-form.ts";
 import { askedToolCallId, type KnownToolCall, locationsBelow } from "./tool-call-updates.ts";

@@ -1,5 +1,5 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { escapedHtml } from "../../../core/util/escaped-html.ts";
+import { escapedHtml } from "../../../core/util/escaping.ts";
 import { contentSecurityPolicy, htmlPage } from "../../../core/util/html-page.ts";
 import type { ReverseProxies } from "../../http/reverse-proxies.ts";
 

@@ -1,4 +1,4 @@
-import { isRecord } from "../../../../core/util/is-record.ts";
+import { isRecord } from "../../../../core/util/objects.ts";
 import { branchTo, type Message, OMITTED, type OmitParts, textIn } from "../conversations/conversation.ts";
 import type { Checkout } from "../session-source.ts";
 import type { AgentLog, Fields, LogHeader, LogReader } from "./agent-log.ts";

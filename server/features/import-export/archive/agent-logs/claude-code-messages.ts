@@ -1,5 +1,5 @@
 import type { ToolKind } from "../../../../../generated/gateway/types.ts";
-import { withoutEscapes } from "../../../../core/util/without-escapes.ts";
+import { withoutEscapes } from "../../../../core/util/text.ts";
 import {
   type Diff,
   joinedText,

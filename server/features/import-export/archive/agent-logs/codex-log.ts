@@ -1,4 +1,4 @@
-import { parsedJson } from "../../../../core/util/parsed-json.ts";
+import { parsedJson } from "../../../../core/util/json.ts";
 import {
   joinedText,
   listIn,

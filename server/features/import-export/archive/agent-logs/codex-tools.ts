@@ -1,4 +1,4 @@
-import { parsedJson } from "../../../../core/util/parsed-json.ts";
+import { parsedJson } from "../../../../core/util/json.ts";
 import { PATCHED_FILE } from "../../../../core/util/patched-file.ts";
 import { type Diff, listIn, recordIn, type ToolOutcome, type ToolPart, textIn } from "../conversations/conversation.ts";
 import { type Fields, relativePath } from "./agent-log.ts";

@@ -1,9 +1,8 @@
 import { pipeline, Readable } from "node:stream";
 import { createGunzip, createZstdDecompress } from "node:zlib";
 import { encodingOf } from "../../../../../packages/text-files/decode-text.ts";
-import { isRecord } from "../../../../core/util/is-record.ts";
-import { hasMoreValues } from "../../../../core/util/json-bounds.ts";
-import { parsedJson } from "../../../../core/util/parsed-json.ts";
+import { hasMoreValues, parsedJson } from "../../../../core/util/json.ts";
+import { isRecord } from "../../../../core/util/objects.ts";
 import { TransferError } from "../../transfer-error.ts";
 import type { ArchiveLimits } from "../archive-format.ts";
 import type { ExportFile } from "../conversations/nested-archives.ts";

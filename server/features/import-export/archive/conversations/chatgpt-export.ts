@@ -1,8 +1,7 @@
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import type { ToolKind } from "../../../../../generated/gateway/types.ts";
-import { isRecord } from "../../../../core/util/is-record.ts";
-import { hasMoreValues } from "../../../../core/util/json-bounds.ts";
-import { parsedJson } from "../../../../core/util/parsed-json.ts";
+import { hasMoreValues, parsedJson } from "../../../../core/util/json.ts";
+import { isRecord } from "../../../../core/util/objects.ts";
 import { Canvas } from "./chatgpt-canvas.ts";
 import { resolveMarks, withoutPrivateCharacters } from "./chatgpt-marks.ts";
 import {

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
-import { parsedJson } from "../../../../core/util/parsed-json.ts";
+import { parsedJson } from "../../../../core/util/json.ts";
 import { type Json, listIn, OMITTED, type OmitParts, recordIn, textIn } from "./conversation.ts";
 import { citationOf } from "./source-links.ts";
 

@@ -3,7 +3,7 @@ import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import type { DurableEventBody } from "../../../../../generated/gateway/serializers.ts";
 import type { Media, ToolContent } from "../../../../../generated/gateway/types.ts";
 import { truncate } from "../../../../core/security/error-message.ts";
-import { inOneLine } from "../../../../core/util/in-one-line.ts";
+import { inOneLine } from "../../../../core/util/text.ts";
 import { limitEvent, limitTurnText } from "../../../../sessions/state/limit-event.ts";
 import { NO_USAGE, SYSTEM_USER } from "../../../../sessions/state/session-state.ts";
 import { derivedId } from "../../derived-id.ts";

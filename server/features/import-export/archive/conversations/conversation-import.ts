@@ -1,7 +1,6 @@
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
-import { isRecord } from "../../../../core/util/is-record.ts";
-import { hasMoreValues } from "../../../../core/util/json-bounds.ts";
-import { parsedJson } from "../../../../core/util/parsed-json.ts";
+import { hasMoreValues, parsedJson } from "../../../../core/util/json.ts";
+import { isRecord } from "../../../../core/util/objects.ts";
 import type { Location } from "../../tally.ts";
 import { TransferError } from "../../transfer-error.ts";
 import type { ImportContext, ReadSession, SessionSource } from "../session-source.ts";

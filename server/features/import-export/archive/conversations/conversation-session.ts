@@ -4,7 +4,7 @@ import { dirname, extname, join } from "node:path";
 import { SCALARS } from "../../../../../generated/gateway/scalars.ts";
 import type { Media } from "../../../../../generated/gateway/types.ts";
 import { truncate } from "../../../../core/security/error-message.ts";
-import { inOneLine } from "../../../../core/util/in-one-line.ts";
+import { inOneLine } from "../../../../core/util/text.ts";
 import { detectMediaType, HEAD_BYTES } from "../../../../files/uploads/media-type.ts";
 import { writeKeptFile } from "../../../../files/workspace/kept-files.ts";
 import { DEFAULT_NAME, promptTitle } from "../../../../sessions/session-naming.ts";

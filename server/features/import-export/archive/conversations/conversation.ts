@@ -1,5 +1,5 @@
 import type { DiffBlock, ToolKind } from "../../../../../generated/gateway/types.ts";
-import { isRecord } from "../../../../core/util/is-record.ts";
+import { isRecord } from "../../../../core/util/objects.ts";
 import { LAST_TIME, type LogProduct } from "../session-source.ts";
 
 /** A conversation of another product. Times are in Unix milliseconds; null if the product gives none. */

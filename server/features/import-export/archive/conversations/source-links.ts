@@ -1,5 +1,5 @@
 import { truncate } from "../../../../core/security/error-message.ts";
-import { inOneLine } from "../../../../core/util/in-one-line.ts";
+import { inOneLine } from "../../../../core/util/text.ts";
 import { recordIn, textIn } from "./conversation.ts";
 
 const LABEL_LENGTH = 100;

@@ -4,11 +4,11 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from "node:net";
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../../core/security/error-message.ts";
-import { newToken } from "../../../../core/security/random-token.ts";
 import { HostNotPermittedError } from "../../../../core/security/restricted-fetch.ts";
-import { readIfExists } from "../../../../core/util/missing-files.ts";
-import { parsedJson } from "../../../../core/util/parsed-json.ts";
-import { replaceFile } from "../../../../core/util/replace-file.ts";
+import { newToken } from "../../../../core/security/tokens.ts";
+import { replaceFile } from "../../../../core/util/durable-files.ts";
+import { readIfExists } from "../../../../core/util/files.ts";
+import { parsedJson } from "../../../../core/util/json.ts";
 import { GitError } from "../../../../sessions/git/git.ts";
 import { classifyRequest, type GitRequest, Rejection } from "./git-request.ts";
 

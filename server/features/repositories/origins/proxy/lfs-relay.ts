@@ -1,6 +1,6 @@
 import { createCipheriv, createDecipheriv, randomBytes } from "node:crypto";
 import type { OpenRequest } from "../../../../../packages/network/fetch.ts";
-import { parsedRecord } from "../../../../core/util/parsed-json.ts";
+import { parsedRecord } from "../../../../core/util/json.ts";
 import { type GitRequest, Rejection } from "./git-request.ts";
 import { isRedirect, passedOn, relay, send, type UpstreamRequest } from "./upstream.ts";
 

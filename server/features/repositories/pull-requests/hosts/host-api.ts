@@ -2,8 +2,8 @@ import type { z } from "zod";
 import { GatewayError, invalidField } from "../../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../../core/security/error-message.ts";
 import { HostNotPermittedError, restrictedFetch } from "../../../../core/security/restricted-fetch.ts";
-import { isRecord } from "../../../../core/util/is-record.ts";
-import { parsedJson } from "../../../../core/util/parsed-json.ts";
+import { parsedJson } from "../../../../core/util/json.ts";
+import { isRecord } from "../../../../core/util/objects.ts";
 import { conditionalFetch } from "../../../integrations/github/conditional-fetch.ts";
 import { MAX_PAGES } from "./code-host.ts";
 

@@ -1,5 +1,5 @@
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
-import { isRecord } from "../../../../core/util/is-record.ts";
+import { isRecord } from "../../../../core/util/objects.ts";
 import { ScimError } from "./messages.ts";
 
 /* Attributes of SCIM resources, whose names are the same in any case (RFC 7643 section 2.1). Pure. */

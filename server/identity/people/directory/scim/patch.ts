@@ -1,5 +1,5 @@
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
-import { isRecord } from "../../../../core/util/is-record.ts";
+import { isRecord } from "../../../../core/util/objects.ts";
 import { type Attributes, attributeOf, booleanOf, keyOf, namesOf } from "./attributes.ts";
 import { demandedValues, type Filter, matches, parseFilter } from "./filter.ts";
 import { ScimError } from "./messages.ts";

@@ -1,9 +1,25 @@
 import { closeSync, fsyncSync, openSync } from "node:fs";
-import { open, readdir } from "node:fs/promises";
+import { open, readdir, readFile } from "node:fs/promises";
 import { dirname, resolve, sep } from "node:path";
 
 /** Errors for a path that is gone, for a folder that may only be traversed, and of file systems that cannot sync folders. */
 const NOTHING_TO_SYNC = new Set(["ENOENT", "ENOTDIR", "EACCES", "EPERM", "EINVAL", "ENOTSUP", "EROFS"]);
+
+/** Turns the error for a file that does not exist into null, and throws all others. */
+export function nullIfAbsent(error: NodeJS.ErrnoException): null {
+  if (error.code !== "ENOENT") throw error;
+  return null;
+}
+
+/** Returns the names in a folder; none if it does not exist. */
+export async function namesIn(folder: string): Promise<string[]> {
+  return (await readdir(folder).catch(nullIfAbsent)) ?? [];
+}
+
+/** Returns the text of a file; null if there is none. */
+export function readIfExists(path: string): Promise<string | null> {
+  return readFile(path, "utf8").catch(nullIfAbsent);
+}
 
 /**
  * Waits until the content of a file, or the entries of a folder, are on the disk. Never pass a database that this process has open:

@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { expect, test } from "vitest";
-import { SerialQueue } from "./serial-queue.ts";
+import { CoalescedTask, SerialQueue } from "./queues.ts";
 
 test("functions with the same key run one after the other, also after a failure; those with another key do not wait", async () => {
   const queue = new SerialQueue();
@@ -18,4 +18,16 @@ test("functions with the same key run one after the other, also after a failure;
   expect(results.map(({ status }) => status)).toEqual(["rejected", "fulfilled", "fulfilled"]);
   expect(log.slice(0, 2)).toEqual(["1 begins", "3 begins"]);
   expect(log.filter((entry) => !entry.startsWith("3"))).toEqual(["1 begins", "1 ends", "2 begins", "2 ends"]);
+});
+
+test("callers during a run share the next one, also if the run fails", async () => {
+  let runs = 0;
+  const task = new CoalescedTask(async () => {
+    if (++runs === 1) throw new Error("first");
+  });
+  const results = Promise.allSettled([task.run(), task.run(), task.run()]);
+  expect(runs).toBe(1);
+  await task.settled();
+  expect([runs, task.elapsedMs]).toEqual([2, 0]);
+  expect((await results).map(({ status }) => status)).toEqual(["rejected", "fulfilled", "fulfilled"]);
 });

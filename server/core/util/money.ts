@@ -1,3 +1,5 @@
+import type { AgentPricing, TokenPricing } from "../../../generated/gateway/types.ts";
+
 const DECIMAL = /^(-?)(\d+)(?:\.(\d+))?$/;
 
 /**
@@ -29,4 +31,13 @@ export function fromScaled(scaled: bigint, places: number): string {
 
 function fractionDigits(text: string): number {
   return DECIMAL.exec(text)?.[3]?.length ?? 0;
+}
+
+/** Returns the price of a model: that of the longest name in the catalogue with which the name of the model begins. */
+export function modelPricing(pricing: AgentPricing, model: string): TokenPricing {
+  let [longest, found]: [string, TokenPricing] = ["", pricing];
+  for (const [name, price] of Object.entries(pricing.models ?? {})) {
+    if (model.startsWith(name) && name.length > longest.length) [longest, found] = [name, price];
+  }
+  return found;
 }

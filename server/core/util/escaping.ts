@@ -1,0 +1,20 @@
+/** Beginning of a formula. In many countries, spreadsheets also begin a new cell at each semicolon. */
+const CSV_FORMULA = /[=+\-@＝＋－＠](?<=(?:^|[;\t\r\n])\s*.)/g;
+
+/** Returns text as HTML that shows it, in elements and in quoted attributes. */
+export function escapedHtml(text: string): string {
+  return text.replaceAll("&", "&amp;").replaceAll('"', "&quot;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
+}
+
+/** Returns a cell of a CSV file. Apostrophes prevent that a spreadsheet executes formulas in it. */
+export function csvCell(text: string): string {
+  const safe = text.replaceAll(CSV_FORMULA, "'$&");
+  return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
+}
+
+/** Formats a text as a Markdown code block, with a fence that does not occur in it. */
+export function fenced(text: string): string {
+  const longest = [...text.matchAll(/`+/g)].reduce((most, [run]) => Math.max(most, run.length), 2);
+  const fence = "`".repeat(longest + 1);
+  return `${fence}\n${text}${text.endsWith("\n") ? "" : "\n"}${fence}`;
+}
