@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
-import { DatabasePool } from "../../server/core/storage/database-pool.ts";
-import type { Layout } from "../../server/core/storage/layout.ts";
-import { CONVERSATION_TYPES, createSession } from "../../server/core/storage/session-database.ts";
+import type { Layout } from "../../server/core/storage/data-folder/layout.ts";
+import { CONVERSATION_TYPES, createSession } from "../../server/core/storage/projections/session-database.ts";
+import { DatabasePool } from "../../server/core/storage/sqlite/database-pool.ts";
 import { MIGRATIONS } from "../../server/features/migrations.ts";
 import { seededRandom } from "../../server/test/fixtures/seeded-random.ts";
 import { sampleToolCalls } from "./sample-tool-calls.ts";

@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { Layout } from "../../server/core/storage/layout.ts";
+import { Layout } from "../../server/core/storage/data-folder/layout.ts";
 import { SessionBranches } from "../../server/features/repositories/origins/session-branches.ts";
 import { RELEASED } from "./releases.ts";
 

@@ -11,7 +11,7 @@ import { streamRequest } from "../../server/agents/model/requests/stream-request
 import { cachedForm } from "../../server/agents/model/testing/message-rules.ts";
 import { startEndpoint } from "../../server/agents/model/testing/start-endpoint.ts";
 import type { ConversationEvent } from "../../server/agents/runtime/agent-runtime.ts";
-import { Layout } from "../../server/core/storage/layout.ts";
+import { Layout } from "../../server/core/storage/data-folder/layout.ts";
 import { DocumentReader } from "../../server/files/documents/document-reader.ts";
 import { transcriptFiles } from "../../server/sessions/agent/agent-files.ts";
 import { RELEASED } from "./releases.ts";

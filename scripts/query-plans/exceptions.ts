@@ -176,8 +176,8 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
   {
     reason: "Ends within the first rows: few turns are open, and the reader of a room stops at the first old event.",
     statements: [
-      "server/core/storage/room-database.ts: WHERE log = ? ORDER BY seq DESC",
-      "server/core/storage/session-database.ts: WHERE state IN ('running', 'ended') LIMIT 1",
+      "server/core/storage/projections/room-database.ts: WHERE log = ? ORDER BY seq DESC",
+      "server/core/storage/projections/session-database.ts: WHERE state IN ('running', 'ended') LIMIT 1",
     ],
   },
   {

@@ -1,6 +1,6 @@
 import Database from "better-sqlite3";
 import { onTestFinished } from "vitest";
-import { addFunctions } from "../../server/core/storage/database-files.ts";
+import { addFunctions } from "../../server/core/storage/sqlite/database-files.ts";
 import { MIGRATIONS } from "../../server/features/migrations.ts";
 
 function open(path: string, migrations: readonly string[]): Database.Database {

@@ -1,6 +1,6 @@
 import type { EnsembleAgent } from "../../generated/gateway/types.ts";
 import type { AssistantModel } from "../core/config/assistant.ts";
-import type { Layout } from "../core/storage/layout.ts";
+import type { Layout } from "../core/storage/data-folder/layout.ts";
 import { replaceFile } from "../core/util/durable-files.ts";
 import { readIfExists } from "../core/util/files.ts";
 import { parsedRecord } from "../core/util/json.ts";

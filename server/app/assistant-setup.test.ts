@@ -3,7 +3,7 @@ import { readFile, rm, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
-import { Layout } from "../core/storage/layout.ts";
+import { Layout } from "../core/storage/data-folder/layout.ts";
 import { temporaryFolder } from "../test/fixtures/temporary-folder.ts";
 import { startTestGateway, type TestGateway } from "../test/fixtures/test-gateway.ts";
 

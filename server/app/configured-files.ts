@@ -3,7 +3,7 @@ import { ASSISTANT, readOfferedAssistant } from "../agents/default-assistant.ts"
 import { type AssistantSource, chooseAssistant } from "../core/config/assistant.ts";
 import { type Config, ConfigError } from "../core/config/environment.ts";
 import type { Logger } from "../core/observability/logger.ts";
-import { Layout } from "../core/storage/layout.ts";
+import { Layout } from "../core/storage/data-folder/layout.ts";
 
 /**
  * Returns the agents of `AGENTS_FILE`.

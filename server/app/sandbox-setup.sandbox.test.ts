@@ -5,7 +5,7 @@ import type { AgentPage } from "../../generated/gateway/types.ts";
 import { findProgram } from "../agents/agent-problems.ts";
 import { isMachineRoot } from "../agents/sandbox/launchers/root-gateway.ts";
 import { readConfig } from "../core/config/environment.ts";
-import { Layout } from "../core/storage/layout.ts";
+import { Layout } from "../core/storage/data-folder/layout.ts";
 import { GatewayProcess } from "../test/fixtures/gateway-process.ts";
 import { temporaryFolder } from "../test/fixtures/temporary-folder.ts";
 import { TestClient } from "../test/fixtures/test-client.ts";

@@ -8,7 +8,7 @@ import { hasHiddenProgram, startsContainers } from "../agents/sandbox/policy/ent
 import { groupExceptions, SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
 import { type SandboxSupport, testSandboxSupport } from "../agents/sandbox/policy/sandbox-support.ts";
 import { type Config, ConfigError } from "../core/config/environment.ts";
-import { Layout } from "../core/storage/layout.ts";
+import { Layout } from "../core/storage/data-folder/layout.ts";
 import { agentsSignedInForAll } from "../features/credentials/sign-in-store.ts";
 import type { Core } from "./core.ts";
 import { hiddenPaths } from "./hidden-paths.ts";

@@ -4,7 +4,7 @@ import { dirname } from "node:path";
 import Database from "better-sqlite3";
 import { expect, test } from "vitest";
 import type { Budget } from "../../generated/gateway/types.ts";
-import { Layout } from "../core/storage/layout.ts";
+import { Layout } from "../core/storage/data-folder/layout.ts";
 import { openTestStorage, registerSession } from "../core/storage/testing/test-storage.ts";
 import { MIGRATIONS } from "../features/migrations.ts";
 import { SessionLog } from "../sessions/log/session-log.ts";

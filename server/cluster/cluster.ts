@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ClusterConfig } from "../core/config/cluster.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
-import { removeTree } from "../core/storage/remove-tree.ts";
+import { removeTree } from "../core/storage/data-folder/remove-tree.ts";
 import type { Claim, CounterIncrement, Gateways, Peer, WindowCount } from "../core/util/gateways.ts";
 import { type Queue, SerialQueue } from "../core/util/queues.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";

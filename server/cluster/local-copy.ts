@@ -1,6 +1,6 @@
-import type { DatabaseName } from "../core/storage/database-pool.ts";
 import type { WalScope, WriterCalls } from "../core/storage/requests.ts";
-import type { WalPosition } from "../core/storage/write-ahead-log.ts";
+import type { DatabaseName } from "../core/storage/sqlite/database-pool.ts";
+import type { WalPosition } from "../core/storage/wal/write-ahead-log.ts";
 
 /** The files of this gateway, without PostgreSQL. */
 export interface LocalCopy {

@@ -6,10 +6,10 @@ import { StorageError, toStorageError } from "../../packages/event-log/storage-e
 import type { ClusterConfig } from "../core/config/cluster.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
 import type { TenantGate } from "../core/platform/tenant-gate.ts";
-import { isDamage } from "../core/storage/copy-watch.ts";
-import { lockFolder } from "../core/storage/folder-lock.ts";
-import { Layout } from "../core/storage/layout.ts";
-import { removeTree } from "../core/storage/remove-tree.ts";
+import { lockFolder } from "../core/storage/data-folder/folder-lock.ts";
+import { Layout } from "../core/storage/data-folder/layout.ts";
+import { removeTree } from "../core/storage/data-folder/remove-tree.ts";
+import { isDamage } from "../core/storage/sqlite/copy-watch.ts";
 import { startStorage } from "../core/storage/start-storage.ts";
 import type { StartThread } from "../core/storage/thread-client.ts";
 import { MIGRATIONS } from "../features/migrations.ts";

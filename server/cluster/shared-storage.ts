@@ -3,9 +3,9 @@ import { LeftClusterError, StorageError } from "../../packages/event-log/storage
 import { encodeBatch, type SectionDraft } from "../../packages/event-log/wal-format.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
 import type { Logger } from "../core/observability/logger.ts";
-import type { DatabaseName } from "../core/storage/database-pool.ts";
-import { removeTree } from "../core/storage/remove-tree.ts";
+import { removeTree } from "../core/storage/data-folder/remove-tree.ts";
 import type { SqlValue, Statement, WalScope } from "../core/storage/requests.ts";
+import type { DatabaseName } from "../core/storage/sqlite/database-pool.ts";
 import type { StorageParts } from "../core/storage/start-storage.ts";
 import { Storage } from "../core/storage/storage.ts";
 import { ChangeLog, type ChangeLogOptions } from "./changes/change-log.ts";

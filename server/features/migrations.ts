@@ -1,8 +1,8 @@
 import { CACHE_WRITE_COLUMN } from "../billing/cache-writes-migration.ts";
 import { UNCHARGED_TURN_TABLES } from "../billing/uncharged-turns-migration.ts";
 import { JOB_TABLES } from "../core/jobs/jobs-migration.ts";
-import { LOOKUP_TABLES } from "../core/storage/lookups-migration.ts";
-import { orderMigrations } from "../core/storage/schema.ts";
+import { LOOKUP_TABLES } from "../core/storage/schema/lookups-migration.ts";
+import { orderMigrations } from "../core/storage/schema/schema.ts";
 import { QUOTA_TABLES } from "../files/uploads/quota-migration.ts";
 import { UPLOAD_TABLES } from "../files/uploads/uploads-migration.ts";
 import { DIRECTORY_TABLES } from "../identity/people/directory/directory-migration.ts";

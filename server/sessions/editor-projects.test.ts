@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { AgentCatalogue } from "../agents/catalogue.ts";
 import { NO_PROVISIONS } from "../agents/runtime/agent-runtime.ts";
 import { testCatalogues } from "../agents/testing/test-catalogues.ts";
-import { Layout } from "../core/storage/layout.ts";
+import { Layout } from "../core/storage/data-folder/layout.ts";
 import { EditorProjects } from "./editor-projects.ts";
 import { newRecord } from "./session-record.ts";
 

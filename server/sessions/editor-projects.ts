@@ -6,7 +6,7 @@ import { readBootId } from "../../packages/event-log/boot-id.ts";
 import type { Catalogues } from "../agents/catalogue.ts";
 import { knownAgentOf } from "../agents/known-agents.ts";
 import { AgentError } from "../agents/runtime/agent-runtime.ts";
-import type { Layout } from "../core/storage/layout.ts";
+import type { Layout } from "../core/storage/data-folder/layout.ts";
 import { isWithin } from "../files/workspace/workspace-path.ts";
 import type { ProvisionSource } from "./agent/provisions.ts";
 

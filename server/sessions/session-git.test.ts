@@ -4,7 +4,7 @@ import { mkdir, readdir, rename, rm } from "node:fs/promises";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { createLogger } from "../core/observability/logger.ts";
 import { outcomeOf, pass, stub } from "../core/request/testing/access-checks.ts";
-import { Layout } from "../core/storage/layout.ts";
+import { Layout } from "../core/storage/data-folder/layout.ts";
 import { temporaryFolder } from "../test/fixtures/temporary-folder.ts";
 import { type GitPlace, GitSandboxes } from "./git/git-sandboxes.ts";
 import { sessionBase } from "./git/session-base.ts";

@@ -11,7 +11,7 @@ import type {
   SessionStatus,
   SessionVisibility,
 } from "../../generated/gateway/types.ts";
-import type { Layout } from "../core/storage/layout.ts";
+import type { Layout } from "../core/storage/data-folder/layout.ts";
 import { projectFolder } from "../files/workspace/project-folder.ts";
 
 /**

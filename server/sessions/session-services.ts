@@ -4,7 +4,7 @@ import type { SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
 import type { CreditLedger } from "../billing/credit-ledger.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
 import type { Logger } from "../core/observability/logger.ts";
-import type { HydratedSession } from "../core/storage/session-database.ts";
+import type { HydratedSession } from "../core/storage/projections/session-database.ts";
 import type { Uploads } from "../files/uploads/uploads.ts";
 import type { Provisions } from "./agent/provisions.ts";
 import type { Approvers } from "./approvers.ts";

@@ -2,7 +2,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import type { Session } from "#sdk";
-import { Layout } from "../../../server/core/storage/layout.ts";
+import { Layout } from "../../../server/core/storage/data-folder/layout.ts";
 import { createRepository, registerRepository } from "../../../server/test/fixtures/git-repository.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";

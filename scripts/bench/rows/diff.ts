@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Page } from "playwright-core";
 import type { Session } from "../../../generated/gateway/types.ts";
-import { Layout } from "../../../server/core/storage/layout.ts";
+import { Layout } from "../../../server/core/storage/data-folder/layout.ts";
 import { MeasuredPage, startBrowser } from "../browser.ts";
 import { startGateway } from "../gateway-process.ts";
 import { inTemporaryFolder } from "../processes.ts";

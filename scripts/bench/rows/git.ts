@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import type { Session } from "../../../generated/gateway/types.ts";
-import { Layout } from "../../../server/core/storage/layout.ts";
+import { Layout } from "../../../server/core/storage/data-folder/layout.ts";
 import { onPath } from "../../test/find-programs.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { startGateway } from "../gateway-process.ts";

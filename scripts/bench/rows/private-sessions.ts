@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { SearchPage } from "../../../generated/gateway/types.ts";
-import { DatabasePool } from "../../../server/core/storage/database-pool.ts";
-import { Layout } from "../../../server/core/storage/layout.ts";
+import { Layout } from "../../../server/core/storage/data-folder/layout.ts";
+import { DatabasePool } from "../../../server/core/storage/sqlite/database-pool.ts";
 import { MIGRATIONS } from "../../../server/features/migrations.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { startGateway } from "../gateway-process.ts";

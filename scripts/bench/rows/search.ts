@@ -1,7 +1,7 @@
 import { statSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import type { SearchPage } from "../../../generated/gateway/types.ts";
-import { Layout } from "../../../server/core/storage/layout.ts";
+import { Layout } from "../../../server/core/storage/data-folder/layout.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { startGateway } from "../gateway-process.ts";
 import { inTemporaryFolder } from "../processes.ts";

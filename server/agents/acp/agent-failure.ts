@@ -2,7 +2,7 @@ import { basename } from "node:path";
 import { RequestError } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { truncate } from "../../core/security/error-message.ts";
-import { redactSecrets } from "../../core/security/secrets.ts";
+import { redactSecrets } from "../../core/security/redact-secrets.ts";
 import { isRecord } from "../../core/util/objects.ts";
 import type { Isolation } from "../process/isolation.ts";
 import type { ExitStatus } from "../process/process-group.ts";

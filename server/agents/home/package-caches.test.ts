@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { npxFolderOf, PackageCaches } from "./package-caches.ts";
 import { folderWith } from "./testing/folder-with.ts";
 

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { Backoff } from "../../../packages/async/backoff.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { replaceFile } from "../../core/util/durable-files.ts";
 import { parsedRecord } from "../../core/util/json.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";

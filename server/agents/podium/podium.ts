@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import type { PodiumConfig } from "../../core/config/podium.ts";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { InstanceRecords } from "./instance-records.ts";
 import { PodiumClient } from "./podium-client.ts";
 

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Duplex } from "node:stream";
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
-import { removeTree } from "../../core/storage/remove-tree.ts";
+import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import type { Isolation, PrivateHome } from "../process/isolation.ts";
 import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
 import { LaunchedRunner } from "./launchers/launched-runner.ts";

@@ -5,7 +5,7 @@ import { startTimeout } from "../../../packages/async/timeout.ts";
 import { certificateVariables } from "../../../packages/network/variables.ts";
 import { minimalEnvironment } from "../../agents/process/process-environment.ts";
 import type { Logger } from "../../core/observability/logger.ts";
-import { SupervisedProcess } from "../../core/util/kept-process.ts";
+import { SupervisedProcess } from "../../core/util/supervised-process.ts";
 import type { WorkGuard } from "../../core/util/work-guard.ts";
 import { type Deadline, deadlineAt, type FromGuard, type GuardSettings, hasPassed, PAST, type ToGuard } from "./guard-protocol.ts";
 import { GuardedProcesses, MARKER } from "./guarded-processes.ts";

@@ -1,6 +1,6 @@
 import { TOTP } from "otpauth";
 import { expect, test } from "vitest";
-import { identityFolder } from "../../core/storage/layout.ts";
+import { identityFolder } from "../../core/storage/data-folder/layout.ts";
 import { SCHEMA_PARAMETER } from "../../core/util/postgres/database-url.ts";
 import { createRecovery } from "../../identity/provider/account-recovery.ts";
 import { PostgresAccounts } from "../../identity/provider/store/postgres-accounts.ts";

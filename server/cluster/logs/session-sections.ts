@@ -1,7 +1,7 @@
 import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
-import type { OpenDatabase } from "../../core/storage/database-pool.ts";
-import { readEvents } from "../../core/storage/read-events.ts";
+import { readEvents } from "../../core/storage/projections/read-events.ts";
+import type { OpenDatabase } from "../../core/storage/sqlite/database-pool.ts";
 import type { NumberedSection } from "./log-table.ts";
 
 /** Maximum size of a section with several events, in bytes. */

@@ -4,11 +4,11 @@ import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { accountingStatements, releaseSession } from "../../core/storage/credit-entries.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
 import { type KeptAnswer, storeLoggedAnswer } from "../../core/storage/kept-answer.ts";
-import { deletionOf, updateTotals } from "../../core/storage/registry-projection.ts";
+import { eventTypeOf } from "../../core/storage/projections/event-json.ts";
+import { deletionOf, updateTotals } from "../../core/storage/projections/registry-projection.ts";
+import { isRecorded, journalStatements } from "../../core/storage/projections/session-entries.ts";
+import { addEvent, type CountedEvent, isCounted, isUpdate, type SessionTotals } from "../../core/storage/projections/session-totals.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import { isRecorded, journalStatements } from "../../core/storage/session-entries.ts";
-import { addEvent, type CountedEvent, isCounted, isUpdate, type SessionTotals } from "../../core/storage/session-totals.ts";
-import { eventTypeOf } from "../../core/util/event-json.ts";
 
 /** State of a session when this gateway has become its owner. */
 export interface TallyStart {

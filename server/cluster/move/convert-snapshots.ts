@@ -1,7 +1,7 @@
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Logger } from "../../core/observability/logger.ts";
-import { Layout } from "../../core/storage/layout.ts";
-import { removeTree } from "../../core/storage/remove-tree.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
+import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import type { Query } from "../database/database.ts";
 import type { Conversion } from "../database/schema.ts";
 import { excludeOlderGateways } from "../snapshots/older-gateways.ts";

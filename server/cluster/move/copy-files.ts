@@ -3,8 +3,8 @@ import { chmod, lstat, lutimes, mkdir, open, readdir, readlink, realpath, stat, 
 import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
-import { isOperatorsPlace, moveTreatment } from "../../core/storage/folder-rules.ts";
-import { removeTree } from "../../core/storage/remove-tree.ts";
+import { isOperatorsPlace, moveTreatment } from "../../core/storage/data-folder/folder-rules.ts";
+import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { syncDisk } from "../../core/util/durable-files.ts";
 import { syncPath } from "../../core/util/files.ts";
 import { OpenFolder } from "../../core/util/open-folder.ts";

@@ -1,7 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { readBootId } from "../../../packages/event-log/boot-id.ts";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { BOB, joinRoom, startRoomsGateway } from "../../features/rooms/testing/rooms-gateway.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 import { importFolder } from "./import-folder.ts";

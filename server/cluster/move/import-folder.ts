@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
-import { DatabasePool } from "../../core/storage/database-pool.ts";
-import { lockFolder } from "../../core/storage/folder-lock.ts";
-import { Layout } from "../../core/storage/layout.ts";
-import { LogApplier } from "../../core/storage/log-applier.ts";
-import { readCrashedLogs } from "../../core/storage/open-logs.ts";
+import { lockFolder } from "../../core/storage/data-folder/folder-lock.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
+import { DatabasePool } from "../../core/storage/sqlite/database-pool.ts";
+import { LogApplier } from "../../core/storage/wal/log-applier.ts";
+import { readCrashedLogs } from "../../core/storage/wal/open-logs.ts";
 import { MIGRATIONS } from "../../features/migrations.ts";
 import type { Query } from "../database/database.ts";
 import { isUsed } from "../files-folder.ts";

@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
 import pg from "pg";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
-import { findDamage } from "../../core/storage/database-files.ts";
-import { DatabasePool, databaseLabel, type OpenDatabase } from "../../core/storage/database-pool.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import { findDamage } from "../../core/storage/sqlite/database-files.ts";
+import { DatabasePool, databaseLabel, type OpenDatabase } from "../../core/storage/sqlite/database-pool.ts";
 import { MIGRATIONS } from "../../features/migrations.ts";
 import type { Query } from "../database/database.ts";
 import { PLATFORM_SCOPE } from "../database/tables/scopes.ts";

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from "node:fs";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
-import type { DatabasePool } from "../../core/storage/database-pool.ts";
-import type { Layout } from "../../core/storage/layout.ts";
-import { identityFolder } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import { identityFolder } from "../../core/storage/data-folder/layout.ts";
+import type { DatabasePool } from "../../core/storage/sqlite/database-pool.ts";
 import { ConnectError } from "../../core/util/postgres/open-connection.ts";
 import { READ_EPOCHS } from "../../sessions/session-store.ts";
 import { prepareDatabase } from "../database/checks/check-database.ts";

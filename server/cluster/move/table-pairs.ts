@@ -1,5 +1,5 @@
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
-import { type DatabaseName, databaseLabel, type OpenDatabase } from "../../core/storage/database-pool.ts";
+import { type DatabaseName, databaseLabel, type OpenDatabase } from "../../core/storage/sqlite/database-pool.ts";
 import type { Query } from "../database/database.ts";
 import { ALL_SCOPES, PLATFORM_SCOPE, SCOPE_SETTING } from "../database/tables/scopes.ts";
 

@@ -1,6 +1,6 @@
 import pg from "pg";
-import { DatabasePool, type OpenDatabase } from "../../core/storage/database-pool.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import { DatabasePool, type OpenDatabase } from "../../core/storage/sqlite/database-pool.ts";
 import { MIGRATIONS } from "../../features/migrations.ts";
 import type { Query } from "../database/database.ts";
 import { fromStoredText } from "../registries/values.ts";

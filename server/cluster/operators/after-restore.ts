@@ -7,7 +7,7 @@ import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { ClusterConfig } from "../../core/config/cluster.ts";
 import { createLogger } from "../../core/observability/logger.ts";
 import { BY_HOST, platformEvent } from "../../core/platform/platform-entry.ts";
-import { removeTree } from "../../core/storage/remove-tree.ts";
+import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { ownVersion } from "../../core/util/own-version.ts";
 import { setEpochs } from "../../sessions/session-store.ts";
 import type { Cluster } from "../cluster.ts";

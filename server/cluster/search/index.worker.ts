@@ -1,8 +1,8 @@
 import { workerData } from "node:worker_threads";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import type { ThreadOptions } from "../../core/storage/requests.ts";
 import { post, serveCalls } from "../../core/storage/thread.ts";
-import { giveWay } from "../../core/util/thread-priority.ts";
+import { giveWay } from "../../core/threads/thread-priority.ts";
 import type { IndexCalls, StepRequest } from "../../features/search/index/calls.ts";
 import { CONNECTIONS, Database } from "../database/database.ts";
 import { inTenant } from "./index-tables.ts";

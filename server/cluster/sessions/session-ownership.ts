@@ -1,5 +1,5 @@
-import type { HydratedSession } from "../../core/storage/session-database.ts";
-import { EMPTY_TOTALS } from "../../core/storage/session-totals.ts";
+import type { HydratedSession } from "../../core/storage/projections/session-database.ts";
+import { EMPTY_TOTALS } from "../../core/storage/projections/session-totals.ts";
 import type { Claim } from "../../core/util/gateways.ts";
 import type { SessionOwners } from "../../sessions/session-services.ts";
 import { readSession, type StoredSession } from "../../sessions/session-store.ts";

@@ -1,11 +1,11 @@
 import { appendFileSync, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
-import { readStatement, runStatements } from "../../core/storage/apply-changes.ts";
-import { findDamage, openForWriting } from "../../core/storage/database-files.ts";
-import type { OpenDatabase } from "../../core/storage/database-pool.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import type { Change } from "../../core/storage/requests.ts";
+import { readStatement, runStatements } from "../../core/storage/sqlite/apply-changes.ts";
+import { findDamage, openForWriting } from "../../core/storage/sqlite/database-files.ts";
+import type { OpenDatabase } from "../../core/storage/sqlite/database-pool.ts";
 import { type SchemaSteps, type SnapshotEntry, tenantOf } from "./stored-snapshots.ts";
 
 const MAX_OPEN_FILES = 64;

@@ -1,8 +1,8 @@
 import { mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Layout } from "../../core/storage/layout.ts";
-import { readDatabase } from "../../core/storage/open-database.ts";
-import { removeTree } from "../../core/storage/remove-tree.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
+import { readDatabase } from "../../core/storage/sqlite/open-database.ts";
 import { removeAtOnce, type SessionStore } from "../../features/import-export/session-store.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";

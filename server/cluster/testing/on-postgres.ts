@@ -4,7 +4,7 @@ import { queryOnce } from "../../../scripts/cluster/postgres.ts";
 import type { ClusterConfig } from "../../core/config/cluster.ts";
 import { readConfig } from "../../core/config/environment.ts";
 import { createLogger } from "../../core/observability/logger.ts";
-import { EMPTY_TOTALS } from "../../core/storage/session-totals.ts";
+import { EMPTY_TOTALS } from "../../core/storage/projections/session-totals.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { FaultListener } from "../../core/storage/thread-client.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";

@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { useSample } from "../../../scripts/test/sample.ts";
 import { seededRandom } from "../../test/fixtures/seeded-random.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { Layout } from "../storage/layout.ts";
+import { Layout } from "../storage/data-folder/layout.ts";
 
 const LOAD = fileURLToPath(new URL("testing/load.ts", import.meta.url));
 const sample = useSample();

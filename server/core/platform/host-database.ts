@@ -1,6 +1,6 @@
-import { runStatements } from "../storage/apply-changes.ts";
-import type { OpenDatabase } from "../storage/database-pool.ts";
 import type { SqlValue, Statement } from "../storage/requests.ts";
+import { runStatements } from "../storage/sqlite/apply-changes.ts";
+import type { OpenDatabase } from "../storage/sqlite/database-pool.ts";
 import type { PlatformDatabase } from "./platform-database.ts";
 
 /** Access of a command on the gateway's machine to `platform.db`, whether the gateway is running or not. */

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { redactPaths } from "./paths.ts";
-import { MAX_SCANNED_UNITS, redactSecrets } from "./secrets.ts";
+import { redactPaths } from "./redact-paths.ts";
+import { MAX_SCANNED_UNITS, redactSecrets } from "./redact-secrets.ts";
 
 const STACK_LINE = /^[ \t]+at .*$/gm;
 const ELLIPSIS = "…";

@@ -1,5 +1,5 @@
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
-import type { Folders } from "./layout.ts";
+import type { Folders } from "./data-folder/layout.ts";
 import type { ThreadOptions } from "./requests.ts";
 import { type Calls, type FaultListener, ThreadClient } from "./thread-client.ts";
 

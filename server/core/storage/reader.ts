@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
-import { DatabasePool, READER_IDLE_MS } from "./database-pool.ts";
-import { Layout } from "./layout.ts";
-import { readEvents } from "./read-events.ts";
+import { Layout } from "./data-folder/layout.ts";
+import { readEvents } from "./projections/read-events.ts";
+import { selectRoomEvents } from "./projections/room-database.ts";
 import type { EventRun, ReaderCalls, StorageThreadOptions } from "./requests.ts";
-import { selectRoomEvents } from "./room-database.ts";
+import { DatabasePool, READER_IDLE_MS } from "./sqlite/database-pool.ts";
 import type { Handlers } from "./thread.ts";
 
 /** Returns the functions of the reader thread. */

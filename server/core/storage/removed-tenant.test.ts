@@ -3,7 +3,7 @@ import { cp, mkdir, rm } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { SessionLog } from "../../sessions/log/session-log.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { Layout } from "./layout.ts";
+import { Layout } from "./data-folder/layout.ts";
 import { openTestStorage, registerSession } from "./testing/test-storage.ts";
 import { deletion, events, TENANT, WriterStage } from "./testing/writer-stage.ts";
 

@@ -1,12 +1,12 @@
 import type { DataSync } from "../../../packages/event-log/data-sync.ts";
 import type { ChangeNotification } from "./change-notifications.ts";
-import type { DatabaseName } from "./database-pool.ts";
+import type { Folders } from "./data-folder/layout.ts";
 import type { TransferredError } from "./fault.ts";
-import type { Folders } from "./layout.ts";
-import type { RoomLogRequest, RoomLogState, RoomSelection, SelectedEvents } from "./room-database.ts";
-import type { Migrations } from "./schema.ts";
-import type { HydratedSession } from "./session-database.ts";
-import type { WalPosition } from "./write-ahead-log.ts";
+import type { RoomLogRequest, RoomLogState, RoomSelection, SelectedEvents } from "./projections/room-database.ts";
+import type { HydratedSession } from "./projections/session-database.ts";
+import type { Migrations } from "./schema/schema.ts";
+import type { DatabaseName } from "./sqlite/database-pool.ts";
+import type { WalPosition } from "./wal/write-ahead-log.ts";
 
 /** A SQL column value. */
 export type SqlValue = string | number | null;

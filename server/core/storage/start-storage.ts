@@ -1,13 +1,13 @@
 import { existsSync } from "node:fs";
 import type { DataSync } from "../../../packages/event-log/data-sync.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { type Folders, Layout } from "./data-folder/layout.ts";
 import { syncFault, type TransferredError } from "./fault.ts";
-import { type Folders, Layout } from "./layout.ts";
-import { OpenLogs } from "./open-logs.ts";
 import type { ReaderCalls, WriterCalls } from "./requests.ts";
-import type { Migrations } from "./schema.ts";
+import type { Migrations } from "./schema/schema.ts";
 import { type FaultListener, type StartThread, ThreadClient } from "./thread-client.ts";
-import { WriteAheadLog } from "./write-ahead-log.ts";
+import { OpenLogs } from "./wal/open-logs.ts";
+import { WriteAheadLog } from "./wal/write-ahead-log.ts";
 
 /** Share of the open databases available to the writer thread. The reader thread gets the rest. */
 const WRITER_SHARE = 0.75;

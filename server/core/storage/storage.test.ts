@@ -5,8 +5,8 @@ import { expect, test } from "vitest";
 import { encodeBatch, SECTION } from "../../../packages/event-log/wal-format.ts";
 import { MIGRATIONS } from "../../features/migrations.ts";
 import { SessionLog } from "../../sessions/log/session-log.ts";
+import { Layout } from "./data-folder/layout.ts";
 import { BY_GATEWAY } from "./journal-entry.ts";
-import { Layout } from "./layout.ts";
 import { Storage } from "./storage.ts";
 import { openTestStorage, registerSession, storedEvents } from "./testing/test-storage.ts";
 

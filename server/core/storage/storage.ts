@@ -6,15 +6,15 @@ import type { SectionDraft } from "../../../packages/event-log/wal-format.ts";
 import { namesIn } from "../util/files.ts";
 import type { ChangeNotification, NotificationListener, NotificationSource, NotificationType } from "./change-notifications.ts";
 import { ChangeQueue } from "./change-queue.ts";
-import type { DatabaseName } from "./database-pool.ts";
-import { type Layout, segmentNumber } from "./layout.ts";
-import { NoticePacing } from "./pacing.ts";
+import { type Layout, segmentNumber } from "./data-folder/layout.ts";
+import type { RoomLogRequest, RoomLogState, RoomSelection, SelectedEvents } from "./projections/room-database.ts";
+import type { HydratedSession } from "./projections/session-database.ts";
 import type { Change, EventRun, ReaderCalls, SqlValue, Statement, WalScope, WriterCalls } from "./requests.ts";
-import type { RoomLogRequest, RoomLogState, RoomSelection, SelectedEvents } from "./room-database.ts";
-import type { HydratedSession } from "./session-database.ts";
+import type { DatabaseName } from "./sqlite/database-pool.ts";
 import { type EntryListener, type StorageOptions, type StorageParts, startStorage } from "./start-storage.ts";
 import type { FaultListener, ThreadClient } from "./thread-client.ts";
-import type { WalPosition, WriteAheadLog } from "./write-ahead-log.ts";
+import { NoticePacing } from "./wal/pacing.ts";
+import type { WalPosition, WriteAheadLog } from "./wal/write-ahead-log.ts";
 
 /** Number of committed bytes after which the writer thread is notified at once. */
 const NOTICE_BYTES = 1024 * 1024;

@@ -1,17 +1,17 @@
 import { mkdirSync } from "node:fs";
 import { StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { syncPath } from "../util/files.ts";
-import { applyChanges, readStatement } from "./apply-changes.ts";
-import { DatabasePool, type OpenDatabase, WRITER_IDLE_MS } from "./database-pool.ts";
-import { DatabaseSyncer } from "./database-syncer.ts";
+import { lockFolder } from "./data-folder/folder-lock.ts";
+import { Layout } from "./data-folder/layout.ts";
 import { type Fault, syncFault } from "./fault.ts";
-import { lockFolder } from "./folder-lock.ts";
-import { Layout } from "./layout.ts";
-import { LogApplier } from "./log-applier.ts";
-import { readEvents } from "./read-events.ts";
+import { readEvents } from "./projections/read-events.ts";
+import { openRoomLog } from "./projections/room-database.ts";
 import type { StorageThreadOptions, WriterCalls } from "./requests.ts";
-import { openRoomLog } from "./room-database.ts";
+import { applyChanges, readStatement } from "./sqlite/apply-changes.ts";
+import { DatabasePool, type OpenDatabase, WRITER_IDLE_MS } from "./sqlite/database-pool.ts";
+import { DatabaseSyncer } from "./sqlite/database-syncer.ts";
 import { type Handlers, post } from "./thread.ts";
+import { LogApplier } from "./wal/log-applier.ts";
 
 /** Interval for applying events whose delay has passed, in ms. */
 const APPLY_INTERVAL_MS = 250;

@@ -1,7 +1,7 @@
 import { parentPort } from "node:worker_threads";
 import { GatewayError } from "../request/gateway-error.ts";
-import { giveWay } from "../util/thread-priority.ts";
 import { type TaskOutcome, type TaskReply, type TaskRequest, type Tasks, toCpuMs } from "./task-protocol.ts";
+import { giveWay } from "./thread-priority.ts";
 
 type Handlers<T extends Tasks<T>> = { [Name in keyof T]: (request: T[Name]["request"]) => T[Name]["result"] | Promise<T[Name]["result"]> };
 

@@ -2,7 +2,7 @@ import Database from "better-sqlite3";
 import { expect, test } from "vitest";
 import type { EventPage, RecordedRun } from "../../../generated/gateway/types.ts";
 import type { Member } from "../../core/request/membership.ts";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import type { StoredAutomation, StoredRun } from "./automation.ts";
 import { type RunJobOptions, runJob } from "./run-job.ts";
 import { AUTOMATIONS, AutomatedGateway, RUNS } from "./testing/automated-gateway.ts";

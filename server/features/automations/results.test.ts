@@ -1,7 +1,7 @@
 import { mkdir } from "node:fs/promises";
 import { expect, test } from "vitest";
 import type { ScriptedTurn } from "../../agents/testing/scripted-agents.ts";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { FailedPushes } from "../repositories/origins/session-pushes.ts";
 import { AutomatedGateway } from "./testing/automated-gateway.ts";
 

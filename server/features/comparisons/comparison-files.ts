@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { noRepository } from "../../sessions/changes/diffs.ts";
 import { changeTotals, type TreeChange } from "../../sessions/changes/tree-diff.ts";
 import type { SessionOperation } from "../../sessions/directory/owner-calls.ts";

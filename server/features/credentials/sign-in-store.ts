@@ -3,8 +3,8 @@ import { mkdir, readdir, rename, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { SignInFiles } from "../../agents/runtime/sign-in-context.ts";
 import type { Person } from "../../core/request/membership.ts";
-import type { Layout } from "../../core/storage/layout.ts";
-import { removeTree } from "../../core/storage/remove-tree.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { syncUpTo } from "../../core/util/files.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 

@@ -5,7 +5,7 @@ import type { ImportReport } from "../../../generated/gateway/types.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { maySee } from "../../core/request/session-access.ts";
-import { removeTree } from "../../core/storage/remove-tree.ts";
+import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { readSession } from "../../sessions/session-store.ts";
 import { listEntry, sessionEntries } from "./archive/archive-format.ts";

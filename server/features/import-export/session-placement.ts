@@ -1,7 +1,7 @@
 import { serializeSessionCreated } from "../../../generated/gateway/serializers.ts";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
+import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { type Actor, journalEntry } from "../../core/storage/journal-entry.ts";
-import { removeTree } from "../../core/storage/remove-tree.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { countItem, quotaExceeded } from "../../files/uploads/quota.ts";
 import { auditedSession } from "../../sessions/audited-session.ts";

@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { mkdir, rename } from "node:fs/promises";
 import { join } from "node:path";
-import type { Layout } from "../../core/storage/layout.ts";
-import { removeTree } from "../../core/storage/remove-tree.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { syncUpTo } from "../../core/util/files.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";

@@ -7,8 +7,8 @@ import { type JobContext, type JobDefinition, JobError, LaterError } from "../..
 import { currentActor } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
-import { Layout } from "../../core/storage/layout.ts";
-import { removeTree } from "../../core/storage/remove-tree.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
+import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { OwnedElsewhereError } from "../../core/util/gateways.ts";
 import { Tally } from "./tally.ts";

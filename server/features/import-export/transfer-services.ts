@@ -2,7 +2,7 @@ import type { Catalogues } from "../../agents/catalogue.ts";
 import type { JobContext } from "../../core/jobs/job.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Membership } from "../../core/request/membership.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import type { Uploads } from "../../files/uploads/uploads.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { RoleStore } from "../../identity/people/roles/role-store.ts";

@@ -5,7 +5,7 @@ import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import Database from "better-sqlite3";
 import { expect, onTestFinished, test } from "vitest";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { GatewayProcess } from "../../test/fixtures/gateway-process.ts";
 import { SseClient } from "../../test/fixtures/sse-client.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";

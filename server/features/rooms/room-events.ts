@@ -8,7 +8,7 @@ import type { Room } from "../../../packages/rooms/src/core/room.ts";
 import type { Transport, Wire } from "../../../packages/rooms/src/core/wire.ts";
 import type { Call } from "../../core/request/call.ts";
 import { decodeCursor, encodeCursor } from "../../core/request/paging.ts";
-import { eventTypeOf } from "../../core/util/event-json.ts";
+import { eventTypeOf } from "../../core/storage/projections/event-json.ts";
 import type { OpenAccess } from "../../identity/people/access/open-access.ts";
 import { type EventStream, sse } from "../../sessions/api/event-stream.ts";
 import type { EventStreams } from "../../sessions/api/event-streams.ts";

@@ -6,7 +6,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { RoomsFile } from "../../../generated/gateway/types.ts";
 import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import { EventFormat } from "../../../packages/rooms/src/core/events.ts";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { openTestStorage } from "../../core/storage/testing/test-storage.ts";
 import { readRows } from "../../test/fixtures/disk-state.ts";
 import { SseClient } from "../../test/fixtures/sse-client.ts";

@@ -9,9 +9,9 @@ import { ANY_EVENT, definitionOf, type RoomDefinition, storedEvents } from "../.
 import { headOf, seqOf } from "../../../packages/rooms/src/core/events.ts";
 import type { HistorySelection, OpenedLog, Pruning, RemovedEvents, RoomStorage } from "../../../packages/rooms/src/core/storage.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
-import type { DatabaseName } from "../../core/storage/database-pool.ts";
+import type { RoomSelection, SelectedEvents } from "../../core/storage/projections/room-database.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import type { RoomSelection, SelectedEvents } from "../../core/storage/room-database.ts";
+import type { DatabaseName } from "../../core/storage/sqlite/database-pool.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { exceededBound } from "../../core/util/json.ts";
 

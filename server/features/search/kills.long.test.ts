@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
 import type { HistoryMessage, SearchHit, Session } from "../../../generated/gateway/types.ts";
 import { useSample } from "../../../scripts/test/sample.ts";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { changeRows, readRows } from "../../test/fixtures/disk-state.ts";
 import { GatewayProcess } from "../../test/fixtures/gateway-process.ts";
 import { seededRandom } from "../../test/fixtures/seeded-random.ts";

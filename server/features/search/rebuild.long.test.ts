@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { changeRows, readRows } from "../../test/fixtures/disk-state.ts";
 import { TransferClient } from "../import-export/testing/transfer-client.ts";
 import { runStep } from "./sqlite/run-step.ts";

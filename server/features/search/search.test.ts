@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { SearchPage } from "../../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { TransferClient } from "../import-export/testing/transfer-client.ts";
 import { formOf, skillText, uploadSkill } from "../skills/testing/skill-uploads.ts";
 import { ADA, bracketed, indexBytes, PATIENT, startSearchedGateway } from "./testing/searched-gateway.ts";

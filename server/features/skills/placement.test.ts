@@ -2,7 +2,7 @@ import { chmod, mkdir, readdir, readFile, rm, stat, symlink, writeFile } from "n
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { testLog } from "../../core/observability/testing/test-log.ts";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { readPlacedSkills } from "../../files/workspace/placed-skills.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { pack } from "./archive.ts";

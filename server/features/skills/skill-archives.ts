@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { ModuleContext } from "../../core/modules/module.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { syncUpTo } from "../../core/util/files.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { SkillFiles } from "./skill-files.ts";

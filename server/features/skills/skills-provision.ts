@@ -1,6 +1,6 @@
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { readPlacedSkills } from "../../files/workspace/placed-skills.ts";
 import type { ProvisionSource } from "../../sessions/agent/provisions.ts";
 import { SKILL_FILE } from "./file-rules.ts";

@@ -2,7 +2,7 @@ import { access } from "node:fs/promises";
 import type { Skill } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { checkPreconditions, found, isWriteConflict, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import type { Queue } from "../../core/util/queues.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { ConfigStore } from "../settings/config-store.ts";

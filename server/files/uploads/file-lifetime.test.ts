@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { JournalEntry, UploadedFile } from "../../../generated/gateway/types.ts";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { namesIn } from "../../core/util/files.ts";
 import { ADA, FilesUser, hashOf, startFilesGateway } from "./testing/files-gateway.ts";
 

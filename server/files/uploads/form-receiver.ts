@@ -6,7 +6,7 @@ import type { ReceivedFile } from "../../../generated/runtime/operation-types.ts
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { cleanFileName, fileNameOf, isWithoutFile } from "../../core/request/file-name.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { withIdleTimeout } from "../../core/util/streams.ts";
 import { ContentSummary } from "./content-summary.ts";
 import { boundaryOf, type Part, readParts } from "./multipart-reader.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { namesIn } from "../../core/util/files.ts";
 import { until } from "../../test/fixtures/concordance-process.ts";
 import { BYTES_TYPE, beginAppending, FilesUser, hashOf, metadata, startFilesGateway } from "./testing/files-gateway.ts";

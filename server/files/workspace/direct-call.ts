@@ -1,4 +1,4 @@
-import { DirectWrites } from "../../core/storage/pacing.ts";
+import { DirectWrites } from "../../core/storage/wal/pacing.ts";
 
 /** Shared by all sessions, because their folders are on the same disk. */
 const disk = new DirectWrites();

@@ -3,8 +3,8 @@ import { constants } from "node:fs";
 import { copyFile, mkdir, open, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { PATHS } from "../../../generated/gateway/paths.ts";
-import { isHash } from "../../core/storage/content-hash.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import { isHash } from "../../core/storage/data-folder/content-hash.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { nullIfMissing } from "./workspace-path.ts";
 
 /**

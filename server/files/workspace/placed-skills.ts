@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { replaceFile } from "../../core/util/durable-files.ts";
 import { directOrPooled } from "./direct-call.ts";
 import { nullIfMissing } from "./workspace-path.ts";

@@ -4,7 +4,7 @@ import { chmod, copyFile, lstat, open, readdir, rename, rmdir, unlink, writeFile
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { FileContents, FileEntry } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { removeTree } from "../../core/storage/remove-tree.ts";
+import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import type { OpenFolder } from "../../core/util/open-folder.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
 import {

@@ -2,7 +2,7 @@ import type { BuiltinIdentityConfig } from "../../core/config/identity.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Claims } from "../../core/request/membership.ts";
-import { identityFolder } from "../../core/storage/layout.ts";
+import { identityFolder } from "../../core/storage/data-folder/layout.ts";
 import type { Gateways } from "../../core/util/gateways.ts";
 import { audienceFile } from "../people/auth/audience-file.ts";
 import { AudienceGuard } from "../people/auth/audience-guard.ts";

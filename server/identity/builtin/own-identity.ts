@@ -8,7 +8,7 @@ import { networkVariables } from "../../../packages/network/variables.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { parsedRecord } from "../../core/util/json.ts";
-import { SupervisedProcess } from "../../core/util/kept-process.ts";
+import { SupervisedProcess } from "../../core/util/supervised-process.ts";
 import type { AccountCommand } from "../provider/directory-protocol.ts";
 import type { FromIdentity, IdentityQuestion, IdentityQuestions, IdentitySettings, ToIdentity } from "../provider/protocol.ts";
 

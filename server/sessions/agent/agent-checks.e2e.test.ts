@@ -6,7 +6,7 @@ import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { startModelEndpoint } from "../../agents/model/testing/model-endpoint.ts";
 import { testCatalogues } from "../../agents/testing/test-catalogues.ts";
 import { testLog } from "../../core/observability/testing/test-log.ts";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { formOf, skillText, uploadSkill } from "../../features/skills/testing/skill-uploads.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";

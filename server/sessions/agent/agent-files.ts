@@ -2,7 +2,7 @@ import { constants } from "node:fs";
 import { appendFile, copyFile, mkdir, readFile, writeFile } from "node:fs/promises";
 import { basename } from "node:path";
 import type { AgentMemory, TranscriptStore } from "../../agents/runtime/agent-runtime.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { replaceFile } from "../../core/util/durable-files.ts";
 import { namesIn, nullIfAbsent, readIfExists } from "../../core/util/files.ts";
 import { parsedRecord } from "../../core/util/json.ts";

@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { readdir } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { folderWith } from "../../agents/home/testing/folder-with.ts";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeScratchSessions, scratchSessionId } from "./scratch-sessions.ts";
 
 test("the folder of a check is removed once nothing can use it, and that of a session stays", async () => {

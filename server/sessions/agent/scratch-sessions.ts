@@ -1,7 +1,7 @@
 import { createHash, randomUUID } from "node:crypto";
 import { stat, utimes } from "node:fs/promises";
-import type { Layout } from "../../core/storage/layout.ts";
-import { removeTree } from "../../core/storage/remove-tree.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { namesIn, nullIfAbsent } from "../../core/util/files.ts";
 
 /** Prefix of the IDs. No other random UUID has it, because it ends with the version 8. */

@@ -2,7 +2,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { serializeSessionSynced } from "../../../generated/gateway/serializers.ts";
 import type { Committed } from "../../../packages/event-log/event-log.ts";
 import { payloads } from "../../../packages/event-log/text-frame.ts";
-import { eventTypeOf } from "../../core/util/event-json.ts";
+import { eventTypeOf } from "../../core/storage/projections/event-json.ts";
 import type { ActivityReader } from "../log/broadcaster.ts";
 
 /** The stream of one client, with a buffer of what the client has not read yet. */

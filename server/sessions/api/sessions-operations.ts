@@ -2,7 +2,7 @@ import type * as rest from "../../../generated/gateway/operations.ts";
 import type { Session } from "../../../generated/gateway/types.ts";
 import { decodeCursor, encodeCursor } from "../../core/request/paging.ts";
 import { created, rejectFixedFields, versioned } from "../../core/request/resource.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { exportJsonLines, exportMarkdown } from "../history/export.ts";
 import type { HistoryService } from "../history/history-service.ts";

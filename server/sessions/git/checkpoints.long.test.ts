@@ -9,7 +9,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { NoSandbox } from "../../agents/process/no-sandbox.ts";
 import { createLogger } from "../../core/observability/logger.ts";
 import { stub } from "../../core/request/testing/access-checks.ts";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { type Checkpoint, decodeCheckpoint, EMPTY_TREE, encodeCheckpoint } from "./checkpoint.ts";
 import { CheckpointStore } from "./checkpoint-store.ts";

@@ -9,8 +9,8 @@ import { mountsOtherFolders } from "../../agents/sandbox/launchers/command-words
 import type { SandboxPolicy } from "../../agents/sandbox/policy/sandbox-policy.ts";
 import { startBySpawner } from "../../agents/sandbox/runner/spawner.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
-import type { Layout } from "../../core/storage/layout.ts";
-import { removeTree } from "../../core/storage/remove-tree.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { namesIn, nullIfAbsent } from "../../core/util/files.ts";
 import { reportAsLines } from "../agent/sandbox-reports.ts";
 import type { SessionRecord } from "../session-record.ts";

@@ -4,7 +4,7 @@ import { mkdir, rename, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { isHash } from "../../core/storage/content-hash.ts";
+import { isHash } from "../../core/storage/data-folder/content-hash.ts";
 import { namesIn } from "../../core/util/files.ts";
 import { openContent } from "../../files/workspace/versions/version-blobs.ts";
 import { copyToWorkspace, statWorkspaceEntry } from "../../files/workspace/workspace.ts";

@@ -1,6 +1,6 @@
 import type { Cost } from "../../../generated/gateway/types.ts";
 import type { Conversation, ConversationEvent, EarlierMessage } from "../../agents/runtime/agent-runtime.ts";
-import { addCost } from "../../core/storage/session-totals.ts";
+import { addCost } from "../../core/storage/projections/session-totals.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { readLinkedFile } from "../../files/workspace/kept-files.ts";
 import { countMessagesBefore, type Query, readHistoryBefore, readTurnStartAt } from "./history.ts";

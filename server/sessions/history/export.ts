@@ -1,6 +1,6 @@
 import type { HistoryMessage } from "../../../generated/gateway/types.ts";
 import type { SessionRef } from "../../core/request/call.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { embedKeptFiles } from "../../files/workspace/kept-files.ts";
 import type { HistoryService } from "./history-service.ts";
 

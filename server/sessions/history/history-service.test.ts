@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { exportJsonLines, exportMarkdown } from "./export.ts";
 import { HistoryService } from "./history-service.ts";
 import { call, complete, delta, failed, Log, SESSION_ID, started } from "./testing/test-log.ts";

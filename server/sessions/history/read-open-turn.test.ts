@@ -1,7 +1,7 @@
 import Database from "better-sqlite3";
 import { expect, onTestFinished, test } from "vitest";
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
-import { SESSION_MIGRATIONS } from "../../core/storage/schema.ts";
+import { SESSION_MIGRATIONS } from "../../core/storage/schema/schema.ts";
 import { type ReadTurn, trackTurn } from "../state/open-turn.ts";
 import type { Query } from "./history.ts";
 import { readOpenTurn } from "./read-open-turn.ts";

@@ -3,7 +3,7 @@ import { readHomeFile } from "../../agents/home/home-files.ts";
 import { folderWith } from "../../agents/home/testing/folder-with.ts";
 import type { HomeFile } from "../../agents/process/isolation.ts";
 import { NO_SETUP } from "../../agents/user-setup/user-setup.ts";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { prepareHome } from "./prepare-home.ts";
 
 test("the copy of a sign-in that a killed agent host has left does not outlast a sign-out", async () => {

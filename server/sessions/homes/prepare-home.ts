@@ -9,7 +9,7 @@ import { linkCache } from "../../agents/home/package-caches.ts";
 import { copySettings, copySignInFields } from "../../agents/home/settings-files.ts";
 import type { Isolation } from "../../agents/process/isolation.ts";
 import { linkSetup, NO_SETUP, type UserSetup } from "../../agents/user-setup/user-setup.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { parsedRecord } from "../../core/util/json.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import { MemoryFile } from "../agent/agent-files.ts";

@@ -25,7 +25,7 @@ import { mountsOtherFolders } from "../../agents/sandbox/launchers/command-words
 import { EXCEPTIONS } from "../../agents/sandbox/policy/explanations.ts";
 import { findUserSetup, NO_SETUP, type SetupSituation, type UserSetup } from "../../agents/user-setup/user-setup.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
 import type { ProvisionSource, StartingSession } from "../agent/provisions.ts";
 import { removeScratchSessions } from "../agent/scratch-sessions.ts";

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { createServer, type Server, type Socket } from "node:net";
 import type { HostCall, HostOutcome, HostPermit } from "../../../generated/gateway/types.ts";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { ownVersion } from "../../core/util/own-version.ts";
 import { type FromHost, HOST_PROTOCOL, inputMessage, portsSocket, type ToHost, takenSocket } from "./host-protocol.ts";
 import { HostedSession, type HostServices } from "./hosted-session.ts";

@@ -10,7 +10,7 @@ import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import type { TurnHost } from "../../agents/runtime/turn-host.ts";
 import type { SandboxSharing } from "../../agents/sandbox/sandbox-sharing.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { keepFileOfAgent } from "../../files/workspace/kept-files.ts";
 import { AgentDriver, type AgentEnvironment } from "../agent/agent-driver.ts";
 import { MemoryFile, transcriptFiles } from "../agent/agent-files.ts";

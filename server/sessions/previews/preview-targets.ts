@@ -3,7 +3,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Permission } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { type Download, openDownload } from "../../files/workspace/download.ts";
 import { normalizePath } from "../../files/workspace/workspace-path.ts";

@@ -1,6 +1,6 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { normalizePath } from "../../files/workspace/workspace-path.ts";
 import { sessionArchived } from "../errors.ts";
 import type { SessionCall } from "../session-call.ts";

@@ -6,7 +6,7 @@ import type { SessionFilesSaveInput } from "../../../generated/gateway/operation
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { versioned } from "../../core/request/resource.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { withIdleTimeout } from "../../core/util/streams.ts";
 import { ContentSummary } from "../../files/uploads/content-summary.ts";
 import { PAUSE_MS } from "../../files/uploads/form-receiver.ts";

@@ -1,4 +1,4 @@
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { presentFile } from "../../files/workspace/versions/present-files.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import type { Checkpoint } from "../git/checkpoint.ts";

@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { StagedRestore } from "../../files/workspace/versions/staged-restore.ts";
 import { type SharedGatewayOptions, useGateway } from "../../test/fixtures/shared-gateway.ts";
 import type { TestClient } from "../../test/fixtures/test-client.ts";

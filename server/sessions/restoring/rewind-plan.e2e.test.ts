@@ -6,7 +6,7 @@ import Database from "better-sqlite3";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { FileChanged, TurnComplete } from "../../../generated/gateway/types.ts";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { Work } from "../../files/workspace/testing/work.ts";
 import { fileSystemTime } from "../../files/workspace/versions/earlier-state.ts";
 import { GatewayProcess } from "../../test/fixtures/gateway-process.ts";

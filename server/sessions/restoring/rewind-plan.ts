@@ -1,5 +1,5 @@
 import { readFile, stat } from "node:fs/promises";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { isSameMode, modeField } from "../../files/workspace/file-mode.ts";
 import { IgnoredFolders, readRules } from "../../files/workspace/ignored-folders.ts";
 import { presentFile } from "../../files/workspace/versions/present-files.ts";

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { FIRST_COMMIT, filesOf, GitWork, sh } from "./testing/git-work.ts";
 
 test("a rewind undoes commits and a new branch, keeps earlier edits, and ends with a checkpoint of the result", async () => {

@@ -2,7 +2,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
 import type { FailedTurn, PendingRequest } from "../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
-import { addCost, isUpdate } from "../../core/storage/session-totals.ts";
+import { addCost, isUpdate } from "../../core/storage/projections/session-totals.ts";
 import type { Appended } from "../log/session-log.ts";
 import type { SessionRecord } from "../session-record.ts";
 

@@ -9,7 +9,7 @@ import { uncoveredAgents } from "../../billing/budget.ts";
 import { TurnCharges, type TurnCredits } from "../../billing/turn-charges.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { OpenTurns } from "../../core/storage/session-database.ts";
+import type { OpenTurns } from "../../core/storage/projections/session-database.ts";
 import { FileVersions } from "../../files/workspace/versions/file-versions.ts";
 import type { FileSave, SaveResult } from "../../files/workspace/versions/save-file.ts";
 import { AgentDriver } from "../agent/agent-driver.ts";

@@ -3,7 +3,7 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { testWith } from "../../../scripts/test/needs.ts";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { collect, nextEvent, openSocket } from "../../features/rooms/testing/socket-io-client.ts";
 import { GatewayProcess } from "../fixtures/gateway-process.ts";
 import { SseClient } from "../fixtures/sse-client.ts";

@@ -6,7 +6,7 @@ import type { DataSync } from "../../../packages/event-log/data-sync.ts";
 import { SECTION } from "../../../packages/event-log/wal-format.ts";
 import { testWith } from "../../../scripts/test/needs.ts";
 import { useSample } from "../../../scripts/test/sample.ts";
-import { segmentName } from "../../core/storage/layout.ts";
+import { segmentName } from "../../core/storage/data-folder/layout.ts";
 import { openTestStorage } from "../../core/storage/testing/test-storage.ts";
 import { seededRandom } from "../fixtures/seeded-random.ts";
 import { temporaryFolder } from "../fixtures/temporary-folder.ts";

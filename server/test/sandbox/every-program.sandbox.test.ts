@@ -6,7 +6,7 @@ import { MCP_TOKEN, REVEAL_PROGRAM } from "../../agents/mcp/testing/reveal-serve
 import { startEndpoint } from "../../agents/model/testing/start-endpoint.ts";
 import { startedWith } from "../../agents/process/testing/processes.ts";
 import { SHELL_AGENT } from "../../agents/sandbox/testing/shell-agent-entry.ts";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { temporaryFolder } from "../fixtures/temporary-folder.ts";
 import { startTestGateway } from "../fixtures/test-gateway.ts";
 

@@ -8,7 +8,7 @@ import { detachedSleep, SHELL_AGENT } from "../../agents/sandbox/testing/shell-a
 import { startCuttingProxy } from "../../cluster/testing/cutting-proxy.ts";
 import { stateOf, untilAll } from "../../cluster/testing/process-states.ts";
 import { startTestCluster } from "../../cluster/testing/test-cluster.ts";
-import { Layout } from "../../core/storage/layout.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { GatewayProcess } from "../fixtures/gateway-process.ts";
 import { temporaryFolder } from "../fixtures/temporary-folder.ts";
 import { TestClient } from "../fixtures/test-client.ts";

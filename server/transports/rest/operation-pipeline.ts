@@ -10,7 +10,7 @@ import { authorize, type SessionFinder } from "../../core/request/authorize.ts";
 import { Call, currentActor, type HttpContext } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import type { Denials } from "../../features/audit/denials.ts";
 import { SKILL_FORM } from "../../features/skills/file-rules.ts";
 import { type ReceivedForm, receiveForm } from "../../files/uploads/form-receiver.ts";

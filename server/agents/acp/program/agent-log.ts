@@ -1,5 +1,5 @@
 import { truncate } from "../../../core/security/error-message.ts";
-import { redactSecrets } from "../../../core/security/secrets.ts";
+import { redactSecrets } from "../../../core/security/redact-secrets.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
 
 /** Maximum number of log entries of an agent in a window. Further ones are only counted. */

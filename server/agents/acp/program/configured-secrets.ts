@@ -1,6 +1,6 @@
 import type { AcpAgent } from "../../../../generated/gateway/types.ts";
+import { redactSecrets } from "../../../core/security/redact-secrets.ts";
 import { SecretValues } from "../../../core/security/secret-values.ts";
-import { redactSecrets } from "../../../core/security/secrets.ts";
 
 /** Shorter values are not treated as secrets, because they occur in ordinary text. */
 const MIN_LENGTH = 4;

@@ -1,4 +1,4 @@
-import { redactPaths } from "../../../core/security/paths.ts";
+import { redactPaths } from "../../../core/security/redact-paths.ts";
 import { withoutEscapes } from "../../../core/util/text.ts";
 
 /** Number of lines to keep. */

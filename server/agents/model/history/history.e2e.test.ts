@@ -1,7 +1,7 @@
 import { appendFile, mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { Layout } from "../../../core/storage/layout.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { TransferClient } from "../../../features/import-export/testing/transfer-client.ts";
 import { cachedForm } from "../testing/message-rules.ts";
 import { callStep, modelSession } from "../testing/model-session.ts";

@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import type { AcpAgent, AgentPricing } from "../../../../generated/gateway/types.ts";
 import { eventually } from "../../../../scripts/test/eventually.ts";
-import { Layout } from "../../../core/storage/layout.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { GatewayProcess } from "../../../test/fixtures/gateway-process.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { TestClient } from "../../../test/fixtures/test-client.ts";

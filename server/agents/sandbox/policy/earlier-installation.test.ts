@@ -1,6 +1,6 @@
 import { mkdir } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { Layout } from "../../../core/storage/layout.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { isEarlierInstallation, recordInstallation } from "./earlier-installation.ts";
 

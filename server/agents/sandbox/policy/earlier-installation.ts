@@ -1,4 +1,4 @@
-import type { Layout } from "../../../core/storage/layout.ts";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { createFileOnce } from "../../../core/util/durable-files.ts";
 import { namesIn, readIfExists } from "../../../core/util/files.ts";
 

@@ -4,7 +4,7 @@ import { mkdir, rm, truncate, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { testWith } from "../../../../scripts/test/needs.ts";
-import { Layout } from "../../../core/storage/layout.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { unruledEntries } from "../../../core/storage/testing/unruled-entries.ts";
 import { joinRoom } from "../../../features/rooms/testing/rooms-gateway.ts";
 import { GatewayProcess } from "../../../test/fixtures/gateway-process.ts";

@@ -1,7 +1,7 @@
 import { copyFileSync, existsSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import Database from "better-sqlite3";
-import { findDamage } from "../../../core/storage/database-files.ts";
+import { findDamage } from "../../../core/storage/sqlite/database-files.ts";
 import { checkSchemas, type DatabaseKind } from "./manifest.ts";
 
 /** A database as it was at one moment. */

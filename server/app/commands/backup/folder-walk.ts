@@ -1,5 +1,5 @@
 import { closeSync, constants, fstatSync, lstatSync, openSync, readdirSync, readlinkSync, readSync, realpathSync } from "node:fs";
-import { isOperatorsPlace } from "../../../core/storage/folder-rules.ts";
+import { isOperatorsPlace } from "../../../core/storage/data-folder/folder-rules.ts";
 import { OpenFolder } from "../../../core/util/open-folder.ts";
 import { CommandFailure } from "../operator/command-failure.ts";
 import type { Item } from "./archive-writer.ts";

@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import { existsSync, lstatSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
-import { CONFIGURATION_FILE, isOmitted, KEY_VARIABLE_FILE, lossWithout } from "../../../core/storage/folder-rules.ts";
-import { type Layout, segmentName } from "../../../core/storage/layout.ts";
-import { readFileIdentity } from "../../../core/storage/session-database.ts";
+import { CONFIGURATION_FILE, isOmitted, KEY_VARIABLE_FILE, lossWithout } from "../../../core/storage/data-folder/folder-rules.ts";
+import { type Layout, segmentName } from "../../../core/storage/data-folder/layout.ts";
+import { readFileIdentity } from "../../../core/storage/projections/session-database.ts";
 import { namesIn } from "../../../core/util/files.ts";
 import { ownVersion } from "../../../core/util/own-version.ts";
 import { OWN_FOLDER } from "../../../features/settings/config-store.ts";

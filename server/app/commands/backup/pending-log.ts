@@ -2,7 +2,7 @@ import { appendFileSync, writeFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { decodeBatches, encodeBatch, encodeSections, SECTION, type Section } from "../../../../packages/event-log/wal-format.ts";
-import { segmentNumber } from "../../../core/storage/layout.ts";
+import { segmentNumber } from "../../../core/storage/data-folder/layout.ts";
 import { namesIn, nullIfAbsent } from "../../../core/util/files.ts";
 import { withDatabase } from "./database-copies.ts";
 

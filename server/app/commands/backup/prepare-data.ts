@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { cpSync, existsSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { ACCOUNT_SECRETS, CONFIGURATION_FILE, lossWithout } from "../../../core/storage/folder-rules.ts";
-import { identityFolder, Layout } from "../../../core/storage/layout.ts";
+import { ACCOUNT_SECRETS, CONFIGURATION_FILE, lossWithout } from "../../../core/storage/data-folder/folder-rules.ts";
+import { identityFolder, Layout } from "../../../core/storage/data-folder/layout.ts";
 import { namesIn } from "../../../core/util/files.ts";
 import { OWN_FOLDER } from "../../../features/settings/config-store.ts";
 import { readSecrets } from "../../../identity/provider/secrets.ts";

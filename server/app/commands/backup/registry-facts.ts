@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import type { Database } from "better-sqlite3";
-import type { Layout } from "../../../core/storage/layout.ts";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { ListedObject } from "./bucket-objects.ts";
 import { withDatabase } from "./database-copies.ts";
 

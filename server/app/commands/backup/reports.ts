@@ -1,4 +1,4 @@
-import { KEY_VARIABLE_FILE, lossWithout } from "../../../core/storage/folder-rules.ts";
+import { KEY_VARIABLE_FILE, lossWithout } from "../../../core/storage/data-folder/folder-rules.ts";
 import type { WrittenBackup } from "./back-up.ts";
 import { shown } from "./entry.ts";
 import type { Manifest, OutsidePart } from "./manifest.ts";

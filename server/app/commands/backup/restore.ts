@@ -12,10 +12,10 @@ import {
 } from "node:fs";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
-import { lockFolder } from "../../../core/storage/folder-lock.ts";
-import { isStaying, mayHaveKeys, REPLACED, UNPACKED } from "../../../core/storage/folder-rules.ts";
-import { Layout } from "../../../core/storage/layout.ts";
-import { removeTree } from "../../../core/storage/remove-tree.ts";
+import { lockFolder } from "../../../core/storage/data-folder/folder-lock.ts";
+import { isStaying, mayHaveKeys, REPLACED, UNPACKED } from "../../../core/storage/data-folder/folder-rules.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
+import { removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
 import { syncDisk } from "../../../core/util/durable-files.ts";
 import { syncUpTo, syncUpToBlocking } from "../../../core/util/files.ts";
 import { socketFolderOf } from "../../../sessions/hosting/host-sockets.ts";

@@ -6,7 +6,7 @@ import { describeUnknownField, unknownFieldsOf } from "../../../agents/unknown-f
 import type { AssistantSource } from "../../../core/config/assistant.ts";
 import { type Config, ConfigError } from "../../../core/config/environment.ts";
 import type { Env } from "../../../core/config/variables.ts";
-import type { Finding } from "../../../core/util/finding.ts";
+import type { Finding } from "../../../core/observability/finding.ts";
 import { configuredAgents, configuredAssistant } from "../../configured-files.ts";
 
 /** Checks the assistant, the file of agents, and whether their programs exist. */

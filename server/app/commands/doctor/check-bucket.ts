@@ -1,6 +1,6 @@
 import type { BucketConfig } from "../../../core/config/objects.ts";
+import type { Finding } from "../../../core/observability/finding.ts";
 import { createLogger } from "../../../core/observability/logger.ts";
-import type { Finding } from "../../../core/util/finding.ts";
 import { S3Store } from "../../../files/uploads/objects/s3-store.ts";
 
 /** Time limit of each attempt, in ms. */

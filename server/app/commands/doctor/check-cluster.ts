@@ -5,7 +5,7 @@ import type { Database } from "../../../cluster/database/database.ts";
 import { CLUSTER_FILE } from "../../../cluster/files-folder.ts";
 import { withConnection } from "../../../cluster/operators/with-database.ts";
 import type { ClusterConfig } from "../../../core/config/cluster.ts";
-import type { Finding } from "../../../core/util/finding.ts";
+import type { Finding } from "../../../core/observability/finding.ts";
 import { checkDisk } from "./check-disk.ts";
 
 const HAS_TABLES = "SELECT FROM pg_tables WHERE schemaname = current_schema() AND tablename = 'gateways'";

@@ -1,6 +1,6 @@
 import { access, constants, statfs } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
-import type { Finding } from "../../../core/util/finding.ts";
+import type { Finding } from "../../../core/observability/finding.ts";
 
 const MIB = 1024 * 1024;
 /** Free space below which the gateway soon stops to accept input, and below which its end is in sight. */

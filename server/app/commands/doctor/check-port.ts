@@ -3,7 +3,7 @@ import { createServer } from "node:net";
 import type { Readiness } from "../../../../generated/gateway/types.ts";
 import { directFetch } from "../../../../packages/network/fetch.ts";
 import type { Config } from "../../../core/config/environment.ts";
-import type { Finding } from "../../../core/util/finding.ts";
+import type { Finding } from "../../../core/observability/finding.ts";
 import { isRecord } from "../../../core/util/objects.ts";
 
 /** Time limit for the answer of a program that uses the port, in ms. Longer than the checks of `/ready` take. */

@@ -1,6 +1,6 @@
 import { opendir } from "node:fs/promises";
 import type { RepositoryRoot } from "../../../core/config/repository-roots.ts";
-import type { Finding } from "../../../core/util/finding.ts";
+import type { Finding } from "../../../core/observability/finding.ts";
 
 /** Checks that the folders of `REPOSITORY_ROOTS` can be read. The gateway starts without them, because they may be mounted later. */
 export function checkRepositoryRoots(roots: readonly RepositoryRoot[]): Promise<Finding[]> {

@@ -1,5 +1,5 @@
 import { ConfigError } from "../../../core/config/environment.ts";
-import type { Finding } from "../../../core/util/finding.ts";
+import type { Finding } from "../../../core/observability/finding.ts";
 
 /** Checks the file with predefined rooms, if there is one. */
 export async function checkRooms(file: string | null): Promise<Finding[]> {

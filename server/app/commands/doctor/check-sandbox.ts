@@ -7,8 +7,8 @@ import type { SandboxPolicy } from "../../../agents/sandbox/policy/sandbox-polic
 import { groupExceptions } from "../../../agents/sandbox/policy/sandbox-policy.ts";
 import { testSandboxSupport } from "../../../agents/sandbox/policy/sandbox-support.ts";
 import { type Config, ConfigError } from "../../../core/config/environment.ts";
-import { Layout } from "../../../core/storage/layout.ts";
-import type { Finding } from "../../../core/util/finding.ts";
+import type { Finding } from "../../../core/observability/finding.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { configuredAgents, configuredAssistant } from "../../configured-files.ts";
 import { checkSandboxSettings, sandboxPolicyOf } from "../../sandbox-setup.ts";
 

@@ -1,6 +1,6 @@
 import { ConcordanceClient } from "#concordance-client";
 import type { Config } from "../../../core/config/environment.ts";
-import type { Finding } from "../../../core/util/finding.ts";
+import type { Finding } from "../../../core/observability/finding.ts";
 import { IssuerKeys } from "../../../identity/people/auth/issuer-keys.ts";
 
 /** Time limit of the configuration store, in ms. */

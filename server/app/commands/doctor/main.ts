@@ -1,6 +1,6 @@
 import { styleText } from "node:util";
 import { type Config, ConfigError, readConfig } from "../../../core/config/environment.ts";
-import type { Finding } from "../../../core/util/finding.ts";
+import type { Finding } from "../../../core/observability/finding.ts";
 import { checkAgents } from "./check-agents.ts";
 import { checkDisk } from "./check-disk.ts";
 import { checkPort } from "./check-port.ts";

@@ -7,7 +7,7 @@ import { KEY_PROVIDERS } from "../../../agents/sandbox/keys/key-providers.ts";
 import { readAssistant } from "../../../core/config/assistant.ts";
 import { VARIABLES } from "../../../core/config/variable-definitions.ts";
 import type { Env } from "../../../core/config/variables.ts";
-import { Layout } from "../../../core/storage/layout.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 
 /** Settings that are taken from the user's environment. Others, such as `DATABASE_URL`, may be meant for the user's project. */
 const INHERITED = /^(ASSISTANT_|ANTHROPIC_|OPENAI_|AZURE_OPENAI_|OPENROUTER_|GEMINI_|GOOGLE_|OLLAMA_|SANDBOX|(HTTPS?|ALL|NO)_PROXY$)/;

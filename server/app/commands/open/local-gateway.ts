@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
-import { isFolderLocked, lockFolder } from "../../../core/storage/folder-lock.ts";
+import { isFolderLocked, lockFolder } from "../../../core/storage/data-folder/folder-lock.ts";
 import { forgetProcess, type RecordedGateway, readEarlierGateway, readGateway } from "../../gateway-process.ts";
 import { CommandFailure } from "../operator/command-failure.ts";
 import { gatewayEnvironment } from "./gateway-environment.ts";

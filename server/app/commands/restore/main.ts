@@ -2,7 +2,7 @@ import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { withoutLineEnds } from "../../../core/config/environment.ts";
-import { KEY_VARIABLE_FILE } from "../../../core/storage/folder-rules.ts";
+import { KEY_VARIABLE_FILE } from "../../../core/storage/data-folder/folder-rules.ts";
 import { readArchive } from "../backup/archive-reader.ts";
 import { checkReport, restoreReport } from "../backup/reports.ts";
 import { restore } from "../backup/restore.ts";

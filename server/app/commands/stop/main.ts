@@ -1,4 +1,4 @@
-import { isFolderLocked } from "../../../core/storage/folder-lock.ts";
+import { isFolderLocked } from "../../../core/storage/data-folder/folder-lock.ts";
 import { EXIT_FAILURE } from "../../bootstrap.ts";
 import { markStopped, readProcess } from "../../gateway-process.ts";
 import { waitFor } from "../open/local-gateway.ts";

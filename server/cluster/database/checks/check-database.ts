@@ -1,6 +1,6 @@
 import pg from "pg";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
-import type { Finding } from "../../../core/util/finding.ts";
+import type { Finding } from "../../../core/observability/finding.ts";
 import { configuredSchema, urlParameters } from "../../../core/util/postgres/database-url.ts";
 import { Database } from "../database.ts";
 import { explainFailure, isMistake } from "../explain-failure.ts";

@@ -1,4 +1,4 @@
-import type { Finding } from "../../../core/util/finding.ts";
+import type { Finding } from "../../../core/observability/finding.ts";
 import { ACCOUNT_CONNECTIONS } from "../../../identity/provider/store/postgres-accounts.ts";
 import { CONNECTIONS } from "../database.ts";
 import type { DatabaseFacts, SchemaFacts, ServerFacts } from "./facts.ts";

@@ -1,6 +1,6 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { findFolderRule } from "../folder-rules.ts";
+import { findFolderRule } from "../data-folder/folder-rules.ts";
 
 /** Whether a rule names a path of a data folder, or a folder that is treated as a whole and contains it. */
 export function hasRule(path: string): boolean {

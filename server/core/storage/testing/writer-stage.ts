@@ -6,12 +6,12 @@ import { onTestFinished } from "vitest";
 import { encodeBatch, SECTION, type SectionDraft } from "../../../../packages/event-log/wal-format.ts";
 import { MIGRATIONS } from "../../../features/migrations.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import { DatabasePool, type OpenDatabase } from "../database-pool.ts";
+import { Layout, segmentName } from "../data-folder/layout.ts";
+import { removeTree } from "../data-folder/remove-tree.ts";
 import type { Fault } from "../fault.ts";
-import { Layout, segmentName } from "../layout.ts";
-import { LogApplier } from "../log-applier.ts";
-import { removeTree } from "../remove-tree.ts";
-import type { WalPosition } from "../write-ahead-log.ts";
+import { DatabasePool, type OpenDatabase } from "../sqlite/database-pool.ts";
+import { LogApplier } from "../wal/log-applier.ts";
+import type { WalPosition } from "../wal/write-ahead-log.ts";
 
 export const TENANT = "acme";
 const REFUSAL = Object.assign(new Error("EACCES: permission denied, rmdir"), { code: "EACCES" });

@@ -2,7 +2,7 @@ import Database from "better-sqlite3";
 import { expect } from "vitest";
 import type { Automation, RecordedRun, RecordedRunPage, RunStatus } from "../../../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
-import { Layout } from "../../../core/storage/layout.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { type SharedGatewayOptions, useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import type { TestClient } from "../../../test/fixtures/test-client.ts";
 import type { TestGateway } from "../../../test/fixtures/test-gateway.ts";

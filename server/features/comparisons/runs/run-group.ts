@@ -1,7 +1,7 @@
 import { mkdir } from "node:fs/promises";
 import { resolve } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import { removeTree } from "../../../core/storage/remove-tree.ts";
+import { removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
 import { nullIfAbsent } from "../../../core/util/files.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
 import { holdScratchFolders, scratchFolders, scratchSessionId } from "../../../sessions/agent/scratch-sessions.ts";

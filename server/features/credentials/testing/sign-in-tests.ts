@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import type { AcpAgent, AgentSignIn } from "../../../../generated/gateway/types.ts";
 import { signInAgentEntry } from "../../../agents/acp/testing/start-test-agent.ts";
 import { AgentCatalogue } from "../../../agents/catalogue.ts";
-import { Layout } from "../../../core/storage/layout.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
 
 const [ADA, BOB, EVE] = ["acme~ada", "acme~bob", "other~eve"];

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { ArchiveManifest } from "../../../../generated/gateway/archive-validators.js";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import { Layout } from "../../../core/storage/layout.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { hasMoreValues } from "../../../core/util/json.ts";
 import { newRecord } from "../../../sessions/session-record.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";

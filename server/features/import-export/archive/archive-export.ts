@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import type { ArchiveManifest } from "../../../../generated/gateway/types.ts";
 import { toStorageError } from "../../../../packages/event-log/storage-error.ts";
+import { giveWay } from "../../../core/threads/thread-priority.ts";
 import { hasMoreValues } from "../../../core/util/json.ts";
-import { giveWay } from "../../../core/util/thread-priority.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { TransferError } from "../transfer-error.ts";
 import { ARCHIVE_VERSION, contentHashOf, type ListName, listEntry, MANIFEST, roomEventsEntry, sessionEntries } from "./archive-format.ts";

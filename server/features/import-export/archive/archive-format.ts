@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { join } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { Archive, ArchiveEntry } from "../../../../generated/gateway/types.ts";
-import type { Layout } from "../../../core/storage/layout.ts";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 
 /** Version of the format that the gateway writes, and the newest one that it reads. */
 export const ARCHIVE_VERSION = 1;

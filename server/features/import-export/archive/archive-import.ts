@@ -4,9 +4,9 @@ import type { ImportFormat, RoomEvent } from "../../../../generated/gateway/type
 import type { Validator } from "../../../../generated/runtime/validation.ts";
 import { EventFormat } from "../../../../packages/rooms/src/core/events.ts";
 import { DATA_BYTES, META_BYTES } from "../../../../packages/rooms/src/core/limits.ts";
-import { type Folders, Layout } from "../../../core/storage/layout.ts";
+import { type Folders, Layout } from "../../../core/storage/data-folder/layout.ts";
+import { giveWay } from "../../../core/threads/thread-priority.ts";
 import { hasMoreValues } from "../../../core/util/json.ts";
-import { giveWay } from "../../../core/util/thread-priority.ts";
 import type { Location } from "../tally.ts";
 import { TransferError } from "../transfer-error.ts";
 import { isLogName } from "./agent-logs/log-folder.ts";

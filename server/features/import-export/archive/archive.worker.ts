@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { parentPort, workerData } from "node:worker_threads";
 import { StorageError, toStorageError } from "../../../../packages/event-log/storage-error.ts";
-import { Layout } from "../../../core/storage/layout.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { CallMessage, ThreadOptions } from "../../../core/storage/requests.ts";
 import { post } from "../../../core/storage/thread.ts";
 import { Tally } from "../tally.ts";

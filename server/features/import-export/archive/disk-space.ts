@@ -1,6 +1,6 @@
 import { existsSync, lstatSync, readdirSync, statfsSync } from "node:fs";
 import { join } from "node:path";
-import type { Layout } from "../../../core/storage/layout.ts";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 
 /** Space and number of files that exports and imports leave free for the sessions that run meanwhile. */
 const [RESERVE_BYTES, RESERVE_FILES] = [256 * 1024 * 1024, 20_000];

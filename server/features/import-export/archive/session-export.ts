@@ -12,9 +12,9 @@ import type {
   SessionSource,
 } from "../../../../generated/gateway/types.ts";
 import { wellFormedJson } from "../../../../packages/event-log/well-formed-json.ts";
-import { isHash } from "../../../core/storage/content-hash.ts";
-import type { Layout } from "../../../core/storage/layout.ts";
-import type { StoredTotals } from "../../../core/storage/session-totals.ts";
+import { isHash } from "../../../core/storage/data-folder/content-hash.ts";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
+import type { StoredTotals } from "../../../core/storage/projections/session-totals.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { readPlacedSkills } from "../../../files/workspace/placed-skills.ts";
 import { BaselinePack } from "../../../files/workspace/versions/baseline-pack.ts";

@@ -4,7 +4,7 @@ import * as validators from "../../../../generated/gateway/archive-validators.js
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ArchivedSession, DurableEvent } from "../../../../generated/gateway/types.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { isHash } from "../../../core/storage/content-hash.ts";
+import { isHash } from "../../../core/storage/data-folder/content-hash.ts";
 import { modeField } from "../../../files/workspace/file-mode.ts";
 import { BaselinePack } from "../../../files/workspace/versions/baseline-pack.ts";
 import { normalizePath } from "../../../files/workspace/workspace-path.ts";

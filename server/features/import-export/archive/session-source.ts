@@ -1,5 +1,5 @@
 import type { ArchivedCheckpoints, SessionVisibility } from "../../../../generated/gateway/types.ts";
-import type { Layout } from "../../../core/storage/layout.ts";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { SessionIds } from "./session-ids.ts";
 import type { ThreadContext } from "./thread-context.ts";

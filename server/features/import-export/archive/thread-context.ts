@@ -1,4 +1,4 @@
-import type { Layout } from "../../../core/storage/layout.ts";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { Tally } from "../tally.ts";
 import type { IdQuestion, UsedId } from "../used-session-ids.ts";
 import type { ArchiveLimits } from "./archive-format.ts";

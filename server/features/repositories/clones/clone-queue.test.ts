@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { testLog } from "../../../core/observability/testing/test-log.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { Layout } from "../../../core/storage/layout.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";

@@ -4,7 +4,7 @@ import { expect, test, vi } from "vitest";
 import { type AgentProvisions, NO_PROVISIONS } from "../../../agents/runtime/agent-runtime.ts";
 import { testLog } from "../../../core/observability/testing/test-log.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { Layout } from "../../../core/storage/layout.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { openTestStorage } from "../../../core/storage/testing/test-storage.ts";
 import type { StartingSession } from "../../../sessions/agent/provisions.ts";
 import { GitError } from "../../../sessions/git/git.ts";

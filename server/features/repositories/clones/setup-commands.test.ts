@@ -2,7 +2,7 @@ import { mkdir } from "node:fs/promises";
 import { expect, test, vi } from "vitest";
 import { type AgentProvisions, NO_PROVISIONS } from "../../../agents/runtime/agent-runtime.ts";
 import { testLog } from "../../../core/observability/testing/test-log.ts";
-import { Layout } from "../../../core/storage/layout.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { StartingSession } from "../../../sessions/agent/provisions.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { planSetup, readSetup, SetupCommands, writeSetup } from "./setup-commands.ts";

@@ -3,7 +3,7 @@ import { copyFile, lstat, mkdir, stat, utimes } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import { removeTree } from "../../../core/storage/remove-tree.ts";
+import { removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
 import { replaceFile } from "../../../core/util/durable-files.ts";
 import { nullIfAbsent, readIfExists } from "../../../core/util/files.ts";
 import { expectSuccess, type Git, GitError } from "../../../sessions/git/git.ts";

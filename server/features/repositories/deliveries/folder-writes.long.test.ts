@@ -4,7 +4,7 @@ import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import type { GatewayError } from "../../../core/request/gateway-error.ts";
-import { Layout } from "../../../core/storage/layout.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { CheckpointHistory } from "../../../sessions/changes/checkpoint-history.ts";
 import { Git } from "../../../sessions/git/git.ts";
 import { commitFiles, createRepository } from "../../../test/fixtures/git-repository.ts";

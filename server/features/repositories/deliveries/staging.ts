@@ -1,7 +1,7 @@
 import { copyFile, mkdir, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { removeTree } from "../../../core/storage/remove-tree.ts";
+import { removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
 import { streamOutput } from "../../../sessions/changes/tree-diff.ts";
 import { Git } from "../../../sessions/git/git.ts";

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { mkdir, readdir, rename, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import { removeTree } from "../../../core/storage/remove-tree.ts";
+import { removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
 import { namesIn, readIfExists } from "../../../core/util/files.ts";
 import { expectSuccess, Git, GitError } from "../../../sessions/git/git.ts";
 import { type DownloadLimits, limitedDownload, percentOf } from "./download.ts";

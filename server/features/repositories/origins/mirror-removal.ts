@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { rename } from "node:fs/promises";
 import { basename, join } from "node:path";
 import type { ModuleContext } from "../../../core/modules/module.ts";
-import { removeTree } from "../../../core/storage/remove-tree.ts";
+import { removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
 import { namesIn, nullIfAbsent } from "../../../core/util/files.ts";
 import type { Queue } from "../../../core/util/queues.ts";
 import { sessionBase } from "../../../sessions/git/session-base.ts";

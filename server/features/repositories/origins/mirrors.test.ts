@@ -4,7 +4,7 @@ import { expect, test, vi } from "vitest";
 import { createLogger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { stub } from "../../../core/request/testing/access-checks.ts";
-import { Layout } from "../../../core/storage/layout.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
 import { writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { GitError } from "../../../sessions/git/git.ts";

@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { found } from "../../../core/request/resource.ts";
 import { SealedSecretError } from "../../../core/security/sealed-secrets.ts";
-import type { Layout } from "../../../core/storage/layout.ts";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { sessionBase } from "../../../sessions/git/session-base.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { Credentials } from "../../credentials/credentials.ts";

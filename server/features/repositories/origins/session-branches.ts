@@ -1,5 +1,5 @@
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
-import type { Layout } from "../../../core/storage/layout.ts";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { replaceFile } from "../../../core/util/durable-files.ts";
 import { readIfExists } from "../../../core/util/files.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";

@@ -1,5 +1,5 @@
 import { rm } from "node:fs/promises";
-import type { Layout } from "../../../core/storage/layout.ts";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { replaceFile } from "../../../core/util/durable-files.ts";
 import { readIfExists } from "../../../core/util/files.ts";

@@ -3,8 +3,8 @@ import type { SessionPullRequest } from "../../../../generated/gateway/types.ts"
 import { LaterError } from "../../../core/jobs/job.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { memberWithout, outcomeOf, stub } from "../../../core/request/testing/access-checks.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
-import { Layout } from "../../../core/storage/layout.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";

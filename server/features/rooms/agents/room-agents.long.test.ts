@@ -4,7 +4,7 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { LedgerPage, NewRoom, RoomAgentState, RoomEvent } from "../../../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../../../agents/catalogue.ts";
 import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
-import { Layout } from "../../../core/storage/layout.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { TestGatewayOptions } from "../../../test/fixtures/test-gateway.ts";
 import { BOB, CAROL, joinRoom, OWNER, startRoomsGateway, trigger } from "../testing/rooms-gateway.ts";
 

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { FileSaved, Media, SessionRewound } from "../../../../generated/gateway/types.ts";
-import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
+import type { OpenDatabase } from "../../../core/storage/sqlite/database-pool.ts";
 import { CONVERSATION, HAS_TEXT, SEPARATED_TURNS, TURN_PARTS, TURN_START } from "../../../sessions/history/history.ts";
 import { separate } from "../../../sessions/state/turn-text.ts";
 import { isSearchedWithPrompt } from "./attachments.ts";

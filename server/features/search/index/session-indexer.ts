@@ -1,7 +1,7 @@
 import { type StorageError, toStorageError } from "../../../../packages/event-log/storage-error.ts";
 import { readersOf } from "../../../core/request/session-access.ts";
-import type { Layout } from "../../../core/storage/layout.ts";
-import { readDatabase } from "../../../core/storage/open-database.ts";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
+import { readDatabase } from "../../../core/storage/sqlite/open-database.ts";
 import { readSessionIn } from "../../../sessions/session-store.ts";
 import { markAttachments } from "./attachments.ts";
 import { BLANK, type Document, SESSIONS, sessionAudience } from "./document.ts";

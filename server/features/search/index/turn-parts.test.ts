@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { expect, onTestFinished, test } from "vitest";
-import { DatabasePool } from "../../../core/storage/database-pool.ts";
-import { Layout } from "../../../core/storage/layout.ts";
-import { CONVERSATION_TYPES, createSession } from "../../../core/storage/session-database.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
+import { CONVERSATION_TYPES, createSession } from "../../../core/storage/projections/session-database.ts";
+import { DatabasePool } from "../../../core/storage/sqlite/database-pool.ts";
 import { readRows } from "../../../test/fixtures/disk-state.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { MIGRATIONS } from "../../migrations.ts";

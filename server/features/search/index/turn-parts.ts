@@ -1,4 +1,4 @@
-import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
+import type { OpenDatabase } from "../../../core/storage/sqlite/database-pool.ts";
 import { TURN_START } from "../../../sessions/history/history.ts";
 import { ACTIVITY_EVENTS, type ActivityEvent } from "./turn-activity.ts";
 

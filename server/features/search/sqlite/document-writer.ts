@@ -1,4 +1,4 @@
-import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
+import type { OpenDatabase } from "../../../core/storage/sqlite/database-pool.ts";
 import { COLUMNS, type Document, type StoredDocument, tagsOf, termsOfDocument } from "../index/document.ts";
 import type { DocumentWriter } from "../index/engine.ts";
 import { restoreVectors } from "./kept-vectors.ts";

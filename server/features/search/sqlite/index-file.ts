@@ -1,8 +1,8 @@
 import { rmSync } from "node:fs";
 import Database from "better-sqlite3";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
-import { OpenDatabase, openSnapshot } from "../../../core/storage/open-database.ts";
 import type { SqlValue } from "../../../core/storage/requests.ts";
+import { OpenDatabase, openSnapshot } from "../../../core/storage/sqlite/open-database.ts";
 import { FORMAT, type RunSql } from "../index/engine.ts";
 import { decodeRow, USUAL_AUDIENCE } from "./stored-document.ts";
 import { secureDelete, termTable } from "./word-tables.ts";

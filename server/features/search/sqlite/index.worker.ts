@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
 import { workerData } from "node:worker_threads";
-import { Layout } from "../../../core/storage/layout.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { ThreadOptions } from "../../../core/storage/requests.ts";
 import { post, serveCalls } from "../../../core/storage/thread.ts";
-import { giveWay } from "../../../core/util/thread-priority.ts";
+import { giveWay } from "../../../core/threads/thread-priority.ts";
 import type { IndexCalls } from "../index/calls.ts";
 import { changeIndex } from "./index-file.ts";
 import { discardIndex } from "./kept-vectors.ts";

@@ -1,8 +1,8 @@
 import { hash } from "node:crypto";
 import { renameSync } from "node:fs";
 import { toStorageError } from "../../../../packages/event-log/storage-error.ts";
-import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
-import { openSnapshot } from "../../../core/storage/open-database.ts";
+import type { OpenDatabase } from "../../../core/storage/sqlite/database-pool.ts";
+import { openSnapshot } from "../../../core/storage/sqlite/open-database.ts";
 import type { Document, StoredDocument } from "../index/document.ts";
 import { changeIndex, removeIndex } from "./index-file.ts";
 

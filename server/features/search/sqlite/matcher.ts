@@ -1,4 +1,4 @@
-import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
+import type { OpenDatabase } from "../../../core/storage/sqlite/database-pool.ts";
 import { yieldIfBusy } from "../../../core/util/time-slice.ts";
 import type { Meaning } from "../index/calls.ts";
 import { type DocumentFilter, filterExpression, type StoredDocument } from "../index/document.ts";

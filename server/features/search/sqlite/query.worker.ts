@@ -2,7 +2,7 @@ import { workerData } from "node:worker_threads";
 import type Database from "better-sqlite3";
 import { load } from "sqlite-vec";
 import { toStorageError } from "../../../../packages/event-log/storage-error.ts";
-import { Layout } from "../../../core/storage/layout.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { ThreadOptions } from "../../../core/storage/requests.ts";
 import { post, serveCalls } from "../../../core/storage/thread.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";

@@ -1,5 +1,5 @@
 import { statfsSync } from "node:fs";
-import { OpenDatabase, openSnapshot } from "../../../core/storage/open-database.ts";
+import { OpenDatabase, openSnapshot } from "../../../core/storage/sqlite/open-database.ts";
 import type { StepRequest, StepResult } from "../index/calls.ts";
 import { NO_TENANT, type StepOptions, step } from "../index/index-step.ts";
 import { SqliteWriter } from "./document-writer.ts";

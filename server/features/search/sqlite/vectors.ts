@@ -1,4 +1,4 @@
-import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
+import type { OpenDatabase } from "../../../core/storage/sqlite/database-pool.ts";
 import type { EmbeddedText, IndexCalls, Meaning } from "../index/calls.ts";
 import type { StoredDocument } from "../index/document.ts";
 import { BATCH, CANDIDATES, embeddedTextOf, MAX_VECTORS, nearestFirst, quantize, TYPES_WITHOUT_VECTOR } from "../index/vectors.ts";

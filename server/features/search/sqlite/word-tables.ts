@@ -1,4 +1,4 @@
-import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
+import type { OpenDatabase } from "../../../core/storage/sqlite/database-pool.ts";
 
 /*
  * The words of documents are in several full-text tables, each for a range of IDs. FTS5 overwrites a deleted word by reading the list of its

@@ -7,7 +7,7 @@ import { directFetch } from "../../../../packages/network/fetch.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import { parsedRecord } from "../../../core/util/json.ts";
-import { SupervisedProcess } from "../../../core/util/kept-process.ts";
+import { SupervisedProcess } from "../../../core/util/supervised-process.ts";
 import type { OwnKeys } from "./own-keys.ts";
 
 export interface OwnConcordanceOptions extends Pick<ModuleContext, "log"> {

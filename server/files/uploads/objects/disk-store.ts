@@ -3,8 +3,8 @@ import { constants } from "node:fs";
 import { copyFile, link, mkdir, open, rename, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { addAbortSignal } from "node:stream";
-import { isHash } from "../../../core/storage/content-hash.ts";
-import type { Layout } from "../../../core/storage/layout.ts";
+import { isHash } from "../../../core/storage/data-folder/content-hash.ts";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { namesIn, nullIfAbsent, syncPath, syncUpTo } from "../../../core/util/files.ts";
 import type { ObjectStore, ReadOptions, StoredObject } from "./object-store.ts";
 

@@ -6,7 +6,7 @@ import { toStorageError } from "../../../../packages/event-log/storage-error.ts"
 import type { BucketConfig } from "../../../core/config/objects.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import type { Layout } from "../../../core/storage/layout.ts";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { Queue } from "../../../core/util/queues.ts";
 import { DiskStore } from "./disk-store.ts";
 import type { ObjectStore, ReadOptions } from "./object-store.ts";

@@ -11,7 +11,7 @@ import type { Readiness } from "../../../../generated/gateway/types.ts";
 import { checkBucket } from "../../../app/commands/doctor/check-bucket.ts";
 import { type BucketConfig, readObjects } from "../../../core/config/objects.ts";
 import { testLog } from "../../../core/observability/testing/test-log.ts";
-import { Layout } from "../../../core/storage/layout.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { until } from "../../../test/fixtures/concordance-process.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { hashOf, startFilesGateway } from "../testing/files-gateway.ts";

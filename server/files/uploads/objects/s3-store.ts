@@ -18,7 +18,7 @@ import type { BucketConfig } from "../../../core/config/objects.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { isHash } from "../../../core/storage/content-hash.ts";
+import { isHash } from "../../../core/storage/data-folder/content-hash.ts";
 import { withIdleTimeout } from "../../../core/util/streams.ts";
 import type { ObjectStore, ReadOptions, StoredObject } from "./object-store.ts";
 

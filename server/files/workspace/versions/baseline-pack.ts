@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { type FileHandle, mkdir, open, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import type { Layout } from "../../../core/storage/layout.ts";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { replaceFile } from "../../../core/util/durable-files.ts";
 import { nullIfMissing } from "../workspace-path.ts";
 import type { OpenVersion, Version } from "./version-blobs.ts";

@@ -2,7 +2,7 @@ import { constants } from "node:fs";
 import { copyFile, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { FileMode } from "../../../../generated/gateway/types.ts";
-import type { Layout } from "../../../core/storage/layout.ts";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { modeOf } from "../file-mode.ts";
 import { statWorkspaceEntry } from "../workspace.ts";
 import { nullIfMissing } from "../workspace-path.ts";

@@ -6,7 +6,7 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { FileMode } from "../../../../generated/gateway/types.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import type { Layout } from "../../../core/storage/layout.ts";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { parsedJson } from "../../../core/util/json.ts";
 import { whenNotHeld } from "../../../core/util/work-guard.ts";
 import { listFolder, removeFromWorkspace } from "../workspace.ts";

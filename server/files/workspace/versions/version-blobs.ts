@@ -6,7 +6,7 @@ import { pipeline } from "node:stream/promises";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { FileMode } from "../../../../generated/gateway/types.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import type { Layout } from "../../../core/storage/layout.ts";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { syncUpTo } from "../../../core/util/files.ts";
 import type { OpenFile } from "../open-file.ts";
 import { type EntryOptions, nullIfMissing, nullIfOutside, openInFolder, openInside, withEntry } from "../workspace-path.ts";

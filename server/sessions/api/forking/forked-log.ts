@@ -1,5 +1,11 @@
 import type { DurableEvent, FileChanged, FileRestored, FileSaved } from "../../../../generated/gateway/types.ts";
-import { addEvent, type CountedEvent, EMPTY_TOTALS, isCounted, type SessionTotals } from "../../../core/storage/session-totals.ts";
+import {
+  addEvent,
+  type CountedEvent,
+  EMPTY_TOTALS,
+  isCounted,
+  type SessionTotals,
+} from "../../../core/storage/projections/session-totals.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import { addLoggedEvent, type Choices, NO_CHOICES } from "../../agent/settings/chosen-settings.ts";
 import { absentPaths } from "../../git/checkpoint.ts";

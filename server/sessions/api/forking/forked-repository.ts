@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { link, mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { SessionSource } from "../../../../generated/gateway/types.ts";
-import type { Layout } from "../../../core/storage/layout.ts";
+import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { nullIfAbsent } from "../../../core/util/files.ts";
 import { prependExclusions } from "../../../files/workspace/git-exclusions.ts";
 import { writeWorkspaceFile } from "../../../files/workspace/workspace.ts";

@@ -2,7 +2,7 @@ import Database from "better-sqlite3";
 import { onTestFinished } from "vitest";
 import type { HistoryMessage } from "../../../../generated/gateway/types.ts";
 import { textFrames } from "../../../../packages/event-log/text-frame.ts";
-import { SESSION_MIGRATIONS } from "../../../core/storage/schema.ts";
+import { SESSION_MIGRATIONS } from "../../../core/storage/schema/schema.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import { type Query, readHistoryBefore } from "../history.ts";
 

@@ -3,7 +3,7 @@ import { lstatSync, mkdirSync, readdirSync, readFileSync, readlinkSync } from "n
 import { join } from "node:path";
 import { expect } from "vitest";
 import type { RewindPreview, SessionRewound, TurnComplete } from "../../../../generated/gateway/types.ts";
-import { Layout } from "../../../core/storage/layout.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { modeOf } from "../../../files/workspace/file-mode.ts";
 import { Work } from "../../../files/workspace/testing/work.ts";
 import { fileSystemTime } from "../../../files/workspace/versions/earlier-state.ts";

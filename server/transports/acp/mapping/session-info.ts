@@ -1,6 +1,6 @@
 import type { SessionInfo, SessionUpdate } from "@agentclientprotocol/sdk";
 import type { Session, SessionUpdated } from "../../../../generated/gateway/types.ts";
-import { eventTypeOf } from "../../../core/util/event-json.ts";
+import { eventTypeOf } from "../../../core/storage/projections/event-json.ts";
 
 /** Folder reported for sessions without one, because the protocol requires a folder. */
 const NO_FOLDER = "/";

@@ -6,7 +6,7 @@ import { eventually } from "../../../../../scripts/test/eventually.ts";
 import { SandboxPolicy } from "../../../../agents/sandbox/policy/sandbox-policy.ts";
 import { testCatalogues } from "../../../../agents/testing/test-catalogues.ts";
 import { createLogger } from "../../../../core/observability/logger.ts";
-import { Layout } from "../../../../core/storage/layout.ts";
+import { Layout } from "../../../../core/storage/data-folder/layout.ts";
 import { Provisions } from "../../../../sessions/agent/provisions.ts";
 import { Checkpoints } from "../../../../sessions/git/checkpoints.ts";
 import { GitSandboxes } from "../../../../sessions/git/git-sandboxes.ts";

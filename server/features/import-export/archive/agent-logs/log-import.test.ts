@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
-import { Layout } from "../../../../core/storage/layout.ts";
+import { Layout } from "../../../../core/storage/data-folder/layout.ts";
 import { temporaryFolder } from "../../../../test/fixtures/temporary-folder.ts";
 import { Tally } from "../../tally.ts";
 import { assistant, claudeLog, user } from "../../testing/agent-logs.ts";

@@ -1,7 +1,7 @@
 import { mkdir, mkdtemp } from "node:fs/promises";
 import { join } from "node:path";
 import { vi } from "vitest";
-import { Layout } from "../../../../core/storage/layout.ts";
+import { Layout } from "../../../../core/storage/data-folder/layout.ts";
 import { OUTSIDE } from "../../../../sessions/git/git.ts";
 import { sessionBase } from "../../../../sessions/git/session-base.ts";
 import type { SessionRecord } from "../../../../sessions/session-record.ts";

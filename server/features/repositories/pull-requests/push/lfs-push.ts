@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { safeMessage } from "../../../../core/security/error-message.ts";
-import { removeTree } from "../../../../core/storage/remove-tree.ts";
+import { removeTree } from "../../../../core/storage/data-folder/remove-tree.ts";
 import { resolveRevisions } from "../../../../sessions/changes/store-queries.ts";
 import type { CheckpointStore } from "../../../../sessions/git/checkpoint-store.ts";
 import { Git, GitError } from "../../../../sessions/git/git.ts";

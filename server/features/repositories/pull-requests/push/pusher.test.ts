@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { createLogger } from "../../../../core/observability/logger.ts";
 import { stub } from "../../../../core/request/testing/access-checks.ts";
-import { Layout } from "../../../../core/storage/layout.ts";
+import { Layout } from "../../../../core/storage/data-folder/layout.ts";
 import { Git, OUTSIDE } from "../../../../sessions/git/git.ts";
 import { temporaryFolder } from "../../../../test/fixtures/temporary-folder.ts";
 import { sh } from "../../deliveries/testing/test-review.ts";

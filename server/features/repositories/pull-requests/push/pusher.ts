@@ -3,7 +3,7 @@ import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import type { NewPush } from "../../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../../core/modules/module.ts";
 import { GatewayError, invalidField } from "../../../../core/request/gateway-error.ts";
-import type { Layout } from "../../../../core/storage/layout.ts";
+import type { Layout } from "../../../../core/storage/data-folder/layout.ts";
 import { isAncestor, isSessionCommit, resolveRevisions } from "../../../../sessions/changes/store-queries.ts";
 import type { CheckpointStore } from "../../../../sessions/git/checkpoint-store.ts";
 import type { Checkpoints } from "../../../../sessions/git/checkpoints.ts";

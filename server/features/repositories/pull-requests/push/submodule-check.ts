@@ -1,5 +1,5 @@
 import { mkdir } from "node:fs/promises";
-import { removeTree } from "../../../../core/storage/remove-tree.ts";
+import { removeTree } from "../../../../core/storage/data-folder/remove-tree.ts";
 import { resolveRevisions } from "../../../../sessions/changes/store-queries.ts";
 import { SUBMODULE } from "../../../../sessions/changes/tree-diff.ts";
 import { Git, GitError } from "../../../../sessions/git/git.ts";

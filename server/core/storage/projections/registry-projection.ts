@@ -1,0 +1,158 @@
+import type { DurableEvent } from "../../../../generated/gateway/types.ts";
+import { SECTION, type Section } from "../../../../packages/event-log/wal-format.ts";
+import { accountingStatements } from "../credit-entries.ts";
+import { type Actor, journalEntry } from "../journal-entry.ts";
+import { type KeptAnswer, storeLoggedAnswer } from "../kept-answer.ts";
+import type { Statement } from "../requests.ts";
+import type { DatabasePool, OpenDatabase } from "../sqlite/database-pool.ts";
+import { journalStatements, recordedEvents } from "./session-entries.ts";
+import { addSection, isGap, type SessionTotals, type StoredTotals, totalsOf } from "./session-totals.ts";
+
+/** Data that the registry copies from the database of a session. */
+export interface ProjectedSession extends SessionTotals {
+  sessionId: string;
+  epoch: string;
+  queuedTurns: number;
+  /** Sections of the log that lead to this state. Those that the registry does not include yet are recorded in the journal. */
+  sections?: readonly Section[];
+}
+
+const UPDATE = `
+  UPDATE sessions SET status = ?, last_seq = ?, updated_at = max(updated_at, ?), queued_turns = ?, epoch = coalesce(?, epoch),
+    input_tokens = ?, output_tokens = ?, cost_amount = ?, cost_currency = ?
+  WHERE id = ?`;
+
+const SELECT = `
+  SELECT status, last_seq, updated_at, queued_turns, epoch, input_tokens, output_tokens, cost_amount, cost_currency
+  FROM sessions WHERE id = ?`;
+
+/** Searches the newest entries of a session, far more than it adds between two syncs. */
+const RECENT_END = `
+  SELECT 1 FROM (SELECT type, data FROM journal WHERE subject = ? ORDER BY sequence DESC LIMIT 1000) AS recent
+  WHERE type IN ('turn.completed', 'turn.stopped', 'turn.failed') AND data LIKE ?`;
+
+const NOTHING_NEW = { entries: [], accounts: [] };
+
+interface JournaledRow {
+  agent_type: string;
+  /** Sequence number of the last event that needs no entry. */
+  journaled: number;
+}
+
+/**
+ * Updates the rows of sessions in the registry of their tenant, records the new events in its journal, and stores answers. Does nothing if
+ * the tenant was removed: nothing that an earlier process has left creates it again.
+ */
+export function projectSessions(pool: DatabasePool, tenantId: string, sessions: readonly ProjectedSession[]): void {
+  const registry = writableRegistry(pool, tenantId);
+  if (registry === undefined) return;
+  registry.transaction(() => {
+    for (const session of sessions) {
+      const { sessionId, sections = [] } = session;
+      const { entries, accounts } = newEntries(registry, sessionId, sections);
+      const answers = sections.flatMap(answerStatements);
+      insert(registry, [updateTotals(session), ...entries, ...answers, ...accounts]);
+      registry.countRows(1 + entries.length + answers.length + accounts.length);
+      if (entries.length > 0) pool.recorded.add(tenantId);
+    }
+  });
+}
+
+/** Returns the statement that updates the row of a session. Keeps the epoch if it is null. */
+export function updateTotals(session: Omit<ProjectedSession, "epoch"> & { epoch: string | null }): Statement {
+  const { sessionId, status, lastSeq, updatedAt, queuedTurns, epoch, inputTokens, outputTokens, cost } = session;
+  const costs = [cost?.amount ?? null, cost?.currency ?? null];
+  return { sql: UPDATE, params: [status, lastSeq, updatedAt, queuedTurns, epoch, inputTokens, outputTokens, ...costs, sessionId] };
+}
+
+/** Returns the statement that removes the row of a session, and the one that records it. */
+export function deletionOf(sessionId: string, actor: Actor): [Statement, Statement] {
+  const deleted = { type: "session.deleted", subject: `sessions/${sessionId}`, data: {}, before: {}, after: null } as const;
+  return [{ sql: "DELETE FROM sessions WHERE id = ?", params: [sessionId] }, journalEntry(actor, deleted)];
+}
+
+/** Returns undefined if the tenant was removed, or in a cluster, whose commits carry these changes themselves. */
+function writableRegistry(pool: DatabasePool, tenantId: string): OpenDatabase | undefined {
+  return pool.hasCopies ? undefined : pool.find({ kind: "registry", tenantId });
+}
+
+/** Returns the statements that record the events that the row of a session does not include yet, and those that charge its turns. */
+function newEntries(
+  registry: OpenDatabase,
+  sessionId: string,
+  sections: readonly Section[],
+): { entries: readonly Statement[]; accounts: readonly Statement[] } {
+  const recorded = recordedEvents(sections);
+  if (recorded.length === 0) return NOTHING_NEW;
+  const row = registry.statement("SELECT agent_type, max(last_seq, copied_seq) AS journaled FROM sessions WHERE id = ?").get(sessionId) as
+    | JournaledRow
+    | undefined;
+  if (row === undefined) return NOTHING_NEW;
+  const events = recorded.filter(({ seq }) => seq > row.journaled);
+  const accounts = events.flatMap((event) => (isSecondEnd(registry, event) ? [] : accountingStatements(event)));
+  return { entries: journalStatements(events, row.agent_type), accounts };
+}
+
+/** Whether a restart ends a turn that is already counted. A power cut can lose its first end in the log, and keep it in the registry. */
+function isSecondEnd(registry: OpenDatabase, event: DurableEvent): boolean {
+  if (event.type !== "turn_error" || event.code !== "GATEWAY_RESTARTED") return false;
+  return registry.statement(RECENT_END).get(`sessions/${event.sessionId}`, `%"turnId":"${event.turnId}"%`) !== undefined;
+}
+
+/** Returns the statement that stores the answer in a section; none for other sections. */
+function answerStatements({ kind, payload }: Section): Statement[] {
+  return kind === SECTION.answer ? [storeLoggedAnswer(JSON.parse(payload.toString("utf8")) as KeptAnswer)] : [];
+}
+
+function insert(registry: OpenDatabase, statements: readonly Statement[]): void {
+  for (const { sql, params } of statements) registry.statement(sql).run(...params);
+}
+
+/** Reads the row of a session in the registry; undefined if the session was deleted, or its tenant removed. */
+export function registeredSession(pool: DatabasePool, tenantId: string, sessionId: string): ProjectedSession | undefined {
+  const name = { kind: "registry", tenantId } as const;
+  if (!pool.exists(name)) return undefined;
+  const row = pool.read(name, (registry) => registry.statement(SELECT).get(sessionId)) as
+    | (StoredTotals & { epoch: string; queued_turns: number })
+    | undefined;
+  return row === undefined ? undefined : { sessionId, epoch: row.epoch, queuedTurns: row.queued_turns, ...totalsOf(row) };
+}
+
+/**
+ * Returns the row of a session after further sections of its log. The number of queued turns stays: it is only known once the sections
+ * are applied to the database of the session.
+ *
+ * @returns undefined if events are missing between the row and the sections, as after the registry was restored from a backup
+ */
+export function addToRegistered(session: ProjectedSession, sections: readonly Section[]): ProjectedSession | undefined {
+  let totals: SessionTotals = session;
+  for (const section of sections) {
+    if (section.kind !== SECTION.events) continue;
+    if (isGap(totals.lastSeq, section)) return undefined;
+    totals = addSection(totals, section);
+  }
+  return { ...session, ...totals };
+}
+
+/**
+ * Removes a session from the registry, and records the deletion in the journal. Does nothing if the tenant was removed.
+ *
+ * @param sections the end of its log, which the registry may not include yet
+ */
+export function unregisterSession(
+  pool: DatabasePool,
+  tenantId: string,
+  sessionId: string,
+  actor: Actor,
+  sections: readonly Section[],
+): void {
+  const registry = writableRegistry(pool, tenantId);
+  if (registry === undefined) return;
+  registry.transaction(() => {
+    const { entries, accounts } = newEntries(registry, sessionId, sections);
+    insert(registry, accounts);
+    const [removal, entry] = deletionOf(sessionId, actor);
+    insert(registry, [removal, ...entries, entry]);
+  });
+  pool.recorded.add(tenantId);
+}

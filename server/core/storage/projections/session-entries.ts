@@ -1,0 +1,171 @@
+import type { DurableEvent } from "../../../../generated/gateway/types.ts";
+import { frameAt } from "../../../../packages/event-log/text-frame.ts";
+import { SECTION, type Section } from "../../../../packages/event-log/wal-format.ts";
+import type { AcceptedTurn } from "../accepted-turn.ts";
+import { type Actor, BY_GATEWAY, type EntryDraft, journalEntry } from "../journal-entry.ts";
+import type { Statement } from "../requests.ts";
+import { eventTypeOf } from "./event-json.ts";
+
+/** Number of bytes at the beginning of an event that contain its type. */
+const TYPE_BYTES = 64;
+
+/** Events of a session that are recorded in the journal of its tenant. */
+const RECORDED = new Set<string>([
+  "turn_started",
+  "turn_complete",
+  "turn_stopped",
+  "turn_error",
+  "question_requested",
+  "question_answered",
+  "permission_requested",
+  "approval_resolved",
+  "session_rewound",
+  "file_restored",
+  "file_saved",
+  "commit.created",
+  "commit.delivered",
+  "settings.updated",
+  "queue.updated",
+  "steered",
+] satisfies DurableEvent["type"][]);
+
+/** Whether events of a type are recorded in the journal of the tenant. */
+export function isRecorded(type: string): boolean {
+  return RECORDED.has(type);
+}
+
+/** Returns the events of a session log that are recorded in the journal of the tenant. */
+export function recordedEvents(sections: readonly Section[]): DurableEvent[] {
+  const events: DurableEvent[] = [];
+  for (const { kind, payload } of sections) {
+    if (kind !== SECTION.events) continue;
+    for (let offset = 0; offset < payload.length; ) {
+      const { start, end } = frameAt(payload, offset);
+      offset = end;
+      if (isRecorded(typeAt(payload, start, end))) events.push(JSON.parse(payload.toString("utf8", start, end)) as DurableEvent);
+    }
+  }
+  return events;
+}
+
+/** Whether a section changes more in the registry than the last sequence number and the time of the last update. */
+export function concernsRegistry({ kind, payload }: Section): boolean {
+  if (kind !== SECTION.events) return true;
+  for (let offset = 0; offset < payload.length; ) {
+    const { start, end } = frameAt(payload, offset);
+    offset = end;
+    const type = typeAt(payload, start, end);
+    if (type === "session_state" || isRecorded(type)) return true;
+  }
+  return false;
+}
+
+function typeAt(frames: Buffer, start: number, end: number): string {
+  return eventTypeOf(frames.toString("latin1", start, Math.min(end, start + TYPE_BYTES)));
+}
+
+/** Whether sections of a log accept a turn without starting it. */
+export function hasUnstartedTurn(sections: readonly Section[]): boolean {
+  const started = new Set(recordedEvents(sections).flatMap((event) => (event.type === "turn_started" ? [event.turnId] : [])));
+  return sections.some(
+    ({ kind, payload }) => kind === SECTION.turn && !started.has((JSON.parse(payload.toString("utf8")) as AcceptedTurn).turnId),
+  );
+}
+
+/** Returns the statements that record events in the journal. Put them behind a statement that changes the row of the session. */
+export function journalStatements(events: readonly DurableEvent[], agentType: string): Statement[] {
+  const agent = { ...BY_GATEWAY, actor: `agent:${agentType}` };
+  return events.flatMap((event) => {
+    const entry = toEventEntry(event);
+    if (entry === null) return [];
+    const { userId, ...draft } = entry;
+    return journalEntry(
+      userId === undefined ? agent : eventActor(userId),
+      { ...draft, subject: `sessions/${event.sessionId}` } as EntryDraft,
+      event.ts,
+    );
+  });
+}
+
+/** @param userId also `system`, for what the gateway did by itself */
+function eventActor(userId: string): Actor {
+  return userId === BY_GATEWAY.actor ? BY_GATEWAY : { ...BY_GATEWAY, actor: `user:${userId}` };
+}
+
+type EventEntry = { [Draft in EntryDraft as Draft["type"]]: Omit<Draft, "subject"> & { userId?: string } }[EntryDraft["type"]];
+
+/** Returns the entry of an event; null if it has none. `userId` is the user who caused it; absent if the agent did. */
+function toEventEntry(event: DurableEvent): EventEntry | null {
+  switch (event.type) {
+    case "turn_started": {
+      const { turnId, text, userId, startedBy, withdrawn } = event;
+      if (withdrawn === true) return null;
+      const data = { turnId, textLength: text.length };
+      return { type: "turn.started", data, ...(startedBy === "agent" ? {} : { userId }) };
+    }
+    case "turn_complete":
+      return { type: "turn.completed", data: { turnId: event.turnId, stopReason: event.stopReason, usage: event.usage } };
+    case "turn_stopped":
+      if (event.withdrawn === true) return null;
+      return { type: "turn.stopped", data: { turnId: event.turnId, usage: event.usage }, userId: event.userId ?? BY_GATEWAY.actor };
+    case "steered":
+      return { type: "turn.steered", data: { turnId: event.turnId, textLength: event.content.length }, userId: event.userId };
+    case "queue.updated": {
+      const { changed, withdrawn: turnId, userId } = event;
+      if (turnId !== undefined) return { type: "turn.withdrawn", data: { turnId }, userId };
+      const data = changed === undefined ? {} : { turnId: changed.turnId, textLength: changed.text.length };
+      return { type: "session.queue_changed", data, before: {}, after: data, userId };
+    }
+    case "turn_error":
+      return { type: "turn.failed", data: { turnId: event.turnId, code: event.code } };
+    case "question_requested":
+      return { type: "question.asked", data: { turnId: event.turnId, requestId: event.requestId } };
+    case "question_answered": {
+      const { turnId, requestId, dismissed, userId } = event;
+      return { type: "question.answered", data: { turnId, requestId, dismissed }, userId };
+    }
+    case "permission_requested": {
+      const { turnId, requestId, kind } = event;
+      return { type: "permission.asked", data: { turnId, requestId, ...(kind === undefined ? {} : { kind }) } };
+    }
+    case "approval_resolved": {
+      const { turnId, requestId, approved, userId } = event;
+      return { type: "permission.answered", data: { turnId, requestId, approved }, before: null, after: { approved }, userId };
+    }
+    case "session_rewound": {
+      const { fromTurnId: turnId, seq, afterSeq, userId } = event;
+      return { type: "session.rewound", data: { turnId }, before: { lastSeq: seq - 1 }, after: { lastSeq: afterSeq }, userId };
+    }
+    case "file_saved":
+    case "file_restored": {
+      const { iteration, size, hash, userId } = event;
+      return { type: `session.${event.type}`, data: { iteration }, before: null, after: { iteration, size, hash }, userId };
+    }
+    case "commit.created": {
+      const data = { commit: event.commit };
+      return { type: "session.committed", data, before: null, after: data, userId: event.userId };
+    }
+    case "commit.delivered": {
+      const data = { commit: event.commit, how: event.how };
+      return { type: "session.delivered", data, before: null, after: data, userId: event.userId };
+    }
+    case "settings.updated":
+      // Agents report their settings whenever they start.
+      if (event.userId === undefined) return null;
+      return { type: "session.settings_changed", data: {}, before: null, after: recordedSettings(event), userId: event.userId };
+    default:
+      return null;
+  }
+}
+
+/** A session that is created with settings has only the chosen ones. */
+function recordedSettings({
+  modes,
+  options,
+  chosen,
+  isReset,
+}: Extract<DurableEvent, { type: "settings.updated" }>): Record<string, unknown> {
+  if (isReset) return { modeId: null, options: {} };
+  const values = Object.fromEntries(options.map(({ optionId, value }) => [optionId, value]));
+  return { modeId: modes?.currentModeId ?? chosen?.modeId ?? null, options: { ...chosen?.options, ...values } };
+}
