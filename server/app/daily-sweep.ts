@@ -13,7 +13,7 @@ export interface DailySweepOptions {
 
 const HOUR_MS = 60 * 60 * 1000;
 const DAY_MS = 24 * HOUR_MS;
-const CLAIM = { key: "sweep/daily", tenantId: "" };
+const SWEEP_CLAIM = { key: "sweep/daily", tenantId: "" };
 
 /** Removes old data once a day. A gateway that is alone also does so at each start; in a cluster, the first one that finds it due does. */
 export class DailySweep {
@@ -44,7 +44,7 @@ export class DailySweep {
   /** @throws OwnedElsewhereError */
   async #runClaimed(): Promise<void> {
     const { gateways, platform, sweep, now } = this.#options;
-    await gateways.claim(CLAIM);
+    await gateways.claim(SWEEP_CLAIM);
     try {
       // Another gateway may have finished meanwhile.
       if (!(await this.#isDue())) return;
@@ -52,7 +52,7 @@ export class DailySweep {
       await sweep();
       await writeFact(platform, "sweptAt", String(began));
     } finally {
-      await gateways.release(CLAIM.key);
+      await gateways.release(SWEEP_CLAIM.key);
     }
   }
 

@@ -69,7 +69,7 @@ class HealthOperations implements rest.OperationsOperations<Call> {
   }
 
   async ready() {
-    const checks = await Promise.all(this.#options.dependencies().map((dependency) => checked(dependency, this.#options.log)));
+    const checks = await Promise.all(this.#options.dependencies().map((dependency) => runCheck(dependency, this.#options.log)));
     const failed = checks.some(({ required, status }) => required && status === "failed");
     const body = { status: failed ? "failed" : "ok", checks } as const;
     return failed ? ({ status: 503, body } as const) : ({ status: 200, body } as const);
@@ -88,7 +88,7 @@ class HealthOperations implements rest.OperationsOperations<Call> {
   }
 }
 
-async function checked({ name, required, check }: Dependency, log: Logger): Promise<DependencyCheck> {
+async function runCheck({ name, required, check }: Dependency, log: Logger): Promise<DependencyCheck> {
   const start = performance.now();
   let status: DependencyCheck["status"] = "ok";
   let reason: string | undefined;

@@ -6,7 +6,7 @@ import { createGunzip } from "node:zlib";
 import { extract, type Header } from "tar-stream";
 import { parsedRecord } from "../../../core/util/json.ts";
 import { CommandFailure } from "../operator/command-failure.ts";
-import { type BytePath, checkedText, type Entry, fromHeader, shown } from "./entry.ts";
+import { type BytePath, checkedText, displayPath, type Entry, fromHeader } from "./entry.ts";
 import { checkSchemas, ENTRIES, FORMAT, type Manifest } from "./manifest.ts";
 
 /** Receives an entry of the data folder. It has to read all of the content. */
@@ -66,7 +66,7 @@ class Reading {
     this.#hash.update(checkedText(entry));
     if (this.#expected === "data" && entry.path.startsWith(ENTRIES.data)) return this.#addData(entry, this.#hashed(content));
     const name = { format: ENTRIES.format, data: ENTRIES.manifest, checksum: ENTRIES.checksum, end: null }[this.#expected];
-    if (entry.path !== name || entry.size > DOCUMENT_BYTES) throw this.failure(`${shown(entry.path)} does not belong in it`);
+    if (entry.path !== name || entry.size > DOCUMENT_BYTES) throw this.failure(`${displayPath(entry.path)} does not belong in it`);
     const text = await textOf(this.#hashed(content));
     if (name === ENTRIES.format) {
       const { format, version } = parsedRecord(text) ?? {};
@@ -98,7 +98,7 @@ class Reading {
     const path = entry.path.slice(ENTRIES.data.length);
     const names = path.split("/");
     const isNamed = names.every((name) => name !== "" && name !== "." && name !== ".." && !name.includes("\0"));
-    if (!isNamed || !this.#folders.has(names.slice(0, -1).join("/"))) throw this.failure(`${shown(path)} is in none of its folders`);
+    if (!isNamed || !this.#folders.has(names.slice(0, -1).join("/"))) throw this.failure(`${displayPath(path)} is in none of its folders`);
     if (entry.type === "directory") this.#folders.add(path);
     return this.#receive({ ...entry, path }, content);
   }

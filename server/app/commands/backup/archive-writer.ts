@@ -16,14 +16,14 @@ export interface Item extends Entry {
 const PIECE_BYTES = 256 * 1024;
 
 /** Returns a private file with a content. */
-export function itemOf(path: string, content: Buffer | string): Item {
+export function fileItem(path: string, content: Buffer | string): Item {
   const bytes = Buffer.from(content);
   return { path, type: "file", mode: 0o600, mtime: Math.floor(Date.now() / 1000), size: bytes.length, target: "", content: [bytes] };
 }
 
 /** Returns a private folder. */
 export function folderItem(path: string): Item {
-  return { ...itemOf(path, ""), type: "directory", mode: 0o700 };
+  return { ...fileItem(path, ""), type: "directory", mode: 0o700 };
 }
 
 /**
@@ -53,10 +53,10 @@ export async function writeArchive(file: string, items: AsyncIterable<Item>, man
     if (error) throw error;
   }
   async function addAll(): Promise<void> {
-    await add(itemOf(ENTRIES.format, JSON.stringify(FORMAT)));
+    await add(fileItem(ENTRIES.format, JSON.stringify(FORMAT)));
     for await (const item of items) await add({ ...item, path: ENTRIES.data + item.path });
-    await add(itemOf(ENTRIES.manifest, JSON.stringify(manifest(), null, 2)));
-    await add(itemOf(ENTRIES.checksum, hash.copy().digest("hex")));
+    await add(fileItem(ENTRIES.manifest, JSON.stringify(manifest(), null, 2)));
+    await add(fileItem(ENTRIES.checksum, hash.copy().digest("hex")));
     tar.finalize();
   }
   const gzip = createGzip({ level: constants.Z_BEST_SPEED, chunkSize: PIECE_BYTES });

@@ -12,7 +12,7 @@ import { removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
 import { Storage } from "../../../core/storage/storage.ts";
 import { MIGRATIONS } from "../../../features/migrations.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import { folderItem, type Item, itemOf, writeArchive } from "./archive-writer.ts";
+import { fileItem, folderItem, type Item, writeArchive } from "./archive-writer.ts";
 import type { Manifest } from "./manifest.ts";
 import { restore } from "./restore.ts";
 import { backupOf, NEVER, newArchive, restored } from "./testing/backup-commands.ts";
@@ -121,7 +121,7 @@ test("a damaged, cut, foreign or newer archive is rejected, and changes nothing"
   const edited = (from: string, to: string) => gzipSync(Buffer.from(tar.toString("latin1").replace(from, to), "latin1"));
   const flipped = Buffer.from(bytes);
   flipped[50_000] = (flipped[50_000] ?? 0) ^ 1;
-  const link = { ...itemOf("link", ""), type: "symlink", target: await temporaryFolder() } as const;
+  const link = { ...fileItem("link", ""), type: "symlink", target: await temporaryFolder() } as const;
   const cases: [Buffer, string][] = [
     [bytes.subarray(0, 50_000), "is cut off"],
     [bytes.subarray(0, -4), "is cut off"],
@@ -130,8 +130,8 @@ test("a damaged, cut, foreign or newer archive is rejected, and changes nothing"
     [edited("original text", "modified text"), "its checksum is wrong"],
     [edited('"version":1', '"version":2'), "A newer version"],
     [readFileSync(await archiveOf([], { schemas: { registry: 999 } })), "A newer version"],
-    [readFileSync(await archiveOf([folderItem("a"), itemOf("a/../../b", "")])), "is in none of its folders"],
-    [readFileSync(await archiveOf([link, itemOf("link/b", "")])), "is in none of its folders"],
+    [readFileSync(await archiveOf([folderItem("a"), fileItem("a/../../b", "")])), "is in none of its folders"],
+    [readFileSync(await archiveOf([link, fileItem("link/b", "")])), "is in none of its folders"],
     [execFileSync("tar", ["-czf", "-", "-C", dataDir, "."]), "is no archive of diminuendo backup"],
     [Buffer.from("text"), "is no archive of diminuendo backup"],
     [Buffer.alloc(0), "is no archive of diminuendo backup"],

@@ -51,17 +51,17 @@ async function copyNode(folder: string, copy: string, signal: AbortSignal): Prom
   for (let attempt = 1; attempt <= ATTEMPTS.changed; attempt++) {
     await rm(copy, { recursive: true, force: true });
     await mkdir(copy);
-    const before = await layoutOf(folder);
+    const before = await readNodeLayout(folder);
     // The log comes last, because it must not end before the mark or the state.
     for (const name of [MARK, STATE, STATE_LOG, ...before.logs]) await copyFile(join(folder, name), join(copy, name)).catch(nullIfAbsent);
-    if (JSON.stringify(await layoutOf(folder)) === JSON.stringify(before)) return;
+    if (JSON.stringify(await readNodeLayout(folder)) === JSON.stringify(before)) return;
     await delay(PAUSE_MS, undefined, { signal });
   }
   throw new CommandFailure("The configuration changes too fast to be copied. Try again later.");
 }
 
 /** Returns what changes when a node does more than to append. */
-async function layoutOf(folder: string): Promise<{ logs: string[]; state: string; header: string }> {
+async function readNodeLayout(folder: string): Promise<{ logs: string[]; state: string; header: string }> {
   const logs = (await namesIn(folder)).filter((name) => /^raft(-.*\.wal|\.db(-wal)?)$/.test(name)).sort();
   const state = await stat(join(folder, STATE), { bigint: true }).catch(nullIfAbsent);
   const log = await open(join(folder, STATE_LOG)).catch(nullIfAbsent);

@@ -29,13 +29,13 @@ export function toBytePath(text: string): BytePath {
   return Buffer.from(text).toString("latin1");
 }
 
-export function bytesOf(path: BytePath): Buffer {
+export function pathBytes(path: BytePath): Buffer {
   return Buffer.from(path, "latin1");
 }
 
 /** Returns a path for a message. An agent may have put control characters into it. */
-export function shown(path: BytePath): string {
-  return JSON.stringify(bytesOf(path).toString()).replace(/\p{Cc}/gu, "?");
+export function displayPath(path: BytePath): string {
+  return JSON.stringify(pathBytes(path).toString()).replace(/\p{Cc}/gu, "?");
 }
 
 /** Returns the mode and time of a file as an archive can store them. */
@@ -44,7 +44,7 @@ export function storedFacts({ mode, mtimeMs }: { mode: number; mtimeMs: number }
 }
 
 export function toHeader({ path, type, mode, mtime, size, target }: Entry): Partial<Header> & Pick<Header, "name"> {
-  const [name, linkname] = [bytesOf(path), bytesOf(target)];
+  const [name, linkname] = [pathBytes(path), pathBytes(target)];
   const pax = {
     ...(!isUtf8(name) && { [RAW_PATH]: name.toString("base64") }),
     ...(!isUtf8(linkname) && { [RAW_TARGET]: linkname.toString("base64") }),

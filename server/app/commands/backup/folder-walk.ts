@@ -3,7 +3,7 @@ import { isOperatorsPlace } from "../../../core/storage/data-folder/folder-rules
 import { OpenFolder } from "../../../core/util/open-folder.ts";
 import { CommandFailure } from "../operator/command-failure.ts";
 import type { Item } from "./archive-writer.ts";
-import { type BytePath, bytesOf, shown, storedFacts, toBytePath } from "./entry.ts";
+import { type BytePath, displayPath, pathBytes, storedFacts, toBytePath } from "./entry.ts";
 
 export interface FolderWalkOptions {
   readonly includes: (path: BytePath) => boolean;
@@ -42,7 +42,7 @@ export class FolderWalk {
       if (path.length > PATH_BYTES) throw Object.assign(new Error(), { code: "ENAMETOOLONG" });
       const facts = lstatSync(location);
       const entry = { path, ...storedFacts(facts), size: 0, target: "" };
-      if (facts.isSymbolicLink() && isOperatorsPlace(path)) yield* this.entry(targetOf(location, path), path);
+      if (facts.isSymbolicLink() && isOperatorsPlace(path)) yield* this.entry(linkTarget(location, path), path);
       else if (facts.isSymbolicLink()) yield { ...entry, type: "symlink", target: readlinkSync(location, "latin1") };
       else if (facts.isFile()) yield* this.#file(location, path);
       else if (facts.isDirectory()) {
@@ -61,7 +61,7 @@ export class FolderWalk {
       const names = readdirSync(folder.location, "latin1").sort();
       for (const name of names.sort((left, right) => Number(left === "objects") - Number(right === "objects"))) {
         const child = path === "" ? name : `${path}/${name}`;
-        if (this.#options.includes(child)) yield* this.entry(bytesOf(prefix + name), child);
+        if (this.#options.includes(child)) yield* this.entry(pathBytes(prefix + name), child);
       }
     } finally {
       folder.close();
@@ -91,16 +91,16 @@ export class FolderWalk {
   #failed(path: BytePath, error: unknown): void {
     const { code } = error as NodeJS.ErrnoException;
     if (code === undefined) throw error;
-    if (!GONE.has(code)) this.#options.onProblem(`${shown(path.slice(0, 300))} cannot be read (${code}).`);
+    if (!GONE.has(code)) this.#options.onProblem(`${displayPath(path.slice(0, 300))} cannot be read (${code}).`);
   }
 }
 
 /** Returns where a link of the operator leads. @throws CommandFailure if its disk is missing */
-export function targetOf(link: string | Buffer, path: BytePath): string {
+export function linkTarget(link: string | Buffer, path: BytePath): string {
   try {
     return realpathSync.native(link);
   } catch {
-    throw new CommandFailure(`${shown(path)} in the data folder is a link that leads nowhere. Mount its disk, or remove the link.`);
+    throw new CommandFailure(`${displayPath(path)} in the data folder is a link that leads nowhere. Mount its disk, or remove the link.`);
   }
 }
 

@@ -9,12 +9,12 @@ import { ownVersion } from "../../../core/util/own-version.ts";
 import { OWN_FOLDER } from "../../../features/settings/config-store.ts";
 import { DATABASE_FILE } from "../../../identity/provider/store/sqlite-accounts.ts";
 import { CommandFailure } from "../operator/command-failure.ts";
-import { folderItem, type Item, itemOf } from "./archive-writer.ts";
+import { fileItem, folderItem, type Item } from "./archive-writer.ts";
 import type { BucketObjects, ListedObject } from "./bucket-objects.ts";
 import { backUpConfiguration } from "./configuration.ts";
 import { DatabaseCopies, type DatabaseCopy, withDatabase } from "./database-copies.ts";
-import { type BytePath, shown } from "./entry.ts";
-import { FolderWalk, targetOf } from "./folder-walk.ts";
+import { type BytePath, displayPath } from "./entry.ts";
+import { FolderWalk, linkTarget } from "./folder-walk.ts";
 import type { DatabaseKind, Manifest, OutsidePart } from "./manifest.ts";
 import { PendingLog, type RegisteredSession } from "./pending-log.ts";
 import { hasObject, hasSession, purgedTenants, readRegistry } from "./registry-facts.ts";
@@ -188,7 +188,7 @@ export class LiveCopy {
       if (this.#yielded.has(path)) continue;
       const content = (await bucket?.read(tenantId, object)) ?? null;
       if (content !== null)
-        yield* [folderItem(posix.dirname(folder)), folderItem(folder), { ...itemOf(path, ""), size: object.size, content }];
+        yield* [folderItem(posix.dirname(folder)), folderItem(folder), { ...fileItem(path, ""), size: object.size, content }];
       else if (hasObject(layout, tenantId, object.hash)) {
         const hint = bucket === null ? " If it is in a bucket, set OBJECTS_URL as for the gateway." : "";
         this.#problems.push(`The content of an uploaded file is missing: ${path}.${hint}`);
@@ -199,7 +199,7 @@ export class LiveCopy {
   *#keyVariable(): Generator<Item> {
     const { keyVariable, includesKeys } = this.#options;
     if (keyVariable === "") return;
-    if (includesKeys) yield itemOf(KEY_VARIABLE_FILE, `ENCRYPTION_KEYS=${keyVariable}\n`);
+    if (includesKeys) yield fileItem(KEY_VARIABLE_FILE, `ENCRYPTION_KEYS=${keyVariable}\n`);
     else this.#omittedKeys[KEY_VARIABLE_FILE] = null;
   }
 
@@ -207,7 +207,7 @@ export class LiveCopy {
   #isFolder(path: string): boolean {
     const location = join(this.#options.layout.root, path);
     const facts = lstatSync(location, { throwIfNoEntry: false });
-    return (facts?.isSymbolicLink() ? statSync(targetOf(location, path)) : facts)?.isDirectory() ?? false;
+    return (facts?.isSymbolicLink() ? statSync(linkTarget(location, path)) : facts)?.isDirectory() ?? false;
   }
 
   #includes(path: BytePath): boolean {
@@ -221,7 +221,7 @@ export class LiveCopy {
   #take(path: string, kind: DatabaseKind | null): DatabaseCopy | null {
     this.#options.signal.throwIfAborted();
     const copy = this.#copies.take(join(this.#options.layout.root, path), kind);
-    if (copy?.damage) this.#problems.push(`${shown(path)} is damaged (${copy.damage}). The archive has it as it is.`);
+    if (copy?.damage) this.#problems.push(`${displayPath(path)} is damaged (${copy.damage}). The archive has it as it is.`);
     return copy;
   }
 

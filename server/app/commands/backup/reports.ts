@@ -1,6 +1,6 @@
 import { KEY_VARIABLE_FILE, lossWithout } from "../../../core/storage/data-folder/folder-rules.ts";
 import type { WrittenBackup } from "./back-up.ts";
-import { shown } from "./entry.ts";
+import { displayPath } from "./entry.ts";
 import type { Manifest, OutsidePart } from "./manifest.ts";
 import type { OmittedKey } from "./prepare-data.ts";
 import type { Restored } from "./restore.ts";
@@ -25,17 +25,17 @@ const NAMED_FILES = 5;
 export function backupReport(file: string, { manifest, bytes, changed }: WrittenBackup): Report {
   const notes = [...keyNotes(manifest), ...lacking(manifest)];
   if (changed.length > 0) {
-    const names = changed.slice(0, NAMED_FILES).map(shown).join(", ");
+    const names = changed.slice(0, NAMED_FILES).map(displayPath).join(", ");
     notes.push(`${counted(changed.length, "file")} changed while being read, and may be partly written: ${names}.`);
   }
-  const text = `Wrote and verified ${file}: ${contentOf(manifest)}, ${(bytes / 2 ** 20).toFixed(1)} MiB.`;
-  return { text, notes, json: { file, bytes, ...summaryOf(manifest), notes }, isIncomplete: manifest.problems.length > 0 };
+  const text = `Wrote and verified ${file}: ${describeContent(manifest)}, ${(bytes / 2 ** 20).toFixed(1)} MiB.`;
+  return { text, notes, json: { file, bytes, ...manifestSummary(manifest), notes }, isIncomplete: manifest.problems.length > 0 };
 }
 
 export function checkReport(file: string, manifest: Manifest): Report {
   const notes = [...keyNotes(manifest), ...lacking(manifest)];
-  const text = `${file} is intact: ${contentOf(manifest)}, of ${manifest.createdAt}.`;
-  return { text, notes, json: { file, ...summaryOf(manifest), notes }, isIncomplete: manifest.problems.length > 0 };
+  const text = `${file} is intact: ${describeContent(manifest)}, of ${manifest.createdAt}.`;
+  return { text, notes, json: { file, ...manifestSummary(manifest), notes }, isIncomplete: manifest.problems.length > 0 };
 }
 
 /** @param hasKeyFile whether the restored folder has the value of `ENCRYPTION_KEYS` */
@@ -48,13 +48,13 @@ export function restoreReport(dataDir: string, { manifest, keys, replaced, links
   if (links.length > 0) notes.push(`These were links, and now have their data in the data folder itself: ${links.join(", ")}.`);
   if (replaced !== null) notes.push(`What the folder had before is in ${replaced}. Delete it when you no longer need it.`);
   notes.push("Everybody has to sign in again. Members and API keys that were removed since the backup are back: remove them again.");
-  const text = `Restored ${contentOf(manifest)}, of ${manifest.createdAt}, into ${dataDir}. Start the gateway.`;
-  return { text, notes, json: { dataDir, ...summaryOf(manifest), keys, replaced, notes }, isIncomplete: false };
+  const text = `Restored ${describeContent(manifest)}, of ${manifest.createdAt}, into ${dataDir}. Start the gateway.`;
+  return { text, notes, json: { dataDir, ...manifestSummary(manifest), keys, replaced, notes }, isIncomplete: false };
 }
 
 function keyNotes({ includesKeys, omittedKeys }: Manifest): string[] {
   if (includesKeys) return ["The archive has the keys and is not encrypted. Whoever reads it can read all stored secrets."];
-  const notes = Object.keys(omittedKeys).map((path) => `Without ${nameOf(path)}, ${lossWithout(path)}.`);
+  const notes = Object.keys(omittedKeys).map((path) => `Without ${displayName(path)}, ${lossWithout(path)}.`);
   return notes.length === 0 ? [] : ["The archive has no keys. Keep them elsewhere, or make the backup with --include-keys.", ...notes];
 }
 
@@ -69,15 +69,15 @@ function lacking({ without, problems }: Manifest): string[] {
   return [...without.map((part) => LACKS[part]), ...(problems.length > 0 ? ["The backup is incomplete:", ...problems] : [])];
 }
 
-function nameOf(path: string): string {
+function displayName(path: string): string {
   return path === KEY_VARIABLE_FILE ? "ENCRYPTION_KEYS" : path;
 }
 
-function summaryOf({ createdAt, gatewayVersion, tenants, sessions, includesKeys, without, problems }: Manifest): object {
+function manifestSummary({ createdAt, gatewayVersion, tenants, sessions, includesKeys, without, problems }: Manifest): object {
   return { createdAt, gatewayVersion, tenants, sessions, includesKeys, without, problems };
 }
 
-function contentOf({ sessions, tenants }: Manifest): string {
+function describeContent({ sessions, tenants }: Manifest): string {
   return `${counted(sessions, "session")} of ${counted(tenants, "tenant")}`;
 }
 

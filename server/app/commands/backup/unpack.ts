@@ -1,6 +1,6 @@
 import { chmodSync, closeSync, ftruncateSync, lutimesSync, mkdirSync, openSync, symlinkSync, writeSync } from "node:fs";
 import { readArchive } from "./archive-reader.ts";
-import { bytesOf, type Entry, toBytePath } from "./entry.ts";
+import { type Entry, pathBytes, toBytePath } from "./entry.ts";
 import type { Manifest } from "./manifest.ts";
 
 const ZEROS = Buffer.alloc(1024 * 1024);
@@ -10,14 +10,14 @@ export async function unpack(file: string, folder: string, signal: AbortSignal):
   const prefix = toBytePath(`${folder}/`);
   const folders: Entry[] = [];
   const finish = ({ path, type, mode, mtime }: Entry) => {
-    if (type !== "symlink") chmodSync(bytesOf(prefix + path), mode);
-    lutimesSync(bytesOf(prefix + path), mtime, mtime);
+    if (type !== "symlink") chmodSync(pathBytes(prefix + path), mode);
+    lutimesSync(pathBytes(prefix + path), mtime, mtime);
   };
   const manifest = await readArchive(file, signal, async (entry, content) => {
-    const location = bytesOf(prefix + entry.path);
-    if (entry.type === "file") await writeFile(location, content);
+    const location = pathBytes(prefix + entry.path);
+    if (entry.type === "file") await writeSparseFile(location, content);
     else for await (const _piece of content);
-    if (entry.type === "symlink") symlinkSync(bytesOf(entry.target), location);
+    if (entry.type === "symlink") symlinkSync(pathBytes(entry.target), location);
     if (entry.type === "directory") {
       mkdirSync(location, 0o700);
       folders.push(entry);
@@ -29,7 +29,7 @@ export async function unpack(file: string, folder: string, signal: AbortSignal):
 }
 
 /** Creates a file. Leaves holes for zeros, so that a sparse file does not fill the disk. */
-async function writeFile(location: Buffer, content: AsyncIterable<Buffer>): Promise<void> {
+async function writeSparseFile(location: Buffer, content: AsyncIterable<Buffer>): Promise<void> {
   const file = openSync(location, "wx", 0o600);
   try {
     let size = 0;

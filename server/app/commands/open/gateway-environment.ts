@@ -10,10 +10,11 @@ import type { Env } from "../../../core/config/variables.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 
 /** Settings that are taken from the user's environment. Others, such as `DATABASE_URL`, may be meant for the user's project. */
-const INHERITED = /^(ASSISTANT_|ANTHROPIC_|OPENAI_|AZURE_OPENAI_|OPENROUTER_|GEMINI_|GOOGLE_|OLLAMA_|SANDBOX|(HTTPS?|ALL|NO)_PROXY$)/;
+const INHERITED_VARIABLE =
+  /^(ASSISTANT_|ANTHROPIC_|OPENAI_|AZURE_OPENAI_|OPENROUTER_|GEMINI_|GOOGLE_|OLLAMA_|SANDBOX|(HTTPS?|ALL|NO)_PROXY$)/;
 
 /** Programs that are offered if they are on the `PATH`. Without `args`, a program needs its adapter, which npx installs if it is missing. */
-const PROGRAMS = [
+const AGENT_PROGRAMS = [
   {
     name: "claude",
     title: "Claude",
@@ -27,7 +28,8 @@ const PROGRAMS = [
 
 /** Returns the environment of the user's gateway. Writes the agents that it finds, unless the data folder has an `agents.json`. */
 export async function gatewayEnvironment(user: Env, dataDir: string): Promise<Env> {
-  const isInherited = (name: string) => INHERITED.test(name) || !(name in VARIABLES || name.startsWith("OTEL_") || name === "NODE_ENV");
+  const isInherited = (name: string) =>
+    INHERITED_VARIABLE.test(name) || !(name in VARIABLES || name.startsWith("OTEL_") || name === "NODE_ENV");
   const inherited = Object.fromEntries(Object.entries(user).filter(([name]) => isInherited(name)));
   const env = { ...inherited, SANDBOX: user["SANDBOX"] || "auto", DEV_MODE: "true", HOST: "127.0.0.1", DATA_DIR: dataDir };
   const [own, found] = [join(dataDir, "agents.json"), join(dataDir, "found-agents.json")];
@@ -43,7 +45,7 @@ export async function gatewayEnvironment(user: Env, dataDir: string): Promise<En
 
 /** The first one is the default. */
 function installedAgents(env: Env): (readonly [string, AgentConfig])[] {
-  const found = PROGRAMS.flatMap(({ name, title, adapter, args = [], passEnv: keys, keyMethod }) => {
+  const found = AGENT_PROGRAMS.flatMap(({ name, title, adapter, args = [], passEnv: keys, keyMethod }) => {
     // A key that is meant for another server must not go to the provider's default URL.
     const urls = KEY_PROVIDERS.filter(({ keyVariables }) => keyVariables.some((key) => keys.includes(key))).flatMap(
       ({ urlVariables }) => urlVariables,

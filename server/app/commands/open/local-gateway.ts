@@ -33,7 +33,7 @@ export async function ensureGateway(dataDir: string): Promise<RecordedGateway & 
       await check?.();
       return readGateway(dataDir);
     };
-    return { ...(await waitFor(read, `The gateway has not started. See ${logOf(dataDir)}.`)), isNew };
+    return { ...(await waitFor(read, `The gateway has not started. See ${logPath(dataDir)}.`)), isNew };
   } finally {
     release();
   }
@@ -45,18 +45,18 @@ async function start(dataDir: string): Promise<() => Promise<void>> {
   const wanted = Number(process.env["DIMINUENDO_PORT"] || (earlier && new URL(earlier.url).port) || DEFAULT_PORT);
   const env = { ...(await gatewayEnvironment(process.env, dataDir)), PORT: String((await freePort(wanted)) ?? (await freePort(0))) };
   await forgetProcess(dataDir);
-  const log = await open(logOf(dataDir), "w", 0o600);
+  const log = await open(logPath(dataDir), "w", 0o600);
   const child = spawn(process.execPath, [GATEWAY], { cwd: dataDir, env, detached: true, stdio: ["ignore", log.fd, log.fd] });
   child.unref();
   await log.close();
   return async () => {
     if (child.exitCode === null && child.signalCode === null) return;
-    const lines = (await readFile(logOf(dataDir), "utf8")).trimEnd().split("\n").slice(-SHOWN_LOG_LINES);
-    throw new CommandFailure(`The gateway has exited. End of ${logOf(dataDir)}:\n${lines.join("\n")}`);
+    const lines = (await readFile(logPath(dataDir), "utf8")).trimEnd().split("\n").slice(-SHOWN_LOG_LINES);
+    throw new CommandFailure(`The gateway has exited. End of ${logPath(dataDir)}:\n${lines.join("\n")}`);
   };
 }
 
-function logOf(dataDir: string): string {
+function logPath(dataDir: string): string {
   return join(dataDir, "gateway.log");
 }
 

@@ -11,14 +11,14 @@ export async function answerOperator(cluster: Cluster, platform: PlatformDatabas
   const command = COMMANDS.get(request.name);
   if (command === undefined) return { failure: "The gateway does not know this command. Use the version that it runs." };
   try {
-    return { outcome: await command(hostOf(cluster, platform), request) };
+    return { outcome: await command(clusterHost(cluster, platform), request) };
   } catch (error) {
     if (!(error instanceof CommandFailure)) throw error;
     return { failure: error.message };
   }
 }
 
-function hostOf({ storage, config }: Cluster, platform: PlatformDatabase): Host {
+function clusterHost({ storage, config }: Cluster, platform: PlatformDatabase): Host {
   return {
     platform,
     accounts: async () => new PostgresAccounts(config.databaseUrl),

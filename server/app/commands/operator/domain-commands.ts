@@ -15,7 +15,7 @@ export const listDomains: OperatorCommand = async ({ platform, tenant }, { tenan
 
 export const confirmDomain: OperatorCommand = async ({ platform, tenant }, { argument, tenantId: named }) => {
   const tenantId = tenant(named);
-  const domain = domainOf(argument);
+  const domain = parseDomain(argument);
   const isNew = await new EmailDomains(platform, Date.now).confirm(tenantId, domain, BY_HOST);
   const notice = isNew ? `Confirmed ${domain} for the tenant ${tenantId}.` : `${domain} is confirmed for the tenant ${tenantId} already.`;
   return { text: "", notice, json: { tenantId, domain, confirmed: true } };
@@ -23,7 +23,7 @@ export const confirmDomain: OperatorCommand = async ({ platform, tenant }, { arg
 
 export const removeDomain: OperatorCommand = async ({ platform, tenant }, { argument, tenantId: named }) => {
   const tenantId = tenant(named);
-  const domain = domainOf(argument);
+  const domain = parseDomain(argument);
   const isRemoved = await new EmailDomains(platform, Date.now).remove(tenantId, domain, BY_HOST);
   if (!isRemoved) throw new CommandFailure(`${domain} is not confirmed for the tenant ${tenantId}.`);
   return {
@@ -33,7 +33,7 @@ export const removeDomain: OperatorCommand = async ({ platform, tenant }, { argu
   };
 };
 
-function domainOf(text: string): string {
+function parseDomain(text: string): string {
   const domain = normalizeDomain(text);
   if (domain === null) throw new CommandFailure(`${JSON.stringify(text)} is not an email domain. An example is acme.example.`);
   return domain;

@@ -68,7 +68,11 @@ export const listAll: OperatorCommand = async ({ platform }) => {
   const operators = await listOperators(platform);
   const json = operators.map(({ createdAt, ...operator }) => ({ ...operator, createdAt: new Date(createdAt).toISOString() }));
   if (operators.length === 0) return { text: "", notice: "No operators. Invite one with: diminuendo operator invite", json };
-  return { text: columns([["ADDRESS", "SINCE"], ...operators.map(({ email, createdAt }) => [email, dayOf(createdAt)])]), notice: "", json };
+  return {
+    text: columns([["ADDRESS", "SINCE"], ...operators.map(({ email, createdAt }) => [email, isoDate(createdAt)])]),
+    notice: "",
+    json,
+  };
 };
 
 /** Removes an operator by address. */
@@ -113,6 +117,6 @@ async function changeAccount<Changed extends { readonly userId: string }>(
   return changed;
 }
 
-function dayOf(time: number): string {
+function isoDate(time: number): string {
   return new Date(time).toISOString().slice(0, 10);
 }
