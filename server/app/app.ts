@@ -1,15 +1,22 @@
 import type { AddressInfo } from "node:net";
+import type { NamedModule } from "../core/modules/module.ts";
+import type { Logger } from "../core/observability/logger.ts";
 import { Metrics } from "../core/observability/metrics.ts";
-import { writeFact } from "../core/platform/gateway-facts.ts";
+import { readFact, writeFact } from "../core/platform/gateway-facts.ts";
+import type { PlatformDatabase } from "../core/platform/platform-database.ts";
+import { type Gateways, OwnedElsewhereError } from "../core/util/gateways.ts";
 import type { Drain } from "../features/gateways/drain.ts";
 import type { OpenAccess } from "../identity/people/access/open-access.ts";
+import type { SessionDirectory } from "../sessions/directory/session-directory.ts";
 import type { HttpListener } from "../transports/http/http-listener.ts";
 import { offerAssistant } from "./assistant-setup.ts";
 import { type CoreOptions, openCore } from "./core.ts";
-import { DailySweep } from "./daily-sweep.ts";
 import { createModules } from "./modules.ts";
-import { startTenants } from "./start-tenants.ts";
 import type { Transports } from "./transports.ts";
+
+const HOUR_MS = 60 * 60 * 1000;
+const DAY_MS = 24 * HOUR_MS;
+const SWEEP_CLAIM = { key: "sweep/daily", tenantId: "" };
 
 /** Dependencies supplied by the caller of `startApp`. */
 export interface AppOptions extends Omit<CoreOptions, "metrics" | "now"> {
@@ -128,4 +135,82 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
       await core.tracing.close();
     },
   };
+}
+
+/** Calls `startTenant` of each module for the tenants that need it. Logs failures, so that they do not affect other tenants. */
+async function startTenants(
+  modules: readonly NamedModule[],
+  directory: Pick<SessionDirectory, "tenants" | "isActive">,
+  log: Logger,
+  closing: AbortSignal,
+): Promise<void> {
+  const starting = modules.filter(({ startTenant }) => startTenant !== undefined);
+  const needs = await Promise.all(starting.map(async (module) => new Set(await (module.tenantsToStart?.() ?? directory.tenants()))));
+  // Tenant by tenant, because only a limited number of registry files stay open.
+  for (const tenantId of new Set(needs.flatMap((tenantIds) => [...tenantIds]))) {
+    for (const [index, module] of starting.entries()) {
+      if (closing.aborted) return;
+      if (!needs[index]?.has(tenantId) || !directory.isActive(tenantId)) continue;
+      await module
+        .startTenant?.(tenantId)
+        .catch((error: unknown) => log.warn({ tenantId, part: module.name, error }, "continuing the work of a tenant failed"));
+    }
+  }
+}
+
+interface DailySweepOptions {
+  readonly gateways: Gateways;
+  readonly platform: PlatformDatabase;
+  /** Removes old data of all tenants. */
+  readonly sweep: () => Promise<void>;
+  /** Returns the time in Unix milliseconds. */
+  readonly now: () => number;
+}
+
+/** Removes old data once a day. A gateway that is alone also does so at each start; in a cluster, the first one that finds it due does. */
+export class DailySweep {
+  /** Interval at which to call `run`, in ms. */
+  readonly intervalMs: number;
+  readonly #options: DailySweepOptions;
+  #isRunning = false;
+
+  constructor(options: DailySweepOptions) {
+    this.#options = options;
+    this.intervalMs = options.gateways.isCluster ? HOUR_MS : DAY_MS;
+  }
+
+  async run(): Promise<void> {
+    const { gateways, sweep } = this.#options;
+    if (!gateways.isCluster) return sweep();
+    if (this.#isRunning) return;
+    this.#isRunning = true;
+    try {
+      if (await this.#isDue()) await this.#runClaimed();
+    } catch (error) {
+      if (!(error instanceof OwnedElsewhereError)) throw error;
+    } finally {
+      this.#isRunning = false;
+    }
+  }
+
+  /** @throws OwnedElsewhereError */
+  async #runClaimed(): Promise<void> {
+    const { gateways, platform, sweep, now } = this.#options;
+    await gateways.claim(SWEEP_CLAIM);
+    try {
+      // Another gateway may have finished meanwhile.
+      if (!(await this.#isDue())) return;
+      const began = now();
+      await sweep();
+      await writeFact(platform, "sweptAt", String(began));
+    } finally {
+      await gateways.release(SWEEP_CLAIM.key);
+    }
+  }
+
+  async #isDue(): Promise<boolean> {
+    const { platform, now } = this.#options;
+    // A time far ahead comes from a clock that was wrong.
+    return Math.abs(now() - Number(await readFact(platform, "sweptAt"))) >= DAY_MS;
+  }
 }

@@ -40,7 +40,7 @@ import type { SessionHooks } from "../sessions/session-hooks.ts";
 import { createSessionParts } from "../sessions/session-parts.ts";
 import { sessionsModule } from "../sessions/sessions-module.ts";
 import type { ClientCall } from "../transports/websocket/client-connection.ts";
-import type { OperatorRequest } from "./commands/operator/operator-command.ts";
+import type { OperatorRequest } from "./commands/operator/commands.ts";
 import type { Core } from "./core.ts";
 import { healthModule } from "./health-module.ts";
 import { hiddenPaths } from "./hidden-paths.ts";

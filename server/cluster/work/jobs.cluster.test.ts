@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { DailySweep } from "../../app/daily-sweep.ts";
+import { DailySweep } from "../../app/app.ts";
 import type { ClusterConfig } from "../../core/config/cluster.ts";
 import { readConfig } from "../../core/config/environment.ts";
 import { addJob, cancelJob } from "../../core/jobs/add-job.ts";

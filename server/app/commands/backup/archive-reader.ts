@@ -5,7 +5,7 @@ import { pipeline } from "node:stream/promises";
 import { createGunzip } from "node:zlib";
 import { extract, type Header } from "tar-stream";
 import { parsedRecord } from "../../../core/util/json.ts";
-import { CommandFailure } from "../operator/command-failure.ts";
+import { CommandFailure } from "../command-failure.ts";
 import { type BytePath, checkedText, displayPath, type Entry, fromHeader } from "./entry.ts";
 import { checkSchemas, ENTRIES, FORMAT, type Manifest } from "./manifest.ts";
 

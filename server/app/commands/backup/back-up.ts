@@ -6,7 +6,7 @@ import { isOmitted } from "../../../core/storage/data-folder/folder-rules.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
 import { namesIn, syncPath } from "../../../core/util/files.ts";
-import { CommandFailure } from "../operator/command-failure.ts";
+import { CommandFailure } from "../command-failure.ts";
 import { readArchive } from "./archive-reader.ts";
 import { writeArchive } from "./archive-writer.ts";
 import { BucketObjects } from "./bucket-objects.ts";

@@ -3,7 +3,7 @@ import type { BucketConfig } from "../../../core/config/objects.ts";
 import { createLogger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { ObjectStore } from "../../../files/uploads/objects/object-store.ts";
-import { CommandFailure } from "../operator/command-failure.ts";
+import { CommandFailure } from "../command-failure.ts";
 
 /** Content of uploaded files, as a registry lists it. */
 export interface ListedObject {

@@ -7,7 +7,7 @@ import { text } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { namesIn, nullIfAbsent } from "../../../core/util/files.ts";
 import { COMMANDS, NODE_ID } from "../../../features/settings/concordance/own-concordance.ts";
-import { CommandFailure } from "../operator/command-failure.ts";
+import { CommandFailure } from "../command-failure.ts";
 
 /** The embedded node announces its real address when it starts. */
 const NODE = ["--node-id", NODE_ID, "--listen", "127.0.0.1:4100"];

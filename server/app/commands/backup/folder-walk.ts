@@ -1,7 +1,7 @@
 import { closeSync, constants, fstatSync, lstatSync, openSync, readdirSync, readlinkSync, readSync, realpathSync } from "node:fs";
 import { isOperatorsPlace } from "../../../core/storage/data-folder/folder-rules.ts";
 import { OpenFolder } from "../../../core/util/open-folder.ts";
-import { CommandFailure } from "../operator/command-failure.ts";
+import { CommandFailure } from "../command-failure.ts";
 import type { Item } from "./archive-writer.ts";
 import { type BytePath, displayPath, pathBytes, storedFacts, toBytePath } from "./entry.ts";
 

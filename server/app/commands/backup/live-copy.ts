@@ -8,7 +8,7 @@ import { namesIn } from "../../../core/util/files.ts";
 import { ownVersion } from "../../../core/util/own-version.ts";
 import { OWN_FOLDER } from "../../../features/settings/config-store.ts";
 import { DATABASE_FILE } from "../../../identity/provider/store/sqlite-accounts.ts";
-import { CommandFailure } from "../operator/command-failure.ts";
+import { CommandFailure } from "../command-failure.ts";
 import { fileItem, folderItem, type Item } from "./archive-writer.ts";
 import type { BucketObjects, ListedObject } from "./bucket-objects.ts";
 import { backUpConfiguration } from "./configuration.ts";

@@ -1,7 +1,7 @@
 import { parseArgs } from "node:util";
 import { withoutLineEnds } from "../../../core/config/environment.ts";
 import { readObjects } from "../../../core/config/objects.ts";
-import { CommandFailure } from "../operator/command-failure.ts";
+import { CommandFailure } from "../command-failure.ts";
 import { backUp } from "./back-up.ts";
 import { OUTSIDE_PARTS } from "./manifest.ts";
 import { backupReport } from "./reports.ts";

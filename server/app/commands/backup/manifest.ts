@@ -1,5 +1,5 @@
 import { MIGRATIONS } from "../../../features/migrations.ts";
-import { CommandFailure } from "../operator/command-failure.ts";
+import { CommandFailure } from "../command-failure.ts";
 
 /*
  * A backup is a tar archive, compressed by gzip. Its entries, in this order:

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { constants } from "node:os";
 import { join } from "node:path";
 import { EXIT_FAILURE } from "../../bootstrap.ts";
-import { CommandFailure } from "../operator/command-failure.ts";
+import { CommandFailure } from "../command-failure.ts";
 import type { Report } from "./reports.ts";
 
 const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;

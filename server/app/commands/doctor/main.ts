@@ -3,9 +3,8 @@ import { type Config, ConfigError, readConfig } from "../../../core/config/envir
 import type { Finding } from "../../../core/observability/finding.ts";
 import { checkAgents } from "./check-agents.ts";
 import { checkDisk } from "./check-disk.ts";
+import { checkRepositoryRoots, checkRooms } from "./check-paths.ts";
 import { checkPort } from "./check-port.ts";
-import { checkRepositoryRoots } from "./check-repository-roots.ts";
-import { checkRooms } from "./check-rooms.ts";
 import { checkSandbox } from "./check-sandbox.ts";
 import { checkIssuers, checkStore } from "./check-services.ts";
 

@@ -1,8 +1,8 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { EXIT_FAILURE } from "../../bootstrap.ts";
 import { readProcess } from "../../gateway-process.ts";
-import { explain } from "../operator/command-failure.ts";
-import { signalGateway } from "../operator/signal-gateway.ts";
+import { explain } from "../command-failure.ts";
+import { signalGateway } from "../signal-gateway.ts";
 
 const PAUSE_MS = 100;
 

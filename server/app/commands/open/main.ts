@@ -1,10 +1,11 @@
+import { spawn } from "node:child_process";
 import type { Agent, Repository } from "../../../../generated/gateway/types.ts";
 import { directFetch } from "../../../../packages/network/fetch.ts";
+import type { Env } from "../../../core/config/variables.ts";
 import { ownVersion } from "../../../core/util/own-version.ts";
 import { isWithin } from "../../../files/workspace/workspace-path.ts";
 import { EXIT_FAILURE } from "../../bootstrap.ts";
-import { CommandFailure, explain } from "../operator/command-failure.ts";
-import { openBrowser } from "./browser.ts";
+import { CommandFailure, explain } from "../command-failure.ts";
 import { ensureGateway } from "./local-gateway.ts";
 
 const REQUEST_MS = 60_000;
@@ -61,4 +62,21 @@ async function request<Body>(url: string, init: RequestInit = {}): Promise<Body>
 
 function print(line: string): void {
   process.stdout.write(`${line}\n`);
+}
+
+/** Opens a URL in the user's browser, if there is one. Failures are ignored, because the caller prints the URL. */
+function openBrowser(url: string, env: Env): void {
+  const [command, ...args] = browserCommand(env);
+  if (command === undefined) return;
+  spawn(command, [...args, url], { detached: true, stdio: "ignore" })
+    .on("error", () => undefined)
+    .unref();
+}
+
+function browserCommand(env: Env): string[] {
+  if (env["BROWSER"]) return env["BROWSER"] === "none" ? [] : [env["BROWSER"]];
+  if (env["SSH_CONNECTION"]) return [];
+  if (process.platform === "darwin") return ["open"];
+  if (process.platform === "win32") return ["rundll32", "url.dll,FileProtocolHandler"];
+  return env["DISPLAY"] || env["WAYLAND_DISPLAY"] ? ["xdg-open"] : [];
 }

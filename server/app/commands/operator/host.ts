@@ -2,10 +2,9 @@ import { existsSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import Database from "better-sqlite3";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
-import { HostDatabase } from "../../../core/platform/host-database.ts";
 import type { PlatformDatabase } from "../../../core/platform/platform-database.ts";
 import { identityFolder, Layout } from "../../../core/storage/data-folder/layout.ts";
-import type { Statement } from "../../../core/storage/requests.ts";
+import type { SqlValue, Statement } from "../../../core/storage/requests.ts";
 import { runStatements } from "../../../core/storage/sqlite/apply-changes.ts";
 import type { OpenDatabase } from "../../../core/storage/sqlite/database-pool.ts";
 import { openSharedPlatform, openSharedRegistry } from "../../../core/storage/sqlite/shared-database.ts";
@@ -13,7 +12,7 @@ import { MIGRATIONS } from "../../../features/migrations.ts";
 import { FIRST_TENANT } from "../../../identity/builtin/operators.ts";
 import type { Accounts } from "../../../identity/provider/store/account-store.ts";
 import { DATABASE_FILE, SqliteAccounts } from "../../../identity/provider/store/sqlite-accounts.ts";
-import { CommandFailure } from "./command-failure.ts";
+import { CommandFailure } from "../command-failure.ts";
 
 /** The data folder of a gateway on this host. */
 export interface Host {
@@ -102,4 +101,21 @@ export function checkedTenant(known: readonly string[], named: string | null): s
   throw new CommandFailure(
     `There is no tenant ${JSON.stringify(tenantId)}. Choose one with --tenant: ${known.join(", ") || FIRST_TENANT}.`,
   );
+}
+
+/** Access of a command on the gateway's machine to `platform.db`, whether the gateway is running or not. */
+class HostDatabase implements PlatformDatabase {
+  readonly #database: OpenDatabase;
+
+  constructor(database: OpenDatabase) {
+    this.#database = database;
+  }
+
+  async transact(statements: readonly Statement[]): Promise<number[]> {
+    return this.#database.transaction(() => runStatements(this.#database, statements));
+  }
+
+  async query<Row>(sql: string, params: readonly SqlValue[]): Promise<Row[]> {
+    return this.#database.statement(sql).all(...params) as Row[];
+  }
 }

@@ -5,8 +5,8 @@ import { type ClusterConfig, readClusterOfCommand } from "../../../core/config/c
 import type { Env } from "../../../core/config/variables.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { Unreachable } from "../../../core/util/gateways.ts";
-import { CommandFailure } from "./command-failure.ts";
-import type { OperatorAnswer, OperatorRequest, Outcome } from "./operator-command.ts";
+import { CommandFailure } from "../command-failure.ts";
+import type { OperatorAnswer, OperatorRequest, Outcome } from "./commands.ts";
 
 /**
  * Runs a command for the cluster of `DATABASE_URL`.

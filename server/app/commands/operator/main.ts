@@ -1,9 +1,9 @@
 import { parseArgs } from "node:util";
 import { EXIT_FAILURE } from "../../bootstrap.ts";
-import { CommandFailure, explain } from "./command-failure.ts";
+import { CommandFailure, explain } from "../command-failure.ts";
+import type { OperatorRequest, Outcome } from "./commands.ts";
 import { COMMANDS } from "./commands.ts";
 import { openHost } from "./host.ts";
-import type { OperatorRequest, Outcome } from "./operator-command.ts";
 
 // `diminuendo` has checked the arguments, and has set DATA_DIR.
 const { values, positionals } = parseArgs({

@@ -1,6 +1,14 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { readFact } from "../../../core/platform/gateway-facts.ts";
 import { EXIT_FAILURE } from "../../bootstrap.ts";
-import { explain } from "../operator/command-failure.ts";
-import { restartGateway } from "./restart-gateway.ts";
+import { readProcess, takeRejectedRestart } from "../../gateway-process.ts";
+import { CommandFailure, explain } from "../command-failure.ts";
+import { openHost } from "../operator/host.ts";
+import { signalGateway } from "../signal-gateway.ts";
+
+/** Time in which a gateway has to be back, in ms. */
+const TIMEOUT_MS = 60_000;
+const PAUSE_MS = 50;
 
 // `diminuendo` has checked the arguments, and has set DATA_DIR.
 try {
@@ -9,4 +17,29 @@ try {
 } catch (error) {
   process.stderr.write(`${explain(error)}\n`);
   process.exitCode = EXIT_FAILURE;
+}
+
+/**
+ * Lets the gateway of a data folder start again, and waits until it is back.
+ *
+ * @throws CommandFailure if none runs, its configuration is invalid, or it does not come back
+ */
+async function restartGateway(dataDir: string): Promise<void> {
+  const before = await readProcess(dataDir);
+  await takeRejectedRestart(dataDir);
+  signalGateway(dataDir, before ?? (await readFormerRecord(dataDir)), "SIGUSR2");
+  const deadline = performance.now() + TIMEOUT_MS;
+  while ((await readProcess(dataDir)) === before) {
+    const problems = await takeRejectedRestart(dataDir);
+    if (problems !== null) throw new CommandFailure(`${problems}\nThe gateway keeps running with its previous configuration.`);
+    if (performance.now() > deadline)
+      throw new CommandFailure("The gateway was told to restart, but is not back after 60 seconds. See its log.");
+    await delay(PAUSE_MS);
+  }
+}
+
+/** Returns the record of the process where earlier versions keep it. */
+async function readFormerRecord(dataDir: string): Promise<string | null> {
+  const host = openHost(dataDir);
+  return readFact(host.platform, "process").finally(() => host.close());
 }

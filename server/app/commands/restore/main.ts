@@ -7,7 +7,7 @@ import { readArchive } from "../backup/archive-reader.ts";
 import { checkReport, restoreReport } from "../backup/reports.ts";
 import { restore } from "../backup/restore.ts";
 import { rejectCluster, runCommand } from "../backup/run-command.ts";
-import { CommandFailure } from "../operator/command-failure.ts";
+import { CommandFailure } from "../command-failure.ts";
 
 // `diminuendo` has checked the arguments, and has set DATA_DIR.
 const { values, positionals } = parseArgs({

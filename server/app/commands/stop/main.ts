@@ -1,9 +1,9 @@
 import { isFolderLocked } from "../../../core/storage/data-folder/folder-lock.ts";
 import { EXIT_FAILURE } from "../../bootstrap.ts";
 import { markStopped, readProcess } from "../../gateway-process.ts";
+import { explain } from "../command-failure.ts";
 import { waitFor } from "../open/local-gateway.ts";
-import { explain } from "../operator/command-failure.ts";
-import { signalGateway } from "../operator/signal-gateway.ts";
+import { signalGateway } from "../signal-gateway.ts";
 
 // `diminuendo` has checked the arguments, and has set DATA_DIR.
 try {

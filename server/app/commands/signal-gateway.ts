@@ -1,4 +1,4 @@
-import { isFolderLocked } from "../../../core/storage/data-folder/folder-lock.ts";
+import { isFolderLocked } from "../../core/storage/data-folder/folder-lock.ts";
 import { CommandFailure } from "./command-failure.ts";
 
 /**
