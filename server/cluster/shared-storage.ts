@@ -9,7 +9,7 @@ import type { DatabaseName } from "../core/storage/sqlite/database-pool.ts";
 import type { StorageParts } from "../core/storage/start-storage.ts";
 import { Storage } from "../core/storage/storage.ts";
 import { ChangeLog, type ChangeLogOptions } from "./changes/change-log.ts";
-import type { Entry } from "./changes/entries.ts";
+import type { ChangeEntry } from "./changes/entries.ts";
 import type { Database } from "./database/database.ts";
 import { ALL_SCOPES, PLATFORM_SCOPE } from "./database/tables/scopes.ts";
 import { LocalDisk } from "./disk/local-disk.ts";
@@ -153,7 +153,7 @@ export class SharedStorage extends Storage {
     return database.tenantId;
   }
 
-  #follow(entry: Entry, isOwn: boolean): Promise<void> | void {
+  #follow(entry: ChangeEntry, isOwn: boolean): Promise<void> | void {
     this.tables.follow(entry);
     if (entry.kind === "dropped") return this.#removeCopies(entry.tenantId);
     if (entry.kind !== "notifications") return;

@@ -10,7 +10,7 @@ import { GuardedHosts } from "./guard/guarded-hosts.ts";
 import { hostMarker, killProcessesOf } from "./guard/guarded-processes.ts";
 import { mayContinue } from "./membership/failure-detector.ts";
 import type { Membership } from "./membership/membership.ts";
-import { sessionKey, sessionOf } from "./sessions/session-ownership.ts";
+import { claimedSessionId, sessionKey } from "./sessions/session-ownership.ts";
 
 export interface SuccessionOptions {
   readonly id: string;
@@ -40,16 +40,16 @@ export async function succeedFormer({ id, config, dataDir, query, membership }: 
   const sockets = new HostSockets(dataDir);
   const links = await holdHosts(sockets, formerLineage);
   try {
-    const keys = [...new Set([...links.values()].flatMap(workOf).map(({ sessionId }) => sessionKey(sessionId)))];
+    const keys = [...new Set([...links.values()].flatMap(hostedWork).map(({ sessionId }) => sessionKey(sessionId)))];
     // Kills also the agent hosts that have lost their socket.
     const spared = keys.length === 0 ? [] : [...links.keys()].map((name) => hostMarker(formerLineage, name));
     if (formerId !== id) killProcessesOf(hostMarker(formerLineage), spared);
     if (formerId !== id) await membership.succeed(formerId, keys);
     await writeFile(file, `${id}\n`);
     const claims = await query<Claim>('SELECT key, tenant_id AS "tenantId" FROM claims WHERE owner = $1', [id]);
-    const owned = new Set(claims.map(sessionOf));
+    const owned = new Set(claims.map(claimedSessionId));
     for (const [name, link] of links) {
-      if (mayContinue(workOf(link), owned)) {
+      if (mayContinue(hostedWork(link), owned)) {
         for (const sessionId of link.former.keys()) if (!owned.has(sessionId)) link.discard(sessionId);
         continue;
       }
@@ -66,7 +66,7 @@ export async function succeedFormer({ id, config, dataDir, query, membership }: 
 }
 
 /** Returns an item for each agent of a host, and for each session with processes. */
-function workOf({ former, processes }: HostLink): { sessionId: string; isRunning?: boolean }[] {
+function hostedWork({ former, processes }: HostLink): { sessionId: string; isRunning?: boolean }[] {
   return [...former.values(), ...processes.sessions.values()];
 }
 

@@ -70,12 +70,12 @@ export class AcpRequestRelay implements AcpRequests {
     const here = () => this.#binding.bodyLimit(headers, caller);
     // Only the gateway of the connection knows whether a client without a token has sent `authenticate`.
     if (caller !== null || Number(headers["content-length"]) <= LIMITS.unauthenticatedFrameBytes) return here();
-    return this.#follow({ action: "bodyLimit", headers, caller }, here, resultOf<number>);
+    return this.#follow({ action: "bodyLimit", headers, caller }, here, parseResult<number>);
   }
 
   post(posted: PostedMessage, caller: Authenticated | null): Promise<PostAnswer> {
     const { headers, body } = posted;
-    return this.#follow({ action: "post", headers, caller, body }, () => this.#binding.post(posted, caller), resultOf<PostAnswer>);
+    return this.#follow({ action: "post", headers, caller, body }, () => this.#binding.post(posted, caller), parseResult<PostAnswer>);
   }
 
   get(headers: IncomingHttpHeaders, caller: Authenticated | null, response: StreamResponse): Promise<AsyncGenerator<Buffer>> {
@@ -88,12 +88,12 @@ export class AcpRequestRelay implements AcpRequests {
       this.#streams.add(relayed);
       if (response.over.aborted) end();
       else response.over.addEventListener("abort", end, { once: true });
-      return eventsOf(relayed, rest);
+      return relayedEvents(relayed, rest);
     });
   }
 
   delete(headers: IncomingHttpHeaders, caller: Authenticated | null): Promise<void> {
-    return this.#follow({ action: "delete", headers, caller }, () => this.#binding.delete(headers, caller), resultOf<void>);
+    return this.#follow({ action: "delete", headers, caller }, () => this.#binding.delete(headers, caller), parseResult<void>);
   }
 
   /** Closes the connections of this gateway, and ends the streams of the others. Clients can open those again. */
@@ -141,12 +141,12 @@ export class AcpRequestRelay implements AcpRequests {
   }
 }
 
-function resultOf<Result>({ body = "null" }: Reply): Result {
+function parseResult<Result>({ body = "null" }: Reply): Result {
   return JSON.parse(body) as Result;
 }
 
 /** Yields the events of a stream. If it breaks, it ends between two events, with the comment of a shutdown. */
-async function* eventsOf(relayed: OwnerRequest, chunks: AsyncGenerator<Buffer>): AsyncGenerator<Buffer> {
+async function* relayedEvents(relayed: OwnerRequest, chunks: AsyncGenerator<Buffer>): AsyncGenerator<Buffer> {
   try {
     for await (const events of wholeEvents(whileAnswering(relayed, chunks))) yield Buffer.from(events);
   } catch {

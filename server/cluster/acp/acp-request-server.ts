@@ -30,7 +30,7 @@ export function serveAcpRequest(request: IncomingMessage, response: ServerRespon
           binding.delete(headers, caller);
           return replyWith(null);
         case "get":
-          return { head: OK, stream: binding.get(headers, caller, { over: open.closed, destroy: () => response.destroy() }) };
+          return { head: OK_HEAD, stream: binding.get(headers, caller, { over: open.closed, destroy: () => response.destroy() }) };
       }
     } catch (error) {
       const { code, message, data } = toGatewayError(error, () => log);
@@ -39,8 +39,8 @@ export function serveAcpRequest(request: IncomingMessage, response: ServerRespon
   });
 }
 
-const OK = { type: "reply", status: 200, headers: {} } as const;
+const OK_HEAD = { type: "reply", status: 200, headers: {} } as const;
 
 function replyWith(result: unknown): Answer {
-  return { head: { ...OK, body: JSON.stringify(result) } };
+  return { head: { ...OK_HEAD, body: JSON.stringify(result) } };
 }

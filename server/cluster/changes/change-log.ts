@@ -4,7 +4,7 @@ import { CoalescedTask, SerialQueue } from "../../core/util/queues.ts";
 import { type Database, leftCluster, type Prepared } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
 import type { Fence } from "../fence.ts";
-import type { Entry, StoredChange } from "./entries.ts";
+import type { ChangeEntry, StoredChange } from "./entries.ts";
 
 /*
  * Appends take their numbers from a sequence and no lock, so gateways commit at the same time. A reader that finds a number missing
@@ -20,7 +20,7 @@ export interface ChangeLogOptions extends Pick<ModuleContext, "log"> {
 }
 
 /** Applies an entry. Later entries and requests wait for its promise, so it must neither sync nor commit. */
-export type Follower = (entry: Entry, gateway: string) => Promise<void> | void;
+export type Follower = (entry: ChangeEntry, gateway: string) => Promise<void> | void;
 
 const CHANNEL = "diminuendo_changes";
 /** A page ends with the row at which it reaches either limit, so that it fits into memory and into the time limit of a statement. */
@@ -223,7 +223,7 @@ export class ChangeLog {
       if (!this.#isFollowing) break;
       if (row.number !== this.#position + 1) continue;
       try {
-        for (const entry of JSON.parse(row.body ?? "[]") as Entry[]) await this.#applyEntry(entry, row.gateway ?? "");
+        for (const entry of JSON.parse(row.body ?? "[]") as ChangeEntry[]) await this.#applyEntry(entry, row.gateway ?? "");
       } catch (error) {
         this.#options.fence.close("a change of the cluster could not be applied", error);
       }
@@ -236,7 +236,7 @@ export class ChangeLog {
     if (!this.#isFollowing) throw leftCluster();
   }
 
-  async #applyEntry(entry: Entry, gateway: string): Promise<void> {
+  async #applyEntry(entry: ChangeEntry, gateway: string): Promise<void> {
     if (entry.kind !== "news") for (const follower of this.#followers) await this.#logging(() => follower(entry, gateway));
     else if (gateway !== this.#options.id) {
       for (const listener of this.#topics.get(entry.topic) ?? []) this.#logging(() => listener(entry.data as never, gateway));

@@ -1,7 +1,7 @@
 import type { ChangeNotification } from "../../core/storage/change-notifications.ts";
 
 /** An entry of the table `changes`. A gateway ignores kinds that it does not know. */
-export type Entry =
+export type ChangeEntry =
   /** Committed with the transaction that carries them. The tenant is empty for the platform. */
   | { kind: "notifications"; tenantId: string; notifications: readonly ChangeNotification[] }
   | { kind: "news"; topic: string; data: unknown }

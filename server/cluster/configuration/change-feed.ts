@@ -1,7 +1,7 @@
 import { type Change, CompactedError, ConnectionError, OutcomeUnknownError } from "#concordance-client";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { StoreClient, StoreWatch } from "../../features/settings/store-connection.ts";
-import { type HistoryPage, hasAll, isWithin, readHistory, rootOf } from "./history-page.ts";
+import { type HistoryPage, hasAll, isWithin, readHistory, tenantNamespace } from "./history-page.ts";
 import type { StoreLink } from "./store-link.ts";
 
 export interface ChangeFeedOptions extends Pick<ModuleContext, "log"> {
@@ -82,15 +82,15 @@ export class ChangeFeed {
   async #step(): Promise<number> {
     const followers = [...this.#followers];
     const since = followers.reduce((least, { revision }) => Math.min(least, revision ?? least), Number.MAX_SAFE_INTEGER);
-    const page = await readHistory(this.#options.link, [...new Set(followers.map(({ namespace }) => rootOf(namespace)))], since);
+    const page = await readHistory(this.#options.link, [...new Set(followers.map(({ namespace }) => tenantNamespace(namespace)))], since);
     const isReplaced = this.#clusterId !== null && this.#clusterId !== page.clusterId;
     this.#clusterId = page.clusterId;
-    const byRoot = Map.groupBy(page.changes, ({ namespace }) => rootOf(namespace));
+    const byRoot = Map.groupBy(page.changes, ({ namespace }) => tenantNamespace(namespace));
     for (const follower of followers) {
       if (follower.revision !== null && (isReplaced || !hasAll(page, follower.revision))) {
         this.#end(follower, new CompactedError("The changes were compacted.", page.compactedTo));
       } else {
-        this.#deliver(follower, page, byRoot.get(rootOf(follower.namespace)) ?? []);
+        this.#deliver(follower, page, byRoot.get(tenantNamespace(follower.namespace)) ?? []);
       }
     }
     if (page.revision < page.latest) this.#isWanted = true;

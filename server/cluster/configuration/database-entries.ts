@@ -87,7 +87,7 @@ export class DatabaseEntries {
     const params = [keys.map(({ namespace }) => namespace), keys.map(({ key }) => sortKey(key)), LIMITS.pageBytes];
     const { items, revision } = await this.#link.read<{ items: (Row | null)[] | null; revision: number }>(MGET, params);
     if (items === null) throw new ConcordanceError("TOO_LARGE", `The values of these entries exceed ${LIMITS.pageBytes} bytes.`);
-    return { items: items.map((row) => (row === null ? null : entryOf(row))), revision };
+    return { items: items.map((row) => (row === null ? null : toEntry(row))), revision };
   };
 
   readonly list = async (namespace: string, options: ListOptions = {}): Promise<EntryPage> => {
@@ -97,7 +97,7 @@ export class DatabaseEntries {
     const params = [namespace, first, after, Buffer.concat([first, AFTER_ALL]), limit, LIMITS.pageBytes];
     const { items, candidates, revision } = await this.#link.read<{ items: Row[]; candidates: number; revision: number }>(LIST, params);
     const last = items.length < candidates ? items.at(-1) : undefined;
-    return { items: items.map(entryOf), nextCursor: last === undefined ? null : cursorAfter(last.key), revision };
+    return { items: items.map(toEntry), nextCursor: last === undefined ? null : cursorAfter(last.key), revision };
   };
 
   readonly set = async (namespace: string, key: string, given: unknown, options: SetOptions = {}): Promise<Entry> => {
@@ -155,6 +155,6 @@ export class DatabaseEntries {
   }
 }
 
-function entryOf(row: Row): Entry {
+function toEntry(row: Row): Entry {
   return { ...row, value: JSON.parse(row.value) };
 }

@@ -7,7 +7,7 @@ import type { ConnectStore } from "../../features/settings/store-connection.ts";
 import type { Database } from "../database/database.ts";
 import { ChangeFeed } from "./change-feed.ts";
 import { DatabaseEntries, type HistoryBounds } from "./database-entries.ts";
-import { hasAll, isWithin, readHistory, rootOf } from "./history-page.ts";
+import { hasAll, isWithin, readHistory, tenantNamespace } from "./history-page.ts";
 import { StoreLink } from "./store-link.ts";
 
 export interface DatabaseStoreOptions extends Pick<ModuleContext, "gateways" | "log"> {
@@ -45,7 +45,7 @@ export function databaseStore(options: DatabaseStoreOptions): ConnectStore {
           return link.isClosed;
         },
         async read(namespace, since) {
-          const page = await readHistory(link, [rootOf(namespace)], since);
+          const page = await readHistory(link, [tenantNamespace(namespace)], since);
           if (!hasAll(page, since)) throw new CompactedError("The changes were compacted.", page.compactedTo);
           return { changes: page.changes.filter((change) => isWithin(change, namespace)), revision: page.revision };
         },

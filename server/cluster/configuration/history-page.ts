@@ -62,7 +62,7 @@ export function hasAll({ compactedTo, latest }: HistoryPage, since: number): boo
 }
 
 /** Returns the namespace of the tenant that a namespace belongs to. */
-export function rootOf(namespace: string): string {
+export function tenantNamespace(namespace: string): string {
   return namespace.split("/", 1)[0] ?? "";
 }
 

@@ -44,7 +44,7 @@ const BACKOFF = { firstMs: 20, maxMs: 500 };
 const IDLE_TRANSACTION_MS = 30_000;
 
 /** Errors that pass: of the connection, of resources, of an operator's intervention, of a standby, and conflicts of transactions. */
-const PASSING = /^(08|53|57|58|25006|25P03|40|55P03)/;
+const TRANSIENT = /^(08|53|57|58|25006|25P03|40|55P03)/;
 
 /** Time without data after which TCP probes a connection, in ms. The one for notifications would not notice a failover for hours. */
 const KEEP_ALIVE_MS = 10_000;
@@ -60,8 +60,8 @@ TYPES.setTypeParser(pg.types.builtins.INT8, Number);
  * Whether a statement that failed may succeed later. It may also have taken effect. Every `ConnectError` passes, whatever its reason: a
  * password, a role or a certificate can be put right while the gateway waits.
  */
-function isPassing(error: unknown): boolean {
-  return error instanceof pg.DatabaseError ? PASSING.test(error.code ?? "") : !(error instanceof StorageError);
+function isTransient(error: unknown): boolean {
+  return error instanceof pg.DatabaseError ? TRANSIENT.test(error.code ?? "") : !(error instanceof StorageError);
 }
 
 /** Whether the open connections are suspect after the error of a statement. */
@@ -95,12 +95,12 @@ export class Database {
   /** Runs a statement, and repeats it for as long as PostgreSQL is away. It must have the same effect if it runs twice. */
   readonly query: Query = (sql, params) => this.persist((query) => query(sql, params));
 
-  /** Runs a statement once. If it fails with an error that `isPassing`, it may have taken effect. */
+  /** Runs a statement once. If it fails with an error that `isTransient`, it may have taken effect. */
   async once<Row>(sql: string | Prepared, params: readonly unknown[] = [], answerMs = ANSWER_MS): Promise<Row[]> {
     if (this.#closing.signal.aborted) throw leftCluster();
     const { client, release, replaceAll } = await this.#pool.connect(this.#options.connectMs ?? CONNECT_MS);
     try {
-      const { rows } = await client.query(configOf(sql, params, answerMs));
+      const { rows } = await client.query(toQueryConfig(sql, params, answerMs));
       release(false);
       return rows as Row[];
     } catch (error) {
@@ -111,7 +111,7 @@ export class Database {
   }
 
   /**
-   * Calls a function until it ends without an error that `isPassing`.
+   * Calls a function until it ends without an error that `isTransient`.
    *
    * @param withinMs time after which no further attempt begins
    * @throws StorageError `away` if the time is over
@@ -128,7 +128,7 @@ export class Database {
         return result;
       } catch (error) {
         if (this.#closing.signal.aborted) throw leftCluster();
-        if (!isPassing(error)) throw error;
+        if (!isTransient(error)) throw error;
         this.#setAway(error);
         if (performance.now() > deadline) throw Object.assign(new StorageError("away", "PostgreSQL does not answer."), { cause: error });
       }
@@ -141,7 +141,7 @@ export class Database {
   async transaction<T>(run: (query: Query) => Promise<T>, { mode = "", answerMs = 12 * ANSWER_MS } = {}): Promise<T> {
     if (this.#closing.signal.aborted) throw leftCluster();
     const { client, release } = await this.#pool.connect();
-    const query: Query = async (sql, params = []) => (await client.query(configOf(sql, params, answerMs))).rows;
+    const query: Query = async (sql, params = []) => (await client.query(toQueryConfig(sql, params, answerMs))).rows;
     try {
       await query(`BEGIN ${mode}`);
       const result = await run(query);
@@ -186,8 +186,8 @@ export class Database {
       signal.addEventListener("abort", lost.resolve);
       try {
         if (isPooled || signal.aborted) return;
-        const { rows } = await client.query(configOf(`SELECT ${CHANNEL} AS name`, [channel], ANSWER_MS));
-        await client.query(configOf(`LISTEN ${client.escapeIdentifier(rows[0].name)}`, [], ANSWER_MS));
+        const { rows } = await client.query(toQueryConfig(`SELECT ${CHANNEL} AS name`, [channel], ANSWER_MS));
+        await client.query(toQueryConfig(`LISTEN ${client.escapeIdentifier(rows[0].name)}`, [], ANSWER_MS));
         this.#isListening = true;
         listener(null);
         await lost.promise;
@@ -227,7 +227,7 @@ export class Database {
   }
 }
 
-function configOf(sql: string | Prepared, params: readonly unknown[], answerMs: number): pg.QueryConfig {
+function toQueryConfig(sql: string | Prepared, params: readonly unknown[], answerMs: number): pg.QueryConfig {
   const config = { ...(typeof sql === "string" ? { text: sql } : sql), values: params as unknown[], query_timeout: answerMs };
   return config;
 }

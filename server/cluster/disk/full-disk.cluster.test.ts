@@ -5,7 +5,7 @@ import { until } from "../../test/fixtures/concordance-process.ts";
 import { limitFiles } from "../../test/fixtures/file-limit.ts";
 import { TestClient } from "../../test/fixtures/test-client.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
-import { FULL_DISK_PATIENCE } from "./watch-disk.ts";
+import { FULL_DISK_TIMEOUT_FACTOR } from "./watch-disk.ts";
 
 testWith("prlimit")(
   "a gateway with a full disk rejects writes, knows what others change, and continues its turn when there is room",
@@ -55,14 +55,14 @@ test("a gateway whose disk stays full leaves, but only if another one has room; 
   const cluster = await startTestCluster();
   const { storage, fence, config, membership, adoption, claims } = (await cluster.start()).cluster;
   const close = vi.spyOn(fence, "close").mockReturnValue();
-  const fullMs = vi.spyOn(storage.disk, "fullMs", "get").mockReturnValue(FULL_DISK_PATIENCE * config.takeoverMs + 1);
+  const fullMs = vi.spyOn(storage.disk, "fullMs", "get").mockReturnValue(FULL_DISK_TIMEOUT_FACTOR * config.takeoverMs + 1);
   const check = vi.spyOn(storage.disk, "check").mockRejectedValue(new StorageError("full", "The disk is full."));
   const nextLook = () => {
     const before = fullMs.mock.calls.length;
     return until("the gateway has looked for room", async () => fullMs.mock.calls.length >= before + 2);
   };
   await nextLook();
-  fullMs.mockReturnValue(FULL_DISK_PATIENCE * config.takeoverMs);
+  fullMs.mockReturnValue(FULL_DISK_TIMEOUT_FACTOR * config.takeoverMs);
   const lost = await cluster.start();
   const key = `session/${await (await lost.connect()).createSession()}`;
   await nextLook();
@@ -74,7 +74,7 @@ test("a gateway whose disk stays full leaves, but only if another one has room; 
   await until("the gateway with room has taken over", async () => [...other.cluster.claims.keys].includes(key));
 
   const checkOfOther = vi.spyOn(other.cluster.storage.disk, "check").mockRejectedValue(new StorageError("full", "The disk is full."));
-  fullMs.mockReturnValue(FULL_DISK_PATIENCE * config.takeoverMs + 1);
+  fullMs.mockReturnValue(FULL_DISK_TIMEOUT_FACTOR * config.takeoverMs + 1);
   await nextLook();
   await nextLook();
   expect(close).not.toHaveBeenCalled();

@@ -98,7 +98,7 @@ export class LocalDisk {
 
   async #recover(): Promise<void> {
     await this.#append(Buffer.alloc(ROOM_BYTES));
-    if (this.#waiting > 0) throw full();
+    if (this.#waiting > 0) throw diskFullError();
     this.#fullSince = null;
     this.#log.info("disk has space again");
   }
@@ -112,10 +112,10 @@ export class LocalDisk {
       await this.#file.truncate(0);
       this.#size = 0;
     }
-    if (bytesWritten < bytes.length) throw full();
+    if (bytesWritten < bytes.length) throw diskFullError();
   }
 }
 
-function full(): StorageError {
+function diskFullError(): StorageError {
   return new StorageError("full", "The disk is full.");
 }

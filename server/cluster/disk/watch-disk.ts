@@ -4,7 +4,7 @@ import type { Cluster } from "../cluster.ts";
 import { ROOM_RETRY_MS } from "./local-disk.ts";
 
 /** Time for which a gateway with a full disk keeps its sessions from gateways that could continue them, in multiples of `TAKEOVER_TIME`. */
-export const FULL_DISK_PATIENCE = 10;
+export const FULL_DISK_TIMEOUT_FACTOR = 10;
 /** Call that asks whether the disk of a gateway has room, and its time limit in ms. */
 const HAS_ROOM = "disk.has-room";
 const ASK_MS = 2000;
@@ -18,7 +18,7 @@ export function watchDisk(cluster: Cluster): void {
     try {
       await storage.disk.check();
     } catch (error) {
-      const isOverdue = (storage.disk.fullMs ?? 0) > FULL_DISK_PATIENCE * config.takeoverMs;
+      const isOverdue = (storage.disk.fullMs ?? 0) > FULL_DISK_TIMEOUT_FACTOR * config.takeoverMs;
       if (toStorageError(error).failure !== "full") fence.close("the local copies cannot be written", error);
       else if (isOverdue && (await hasAnotherRoom(cluster))) fence.close("the disk stays full", error);
     }

@@ -9,7 +9,7 @@ import type { LocalDisk } from "../disk/local-disk.ts";
 import type { Fence } from "../fence.ts";
 import type { LocalCopy } from "../local-copy.ts";
 import type { CommitPart, Committer } from "../registries/committer.ts";
-import { partOf } from "../registries/registries.ts";
+import { toCommitPart } from "../registries/registries.ts";
 import { joinPayloads, type LogCommit, type NumberedSection, readLog, writeTick } from "./log-table.ts";
 import type { SessionTally } from "./session-tally.ts";
 
@@ -227,7 +227,7 @@ export class SharedLogs {
     for (const [logId, ofLog] of Map.groupBy(drafts, (draft) => draft.logId)) {
       const { tenantId, tally } = this.#copies.get(logId) as Copy;
       const statements = tally?.add(ofLog) ?? [];
-      if (statements.length > 0) parts.push(partOf(tenantId, statements));
+      if (statements.length > 0) parts.push(toCommitPart(tenantId, statements));
       if (ofLog.some(({ kind }) => kind === SECTION.deleted)) parts.push({ entry: { kind: "news", topic: DELETED, data: logId } });
     }
     return parts;

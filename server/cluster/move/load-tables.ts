@@ -8,7 +8,7 @@ import { MIGRATIONS } from "../../features/migrations.ts";
 import type { Query } from "../database/database.ts";
 import { PLATFORM_SCOPE } from "../database/tables/scopes.ts";
 import { toStoredText } from "../registries/values.ts";
-import { columnList, databaseOf, type TablePair, TablePairs, totalsInFile } from "./table-pairs.ts";
+import { columnList, scopeDatabase, type TablePair, TablePairs, totalsInFile } from "./table-pairs.ts";
 
 export interface LoadOptions {
   /** The folder with the files, which are closed. They get the migrations that they lack. */
@@ -22,7 +22,7 @@ export interface LoadOptions {
 }
 
 /** Number of characters from which rows are sent to PostgreSQL. */
-const PAGE_LENGTH = 1024 * 1024;
+const LOADED_PAGE_LENGTH = 1024 * 1024;
 /** Number of rows from which a table is analyzed, as by autovacuum. Fewer lead to worse plans than `FIRST_STATISTICS`. */
 const ANALYZED_ROWS = 50;
 /** SQLSTATEs of a value that PostgreSQL rejects. */
@@ -78,7 +78,7 @@ export async function loadTables(query: Query, { layout, tenantIds, purged = [],
         // Removes the defaults of a new platform.
         if (scope === PLATFORM_SCOPE && !table.isShared) await query(`DELETE FROM ${table.target}`);
         const source = { ...table, name: SOURCES[table.name] ?? table.name };
-        for (const page of pagesOf(file, source)) {
+        for (const page of readPages(file, source)) {
           await insertPage(query, scope, table, page);
           sizes.set(table.target, (sizes.get(table.target) ?? 0) + page.length);
           rows += page.length;
@@ -98,7 +98,7 @@ export async function loadTables(query: Query, { layout, tenantIds, purged = [],
 }
 
 function openChecked(pool: DatabasePool, layout: Layout, scope: string): OpenDatabase {
-  const name = databaseOf(scope);
+  const name = scopeDatabase(scope);
   const damage = findDamage(scope === PLATFORM_SCOPE ? layout.platform : layout.registry(scope));
   if (damage !== null)
     throw new StorageError("corrupt", `Cannot import ${databaseLabel(name)}, which is damaged: ${damage}. Restore a backup.`);
@@ -110,7 +110,7 @@ function openChecked(pool: DatabasePool, layout: Layout, scope: string): OpenDat
 }
 
 /** Yields the rows of a table as JSON. Integers are texts, which keep all 64 bits. */
-function* pagesOf(file: OpenDatabase, { name, columns }: TablePair): Generator<string[]> {
+function* readPages(file: OpenDatabase, { name, columns }: TablePair): Generator<string[]> {
   const page: string[] = [];
   let length = 0;
   for (const row of file
@@ -120,7 +120,7 @@ function* pagesOf(file: OpenDatabase, { name, columns }: TablePair): Generator<s
     const json = JSON.stringify(row, (_, value) => (typeof value === "object" ? value : toStoredText(String(value))));
     page.push(json);
     length += json.length;
-    if (length < PAGE_LENGTH) continue;
+    if (length < LOADED_PAGE_LENGTH) continue;
     yield page.splice(0);
     length = 0;
   }
@@ -136,7 +136,7 @@ async function insertPage(query: Query, scope: string, { name, target, isShared,
     if (!(error instanceof pg.DatabaseError && REJECTED_VALUE.test(error.code ?? ""))) throw error;
     throw new StorageError(
       "failed",
-      `PostgreSQL rejects a row in the table ${name} of ${databaseLabel(databaseOf(scope))}: ${error.message}.`,
+      `PostgreSQL rejects a row in the table ${name} of ${databaseLabel(scopeDatabase(scope))}: ${error.message}.`,
     );
   }
 }

@@ -42,7 +42,7 @@ export class TablePairs {
 
   /** Returns the tables of a file that has all migrations. */
   async of(scope: string, file: OpenDatabase): Promise<TablePair[]> {
-    const { kind } = databaseOf(scope);
+    const { kind } = scopeDatabase(scope);
     const known = this.#pairs.get(kind);
     if (known !== undefined) return known;
     const names = file.statement(TABLES).pluck().all() as string[];
@@ -75,7 +75,7 @@ export class TablePairs {
     const stored = await this.storedTotals(scope, table);
     if (stored === inFile) return;
     const difference = `${inFile ?? "no rows"} in SQLite, but ${stored ?? "no rows"} in PostgreSQL`;
-    throw new StorageError("failed", `The table ${table.name} of ${databaseLabel(databaseOf(scope))} has ${difference}.`);
+    throw new StorageError("failed", `The table ${table.name} of ${databaseLabel(scopeDatabase(scope))} has ${difference}.`);
   }
 }
 
@@ -89,7 +89,7 @@ export function totalsInFile(file: OpenDatabase, { name }: TablePair): string | 
   );
 }
 
-export function databaseOf(scope: string): DatabaseName {
+export function scopeDatabase(scope: string): DatabaseName {
   return scope === PLATFORM_SCOPE ? { kind: "platform" } : { kind: "registry", tenantId: scope };
 }
 

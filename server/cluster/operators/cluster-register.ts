@@ -28,15 +28,15 @@ const DATABASE_MS = 5000;
 /** Returns the SQL for a time as the protocol writes it. */
 const instant = (column: string) => `to_char(${column} AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')`;
 /** Returns the SQL for the name of a gateway. A gateway has none until it serves. */
-const nameOf = (table: string) => `coalesce(${table}.name, replace(${table}.address, 'http://', ''))`;
-const reference = (table: string) => `json_build_object('id', ${table}.id, 'name', ${nameOf(table)})`;
+const gatewayNameSql = (table: string) => `coalesce(${table}.name, replace(${table}.address, 'http://', ''))`;
+const reference = (table: string) => `json_build_object('id', ${table}.id, 'name', ${gatewayNameSql(table)})`;
 const KIND = "split_part(key, '/', 1)";
 const SUBJECT = `${KIND} AS kind, substr(key, length(${KIND}) + 2) AS id, nullif(tenant_id, '') AS "tenantId"`;
 const IS_SHOWN = `key NOT LIKE '${LOCK}/%'`;
 
 /** A gateway counts as silent after a third of its takeover time, or 2 seconds if that is shorter: it has then missed four heartbeats. */
 const GATEWAYS = `
-  SELECT id, ${nameOf("gateways")} AS name, address, version,
+  SELECT id, ${gatewayNameSql("gateways")} AS name, address, version,
     CASE WHEN at < now() - least(takeover_ms / 3, 2000) * interval '1 ms' THEN 'silent' WHEN draining THEN 'draining' ELSE 'serving' END AS state,
     ${instant("started_at")} AS "startedAt", ${instant("at")} AS "lastBeatAt"
   FROM beats JOIN gateways ON id = gateway`;
@@ -54,7 +54,7 @@ const TAKEOVERS = `
   SELECT ${reference("ended")} AS gateway, CASE WHEN gone_by IS NULL THEN 'left' ELSE 'lost' END AS cause,
     ${instant("coalesce(last_beat_at, gone_at)")} AS "lastBeatAt", ${instant("gone_at")} AS "endedAt",
     (SELECT coalesce(json_agg(receiver ORDER BY name, id), '[]') FROM (
-      SELECT taker.id, ${nameOf("taker")} AS name, count(*) FROM takeovers JOIN gateways AS taker ON taker.id = to_gateway
+      SELECT taker.id, ${gatewayNameSql("taker")} AS name, count(*) FROM takeovers JOIN gateways AS taker ON taker.id = to_gateway
       WHERE from_gateway = ended.id GROUP BY taker.id) AS receiver) AS receivers
   FROM gateways AS ended WHERE gone AND ($1::bigint IS NULL OR (${ENDED_MS}, id::text) < ($1, $2))
   ORDER BY ${ENDED_MS} DESC, id::text DESC LIMIT $3`;

@@ -110,13 +110,13 @@ export class PeerCalls {
       body = JSON.stringify({ result: await answer((sent as { request: never }).request, closed.signal) });
     } catch (error) {
       if (closed.signal.aborted) return;
-      body = JSON.stringify(outcomeOf(error, log));
+      body = JSON.stringify(failedOutcome(error, log));
     }
     response.writeHead(200, { "content-type": "application/json" }).end(body);
   }
 }
 
-function outcomeOf(error: unknown, log: Logger): Outcome {
+function failedOutcome(error: unknown, log: Logger): Outcome {
   if (error instanceof OwnedElsewhereError) return { elsewhere: { key: error.key, owner: error.owner } };
   const { code, message, data } = toGatewayError(error, () => log);
   return { error: { code, message, data } };

@@ -37,7 +37,7 @@ export class PeerServer {
     this.#server = server;
     this.#key = peerKey;
     this.headers = { [KEY_HEADER]: peerKey };
-    this.address = peerUrl ?? urlOf(server.address() as AddressInfo);
+    this.address = peerUrl ?? listeningUrl(server.address() as AddressInfo);
     server.on("connection", (socket) => {
       this.#sockets.add(socket);
       socket.once("close", () => this.#sockets.delete(socket));
@@ -97,7 +97,7 @@ export class PeerServer {
   }
 }
 
-function urlOf({ address, port }: AddressInfo): string {
+function listeningUrl({ address, port }: AddressInfo): string {
   const host = address === "0.0.0.0" || address === "::" ? ownAddress() : address;
   return `http://${host.includes(":") ? `[${host}]` : host}:${port}`;
 }

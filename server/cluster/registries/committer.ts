@@ -2,18 +2,18 @@ import type { StorageError } from "../../../packages/event-log/storage-error.ts"
 import type { Statement } from "../../core/storage/requests.ts";
 import { CoalescedTask } from "../../core/util/queues.ts";
 import type { ChangeLog } from "../changes/change-log.ts";
-import type { Entry, StoredChange } from "../changes/entries.ts";
+import type { ChangeEntry, StoredChange } from "../changes/entries.ts";
 import { type Database, leftCluster, type Prepared, type Query, violates } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
 import type { LocalDisk } from "../disk/local-disk.ts";
 import type { Fence } from "../fence.ts";
-import { resultsOf, StatementCalls, type StatementResult, type StoredOutcome } from "./statement-calls.ts";
+import { StatementCalls, type StatementResult, type StoredOutcome, toSqliteResults } from "./statement-calls.ts";
 
 /** A part of a commit, which fails without affecting the others: a transaction, an entry for all gateways, or both. */
 export interface CommitPart {
   readonly scope?: string;
   readonly statements?: readonly Statement[];
-  readonly entry?: Entry;
+  readonly entry?: ChangeEntry;
 }
 
 /** The last arguments of the function `commit_changes`. With null, it does nothing. */
@@ -151,7 +151,7 @@ export class Committer {
     const { number, outcomes } = JSON.parse(answer.result) as CommitResult;
     const entries = sent.flatMap(({ entry }, index) => (Array.isArray(outcomes[index]) ? (entry ?? []) : []));
     return {
-      outcomes: outcomes.map((outcome, index) => resultsOf(outcome, parts[index]?.scope ?? "")),
+      outcomes: outcomes.map((outcome, index) => toSqliteResults(outcome, parts[index]?.scope ?? "")),
       row: number === null ? null : { number, gateway: id, serial, body: `[${entries.join(",")}]` },
     };
   }

@@ -1,5 +1,5 @@
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
-import type { Entry } from "../changes/entries.ts";
+import type { ChangeEntry } from "../changes/entries.ts";
 import { type Database, DELETE_MS, type Query } from "../database/database.ts";
 import { PLATFORM_SCOPE, SCOPE_SETTING } from "../database/tables/scopes.ts";
 import type { CommitPart, Committer } from "./committer.ts";
@@ -39,7 +39,7 @@ export class Registries {
     for (const { tenant_id: tenantId, is_purged: isPurged } of rows) this.follow({ kind: isPurged ? "dropped" : "created", tenantId });
   }
 
-  follow(entry: Entry): void {
+  follow(entry: ChangeEntry): void {
     if (entry.kind === "dropped") this.#exists.set(entry.tenantId, false);
     else if (entry.kind === "created" && !this.#exists.has(entry.tenantId)) this.#exists.set(entry.tenantId, true);
   }
@@ -48,7 +48,10 @@ export class Registries {
   async transact(scope: string, statements: readonly Statement[]): Promise<StatementResult[]> {
     const creation = { scope, statements: [], entry: { kind: "created", tenantId: scope } } as const;
     const created = this.#exists.get(scope) ? null : this.#committer.commit(creation);
-    const [, results] = await Promise.all([created, statements.length === 0 ? [] : this.#committer.commit(partOf(scope, statements))]);
+    const [, results] = await Promise.all([
+      created,
+      statements.length === 0 ? [] : this.#committer.commit(toCommitPart(scope, statements)),
+    ]);
     return results;
   }
 
@@ -75,7 +78,7 @@ export class Registries {
 }
 
 /** Returns a transaction with the entry that carries its notifications. */
-export function partOf(scope: string, statements: readonly Statement[]): CommitPart {
+export function toCommitPart(scope: string, statements: readonly Statement[]): CommitPart {
   const notifications = statements.flatMap(({ notification }) => notification ?? []);
   if (notifications.length === 0) return { scope, statements };
   return { scope, statements, entry: { kind: "notifications", tenantId: scope === PLATFORM_SCOPE ? "" : scope, notifications } };

@@ -1,6 +1,6 @@
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Database, Prepared } from "../database/database.ts";
-import { resultsOf, StatementCalls, type StoredOutcome } from "./statement-calls.ts";
+import { StatementCalls, type StoredOutcome, toSqliteResults } from "./statement-calls.ts";
 
 interface PendingRead extends PromiseWithResolvers<unknown> {
   readonly scope: string;
@@ -48,7 +48,7 @@ export class RegistryReader {
       const rows = await this.#database.persist((query) => query<{ outcome: string }>(READ, [batch, calls.texts]), READ_MS);
       for (const [index, { outcome }] of rows.entries()) {
         const { scope, resolve, reject } = reads[index] as PendingRead;
-        const results = resultsOf(JSON.parse(outcome) as StoredOutcome, scope);
+        const results = toSqliteResults(JSON.parse(outcome) as StoredOutcome, scope);
         if (results instanceof Error) reject(results);
         else resolve(results[0]);
       }

@@ -50,7 +50,7 @@ export class StatementCalls {
 }
 
 /** Returns the results of statements as SQLite would, or their error. */
-export function resultsOf(outcome: StoredOutcome, scope: string): StatementResult[] | StorageError {
+export function toSqliteResults(outcome: StoredOutcome, scope: string): StatementResult[] | StorageError {
   if (!Array.isArray(outcome)) return new StorageError(outcome.failure, outcome.message);
   return outcome.map((result) => (typeof result === "number" ? result : result.map((row) => fromStoredRow(row, scope))));
 }

@@ -5,17 +5,17 @@ import type { SqlValue } from "../../core/storage/requests.ts";
  * The type `text` of PostgreSQL rejects NUL, which names and settings may contain. It is stored as the noncharacter U+FDD0. That character
  * and U+FDD1 are stored as U+FDD1 and a digit.
  */
-const STORED: Readonly<Record<string, string>> = { "\0": "\ufdd0", "\ufdd0": "\ufdd10", "\ufdd1": "\ufdd11" };
-const ORIGINAL = Object.fromEntries(Object.entries(STORED).map(([original, stored]) => [stored, original]));
+const STORED_CHARACTERS: Readonly<Record<string, string>> = { "\0": "\ufdd0", "\ufdd0": "\ufdd10", "\ufdd1": "\ufdd11" };
+const ORIGINAL_CHARACTERS = Object.fromEntries(Object.entries(STORED_CHARACTERS).map(([original, stored]) => [stored, original]));
 /** Larger numbers, such as infinity, only stand for the absence of a bound. */
 const MAX_INTEGER = 2 ** 63 - 1024;
 
 export function toStoredText(text: string): string {
-  return text.toWellFormed().replace(/[\0\ufdd0\ufdd1]/g, (character) => STORED[character] as string);
+  return text.toWellFormed().replace(/[\0\ufdd0\ufdd1]/g, (character) => STORED_CHARACTERS[character] as string);
 }
 
 export function fromStoredText(text: string): string {
-  return text.replace(/\ufdd0|\ufdd1[01]/g, (stored) => ORIGINAL[stored] as string);
+  return text.replace(/\ufdd0|\ufdd1[01]/g, (stored) => ORIGINAL_CHARACTERS[stored] as string);
 }
 
 /** Returns a parameter of `EXECUTE`. An integer is quoted, so that it also converts to a boolean. */

@@ -48,7 +48,7 @@ export class RequestRelay {
     return peers.search.follow(
       () => pipeline.handle(row, request, membership, log),
       async (owner, timeoutMs) => {
-        const reply = await this.#pass(row, request, headOf(row, request, membership), { owner, timeoutMs, log });
+        const reply = await this.#pass(row, request, toRequestHead(row, request, membership), { owner, timeoutMs, log });
         return { reply, replied: () => undefined };
       },
     );
@@ -106,7 +106,7 @@ interface Attempt {
   readonly log: () => Logger;
 }
 
-function headOf(
+function toRequestHead(
   { operation }: RouteRow,
   { form: _form, closed: _closed, end: _end, ...request }: HttpRequest,
   caller: Membership | null,

@@ -49,7 +49,7 @@ export class RequestServer {
       const input = { ...request, form: body, closed: open.closed, end: () => open.end(), isRelayed: true };
       const { reply, replied } = await pipeline.handle(row, input, membership, log);
       replied();
-      return await answerOf(reply, method);
+      return await toAnswer(reply, method);
     } catch (error) {
       if (error instanceof OwnedElsewhereError) return DECLINED;
       if (isDisconnect(error) && open.closed.aborted) throw error;
@@ -60,7 +60,7 @@ export class RequestServer {
 }
 
 /** Reads the first chunk of a stream ahead, so that a stream that fails at once is answered with its error. */
-async function answerOf(reply: HttpReply, method: string): Promise<Answer> {
+async function toAnswer(reply: HttpReply, method: string): Promise<Answer> {
   const head = { type: "reply", status: reply.status, headers: reply.headers } as const;
   if (reply.stream === undefined) return { head: { ...head, body: reply.body } };
   if (method === "HEAD") return { head };

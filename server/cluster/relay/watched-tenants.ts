@@ -16,7 +16,7 @@ interface WatchNews {
 const WATCHES = "activity.watches";
 const HELLO = "activity.hello";
 /** Interval at which a gateway withdraws from the tenants that have no watchers left, in ms. */
-const SWEEP_MS = 30_000;
+const WATCH_SWEEP_MS = 30_000;
 
 /** Tracks which gateways watch the activity of which tenants, so that no report is written to the database without a reader. */
 export class WatchedTenants {
@@ -36,7 +36,7 @@ export class WatchedTenants {
   }
 
   start(): Promise<void> {
-    this.#sweeping = setInterval(() => this.#sweep(), SWEEP_MS).unref();
+    this.#sweeping = setInterval(() => this.#sweep(), WATCH_SWEEP_MS).unref();
     return this.#options.gateways.publish(HELLO, null);
   }
 

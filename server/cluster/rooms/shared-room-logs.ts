@@ -98,7 +98,7 @@ export class SharedRoomLogs extends RoomLogs {
 
   /** @throws GatewayError SHUTTING_DOWN after `close` */
   #inTurn<Result>(logId: string, run: () => Promise<Result>): Promise<Result> {
-    const result = this.#queue.run(logId, () => (this.#isClosed ? Promise.reject(moved()) : run()));
+    const result = this.#queue.run(logId, () => (this.#isClosed ? Promise.reject(movedError()) : run()));
     this.#running.add(result);
     return result.finally(() => this.#running.delete(result));
   }
@@ -145,11 +145,11 @@ class OwnedLog extends Log {
   }
 
   override assertNotStalled(): void {
-    if (!this.#isOwned()) throw moved();
+    if (!this.#isOwned()) throw movedError();
     super.assertNotStalled();
   }
 }
 
-function moved(): GatewayError {
+function movedError(): GatewayError {
   return new GatewayError("SHUTTING_DOWN", "The rooms are moving to another gateway. Reconnect and try again.");
 }

@@ -10,9 +10,9 @@ const MESSAGE = "4";
 const CONNECT = "0";
 
 /** Time without a packet after which the owner counts as lost, in ms. Clients wait as long for a ping. */
-const SILENCE_MS = 45_000;
+const OWNER_SILENCE_MS = 45_000;
 /** Time that a client has to read the last packets of the owner, in ms. */
-const CLOSE_MS = 2000;
+const CLIENT_CLOSE_MS = 2000;
 
 /** Passes the packets of a Socket.IO client to the owner of its rooms, and back. The owner serves it like its own client. */
 export class SocketIoBridge {
@@ -45,7 +45,7 @@ export class SocketIoBridge {
     const client = this.#client;
     const owner = this.#owner;
     const outlet = PacketWriter.of(client, LIMITS.sendBufferBytes);
-    const silence = setTimeout(() => this.cut(), SILENCE_MS).unref();
+    const silence = setTimeout(() => this.cut(), OWNER_SILENCE_MS).unref();
     const ended = Promise.withResolvers();
     client.on("data", (data: string | Buffer) => this.#toOwner(data)).once("close", ended.resolve);
     owner.once("close", ended.resolve).on("message", (data: Buffer, isBinary) => {
@@ -64,7 +64,7 @@ export class SocketIoBridge {
       // Both after what is still unsent.
       owner.close();
       client.close();
-      setTimeout(() => outlet.cut(), CLOSE_MS).unref();
+      setTimeout(() => outlet.cut(), CLIENT_CLOSE_MS).unref();
     }
   }
 

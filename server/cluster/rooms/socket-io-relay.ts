@@ -21,7 +21,7 @@ import { SocketIoBridge } from "./socket-io-bridge.ts";
 /** Path on the peer port. */
 const PATH = "/relay/socket.io";
 /** Header with the IP address of the client. */
-const ADDRESS = "diminuendo-client-address";
+const ADDRESS_HEADER = "diminuendo-client-address";
 /** Headers that concern one connection, and are not passed on. */
 const OF_CONNECTION = new Set(["host", "connection", "keep-alive", "transfer-encoding", "expect"]);
 /** Finds the ID of the gateway in the `sid` of a URL. */
@@ -44,7 +44,7 @@ export class SocketIoRelay implements SocketIoPeers {
   }
 
   serve(clients: RelayedClients): void {
-    const addressOf = ({ headers }: IncomingMessage) => String(headers[ADDRESS] ?? "");
+    const addressOf = ({ headers }: IncomingMessage) => String(headers[ADDRESS_HEADER] ?? "");
     this.#cluster.peerServer.relay(PATH, {
       request: (request, response) => clients.request(request, response, addressOf(request)),
       upgrade: (request, socket, head) => clients.upgrade(request, socket as TcpSocket, head, addressOf(request)),
@@ -102,7 +102,11 @@ export class SocketIoRelay implements SocketIoPeers {
 
   atOwner<Result>({ conn, handshake }: Socket, address: string, here: () => Promise<Result>): Promise<Result> {
     const { authorization } = handshake.headers;
-    const headers = { ...this.#cluster.peerServer.headers, [ADDRESS]: address, ...(authorization !== undefined && { authorization }) };
+    const headers = {
+      ...this.#cluster.peerServer.headers,
+      [ADDRESS_HEADER]: address,
+      ...(authorization !== undefined && { authorization }),
+    };
     return this.#search.follow(here, async (owner, timeoutMs) => {
       const url = urlAt(owner, handshake.url);
       url.searchParams.set("transport", "websocket");
@@ -125,7 +129,7 @@ export class SocketIoRelay implements SocketIoPeers {
 
   #send(holder: Peer, request: IncomingMessage, address: string, more: OutgoingHttpHeaders): ClientRequest {
     const url = urlAt(holder, request.url ?? "");
-    const headers = { ...passedHeaders(request), ...more, ...this.#cluster.peerServer.headers, [ADDRESS]: address };
+    const headers = { ...passedHeaders(request), ...more, ...this.#cluster.peerServer.headers, [ADDRESS_HEADER]: address };
     const options = { method: request.method ?? "GET", headers };
     const outgoing =
       url.protocol === "https:"

@@ -4,7 +4,7 @@ import type { Claim } from "../../core/util/gateways.ts";
 import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
 import { tenantsWithLiveSessions } from "../../sessions/session-store.ts";
 import type { Cluster } from "../cluster.ts";
-import { SESSION, sessionKey, sessionOf } from "./session-ownership.ts";
+import { claimedSessionId, SESSION, sessionKey } from "./session-ownership.ts";
 
 /** Time at rest after which a session is released, and interval of the check, in ms. */
 const REST_MS = 60_000;
@@ -20,7 +20,7 @@ export function moveSessions(cluster: Cluster, directory: SessionDirectory, gate
     return live.flatMap((read) => (read.status === "fulfilled" ? read.value.idle.map(sessionKey) : []));
   };
   const resume = async (claim: Claim) => {
-    const sessionId = sessionOf(claim);
+    const sessionId = claimedSessionId(claim);
     await cluster.sync();
     // A tenant that is resumed continues its sessions.
     if (!gate.isActive(claim.tenantId)) {

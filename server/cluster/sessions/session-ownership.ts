@@ -15,7 +15,7 @@ export function sessionKey(sessionId: string): string {
   return `${SESSION}/${sessionId}`;
 }
 
-export function sessionOf({ key }: Pick<Claim, "key">): string {
+export function claimedSessionId({ key }: Pick<Claim, "key">): string {
   return key.slice(SESSION.length + 1);
 }
 
@@ -71,11 +71,11 @@ export class SessionOwnership implements SessionOwners {
   }
 
   async withoutOwner(sessionIds: readonly string[]): Promise<string[]> {
-    return (await this.#claims.unclaimed(sessionIds.map(sessionKey))).map((key) => sessionOf({ key }));
+    return (await this.#claims.unclaimed(sessionIds.map(sessionKey))).map((key) => claimedSessionId({ key }));
   }
 
   async withoutSteadyOwner(sessionIds: readonly string[]): Promise<string[]> {
-    return (await this.#claims.unsteady(sessionIds.map(sessionKey))).map((key) => sessionOf({ key }));
+    return (await this.#claims.unsteady(sessionIds.map(sessionKey))).map((key) => claimedSessionId({ key }));
   }
 
   #tally({ id: sessionId, agentType, copiedSeq }: StoredSession, hydrated: HydratedSession | null): void {

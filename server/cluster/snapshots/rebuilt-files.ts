@@ -6,7 +6,7 @@ import type { Change } from "../../core/storage/requests.ts";
 import { readStatement, runStatements } from "../../core/storage/sqlite/apply-changes.ts";
 import { findDamage, openForWriting } from "../../core/storage/sqlite/database-files.ts";
 import type { OpenDatabase } from "../../core/storage/sqlite/database-pool.ts";
-import { type SchemaSteps, type SnapshotEntry, tenantOf } from "./stored-snapshots.ts";
+import { changedTenantId, type SchemaSteps, type SnapshotEntry } from "./stored-snapshots.ts";
 
 const MAX_OPEN_FILES = 64;
 /** Errors of this machine, as opposed to those that a statement had on every gateway. */
@@ -69,8 +69,8 @@ export class RebuiltFiles {
   }
 
   #transact(change: Change, isRead: boolean): StorageError | null {
-    if (this.purged.has(tenantOf(change))) return null;
-    const file = this.#get(tenantOf(change));
+    if (this.purged.has(changedTenantId(change))) return null;
+    const file = this.#get(changedTenantId(change));
     const { statements } = change;
     try {
       file.transaction(() => (isRead ? statements.map((statement) => readStatement(file, statement)) : runStatements(file, statements)));

@@ -44,7 +44,7 @@ export async function* readChanges(query: Query): AsyncGenerator<{ number: numbe
 }
 
 /** Returns the tenant that a transaction changes; empty for the platform, as in `snapshots`. */
-export function tenantOf({ database }: Change): string {
+export function changedTenantId({ database }: Change): string {
   return "tenantId" in database ? database.tenantId : "";
 }
 
@@ -55,7 +55,7 @@ export async function removeFromSnapshots(query: Query, tenantId: string): Promi
   if (!(await hasTable(query, "snapshot_changes"))) return;
   // The purge of another tenant would write back what it has read.
   await query("LOCK snapshot_changes IN EXCLUSIVE MODE");
-  const stays = (entry: SnapshotEntry) => ("change" in entry ? !removed.includes(tenantOf(entry.change)) : entry.kind !== "news");
+  const stays = (entry: SnapshotEntry) => ("change" in entry ? !removed.includes(changedTenantId(entry.change)) : entry.kind !== "news");
   for await (const page of readChanges(query)) {
     await query(REWRITE, [page.map(({ number }) => number), page.map(({ entries }) => JSON.stringify(entries.filter(stays)))]);
   }

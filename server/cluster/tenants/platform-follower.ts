@@ -19,7 +19,7 @@ export interface PlatformFollowerOptions extends Pick<ModuleContext, "gate" | "l
 }
 
 /** State of a tenant after each type of entry in the operators' journal. */
-const STATES: Readonly<Record<string, TenantState>> = {
+const TENANT_STATES: Readonly<Record<string, TenantState>> = {
   "tenant.resumed": "active",
   "tenant.suspended": "suspended",
   "tenant.archived": "archived",
@@ -47,7 +47,7 @@ export class PlatformFollower {
 
   /** Applies an entry. The gate follows at once, the parts of the gateway in the background. */
   async follow({ entryType: type, subject }: ChangeNotification<"journal.entry_added">, isOwn: boolean): Promise<void> {
-    const state = STATES[type];
+    const state = TENANT_STATES[type];
     if (type === "flags.changed") await this.#followFlags(isOwn);
     else if (state !== undefined && !isOwn) this.#followState(subject.slice(subject.indexOf("/") + 1), state);
   }
