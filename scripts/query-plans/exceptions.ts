@@ -240,7 +240,7 @@ export const POSTGRES_EXCEPTIONS: readonly Exception[] = [
       "server/cluster/configuration/move-configuration.ts",
       "server/cluster/identity/move-accounts.ts",
       "server/cluster/limits/counters.ts: WHERE ends_at <= now()",
-      "server/cluster/membership/statements.ts: DELETE FROM takeovers",
+      "server/cluster/membership/membership.ts: DELETE FROM takeovers",
       "server/cluster/move/",
       "server/cluster/operators/",
       "server/cluster/tenants/tenant-remains.ts",

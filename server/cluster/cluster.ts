@@ -8,7 +8,7 @@ import type { Claim, CounterIncrement, Gateways, Peer, WindowCount } from "../co
 import { type Queue, SerialQueue } from "../core/util/queues.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 import type { ChangeLog } from "./changes/change-log.ts";
-import { peerNotifier } from "./changes/notify-peers.ts";
+import { peerNotifier } from "./changes/change-log.ts";
 import { ClaimAdopter } from "./claims/adoption.ts";
 import { Claims } from "./claims/claims.ts";
 import { ClusterQueue } from "./claims/cluster-queue.ts";
@@ -18,7 +18,7 @@ import type { GuardedHosts } from "./guard/guarded-hosts.ts";
 import { Counters } from "./limits/counters.ts";
 import type { SharedLogs } from "./logs/shared-logs.ts";
 import type { Membership } from "./membership/membership.ts";
-import { FORGET_OLD } from "./membership/statements.ts";
+import { FORGET_OLD } from "./membership/membership.ts";
 import { PeerCalls } from "./peers/peer-calls.ts";
 import type { PeerServer } from "./peers/peer-server.ts";
 import { SessionOwnership } from "./sessions/session-ownership.ts";

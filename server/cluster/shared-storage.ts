@@ -8,13 +8,13 @@ import type { SqlValue, Statement, WalScope } from "../core/storage/requests.ts"
 import type { DatabaseName } from "../core/storage/sqlite/database-pool.ts";
 import type { StorageParts } from "../core/storage/start-storage.ts";
 import { Storage } from "../core/storage/storage.ts";
+import type { ChangeEntry } from "./changes/change-log.ts";
 import { ChangeLog, type ChangeLogOptions } from "./changes/change-log.ts";
-import type { ChangeEntry } from "./changes/entries.ts";
 import type { Database } from "./database/database.ts";
 import { ALL_SCOPES, PLATFORM_SCOPE } from "./database/tables/scopes.ts";
 import { LocalDisk } from "./disk/local-disk.ts";
 import type { Fence } from "./fence.ts";
-import type { LocalCopy } from "./local-copy.ts";
+import type { LocalCopy } from "./logs/shared-logs.ts";
 import { SharedLogs } from "./logs/shared-logs.ts";
 import { Committer } from "./registries/committer.ts";
 import { Registries } from "./registries/registries.ts";

@@ -1,9 +1,9 @@
 import { randomUUID } from "node:crypto";
+import type { StoredChange } from "../../../server/cluster/changes/change-log.ts";
 import { READ_CHANGES } from "../../../server/cluster/changes/change-log.ts";
-import type { StoredChange } from "../../../server/cluster/changes/entries.ts";
 import type { Cluster } from "../../../server/cluster/cluster.ts";
 import { Database } from "../../../server/cluster/database/database.ts";
-import { HEARTBEAT, JOIN } from "../../../server/cluster/membership/statements.ts";
+import { HEARTBEAT, JOIN } from "../../../server/cluster/membership/membership.ts";
 import { appendTicks, runningSessions, withPostgres, withStorage } from "../cluster/with-cluster.ts";
 import { cpuTime } from "../cpu-time.ts";
 import { type Figure, report } from "../result.ts";

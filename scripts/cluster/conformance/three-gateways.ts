@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { DECLARE_GONE } from "../../../server/cluster/membership/statements.ts";
+import { DECLARE_GONE } from "../../../server/cluster/membership/membership.ts";
 import { nullIfMissing } from "../../../server/files/workspace/workspace-path.ts";
 import { startBalancer } from "../balancer.ts";
 import { queryOnce } from "../postgres.ts";

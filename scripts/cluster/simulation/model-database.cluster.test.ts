@@ -6,7 +6,7 @@ import { CLAIM, type ClaimRow, RELEASE } from "../../../server/cluster/claims/cl
 import { Database, violates } from "../../../server/cluster/database/database.ts";
 import { joinPayloads, writeTick } from "../../../server/cluster/logs/log-table.ts";
 import type { Heartbeat } from "../../../server/cluster/membership/failure-detector.ts";
-import { DECLARE_GONE, HEARTBEAT, JOIN, SUCCEED } from "../../../server/cluster/membership/statements.ts";
+import { DECLARE_GONE, HEARTBEAT, JOIN, SUCCEED } from "../../../server/cluster/membership/membership.ts";
 import { startTestCluster } from "../../../server/cluster/testing/test-cluster.ts";
 import { ModelDatabase } from "./model-database.ts";
 

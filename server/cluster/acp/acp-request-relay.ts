@@ -17,8 +17,8 @@ import type { StreamResponse } from "../../transports/acp/transport/http-channel
 import type { AcpRequests } from "../../transports/acp/transport/http-routes.ts";
 import { sseComment } from "../../transports/acp/transport/outbound-stream.ts";
 import { OwnerRequest, whileAnswering } from "../relay/owner-request.ts";
+import type { PeerAccess } from "../relay/owner-search.ts";
 import { outcomeUnknown } from "../relay/owner-search.ts";
-import type { PeerAccess } from "../relay/peer-access.ts";
 import { RelayFailures } from "../relay/relay-failures.ts";
 import { describeCaller } from "../relay/relayed-caller.ts";
 import { wholeEvents } from "../relay/whole-events.ts";

@@ -5,7 +5,7 @@ import type { AcpConnection } from "../../transports/acp/acp-connection.ts";
 import type { AcpRouting } from "../../transports/acp/acp-routing.ts";
 import type { RpcRequest } from "../../transports/acp/json-rpc.ts";
 import { syncBefore } from "../configuration/sync-before.ts";
-import type { PeerAccess } from "../relay/peer-access.ts";
+import type { PeerAccess } from "../relay/owner-search.ts";
 import { opensSession, sessionIn } from "./acp-link-protocol.ts";
 import { AcpOwnerLink } from "./acp-owner-link.ts";
 import { ArrivalOrder } from "./arrival-order.ts";

@@ -1,15 +1,21 @@
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import type { ModuleContext } from "../../core/modules/module.ts";
+import type { ChangeNotification } from "../../core/storage/change-notifications.ts";
+import type { Gateways, Peer } from "../../core/util/gateways.ts";
 import { CoalescedTask, SerialQueue } from "../../core/util/queues.ts";
 import { type Database, leftCluster, type Prepared } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
 import type { Fence } from "../fence.ts";
-import type { ChangeEntry, StoredChange } from "./entries.ts";
+import type { PeerCalls } from "../peers/peer-calls.ts";
 
 /*
  * Appends take their numbers from a sequence and no lock, so gateways commit at the same time. A reader that finds a number missing
  * inserts an empty row for it. That waits for a transaction that has the number, or fills the gap that a failed one has left.
  */
+
+const CHANGED_CALL = "changed";
+/** Time limit of a call, in ms. */
+const CHANGED_CALL_MS = 5000;
 
 export interface ChangeLogOptions extends Pick<ModuleContext, "log"> {
   readonly id: string;
@@ -252,4 +258,37 @@ export class ChangeLog {
       return undefined;
     }
   }
+}
+
+/** An entry of the table `changes`. A gateway ignores kinds that it does not know. */
+export type ChangeEntry =
+  /** Committed with the transaction that carries them. The tenant is empty for the platform. */
+  | { kind: "notifications"; tenantId: string; notifications: readonly ChangeNotification[] }
+  | { kind: "news"; topic: string; data: unknown }
+  /** A tenant has got its registry, or has lost it by a purge. */
+  | { kind: "created" | "dropped"; tenantId: string };
+
+/** A row of the table `changes`. Only the number is set if its transaction did not commit. */
+export interface StoredChange {
+  readonly number: number;
+  readonly gateway: string | null;
+  readonly serial: number | null;
+  /** Entries, as JSON. */
+  readonly body: string | null;
+}
+
+/** Returns a function that makes the other gateways read new changes, without `NOTIFY`. One that hangs delays no other. */
+export function peerNotifier(gateways: Gateways, peers: PeerCalls): () => void {
+  const calls = new Map<string, CoalescedTask>();
+  // A gateway applies all changes before it answers any call, and also with each heartbeat.
+  const call = async (peer: Peer) => void (await peers.callWithin(peer, CHANGED_CALL, null, CHANGED_CALL_MS).catch(() => undefined));
+  peers.serve(CHANGED_CALL, () => null);
+  gateways.onGone((id) => calls.delete(id));
+  return () => {
+    for (const peer of gateways.others) {
+      const task = calls.get(peer.id) ?? new CoalescedTask(() => call(peer));
+      calls.set(peer.id, task);
+      void task.run();
+    }
+  };
 }

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { TestClient } from "../../test/fixtures/test-client.ts";
 import type { Cluster } from "../cluster.ts";
-import { DECLARE_GONE } from "../membership/statements.ts";
+import { DECLARE_GONE } from "../membership/membership.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 
 const reasonOf = (gateway: Cluster) => new Promise((resolve) => gateway.onFenced(resolve));

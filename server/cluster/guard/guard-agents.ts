@@ -1,7 +1,7 @@
 import type { Logger } from "../../core/observability/logger.ts";
 import { installWorkGuard } from "../../core/util/work-guard.ts";
 import type { Cluster } from "../cluster.ts";
-import { ENDED_LINEAGE } from "../membership/statements.ts";
+import { ENDED_LINEAGE } from "../membership/membership.ts";
 import { AgentGuard } from "./agent-guard.ts";
 import { hostMarker, killProcessesOf } from "./guarded-processes.ts";
 

@@ -1,13 +1,15 @@
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import { type EncodedBatch, encodeSections, SECTION, type Section, type SectionDraft } from "../../../packages/event-log/wal-format.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
+import type { WalScope, WriterCalls } from "../../core/storage/requests.ts";
+import type { DatabaseName } from "../../core/storage/sqlite/database-pool.ts";
+import type { WalPosition } from "../../core/storage/wal/write-ahead-log.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { readSession } from "../../sessions/session-store.ts";
 import type { ChangeLog } from "../changes/change-log.ts";
 import type { Database } from "../database/database.ts";
 import type { LocalDisk } from "../disk/local-disk.ts";
 import type { Fence } from "../fence.ts";
-import type { LocalCopy } from "../local-copy.ts";
 import type { CommitPart, Committer } from "../registries/committer.ts";
 import { toCommitPart } from "../registries/registries.ts";
 import { joinPayloads, type LogCommit, type NumberedSection, readLog, writeTick } from "./log-table.ts";
@@ -236,4 +238,17 @@ export class SharedLogs {
 
 function newCopy(tenantId: string, isSession: boolean): Copy {
   return { tenantId, isSession, number: 0, isOpen: false, isDeleted: false, tally: null, usedAt: performance.now() };
+}
+
+/** The files of this gateway, without PostgreSQL. */
+export interface LocalCopy {
+  /** Calls a function of the writer thread. */
+  write<Name extends keyof WriterCalls>(call: Name, request: WriterCalls[Name]["request"]): Promise<WriterCalls[Name]["result"]>;
+  /** Returns the end of the write-ahead log. */
+  position(): WalPosition;
+  /** Adds an encoded batch to the write-ahead log. */
+  commit(batch: Buffer): Promise<void>;
+  applyWal(scope: WalScope): Promise<void>;
+  /** Closes a database in the reader thread. */
+  release(database: DatabaseName): Promise<void>;
 }

@@ -7,7 +7,7 @@ import type { Conversion } from "../database/schema.ts";
 import { excludeOlderGateways } from "../snapshots/older-gateways.ts";
 import { RebuiltFiles } from "../snapshots/rebuilt-files.ts";
 import { hasTable, readChanges } from "../snapshots/stored-snapshots.ts";
-import { loadTables } from "./load-tables.ts";
+import { loadTables } from "./copy-tables.ts";
 
 type Progress = (fields: { step: string; done: number; total: number; rows?: number }) => void;
 

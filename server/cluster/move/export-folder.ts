@@ -14,9 +14,8 @@ import { readLog } from "../logs/log-table.ts";
 import { withDatabase } from "../operators/with-database.ts";
 import { convertSnapshots } from "./convert-snapshots.ts";
 import { copyFiles, syncTarget } from "./copy-files.ts";
-import { inMove, type MovedCounts, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
-import { DATA_PARTS } from "./parts.ts";
-import { unloadTables } from "./unload-tables.ts";
+import { unloadTables } from "./copy-tables.ts";
+import { DATA_PARTS, inMove, type MovedCounts, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
 
 /**
  * Writes the data of a cluster that is stopped to an empty data folder, which stays empty if that fails. The cluster changes only as it

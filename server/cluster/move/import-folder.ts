@@ -11,9 +11,8 @@ import { isUsed } from "../files-folder.ts";
 import { insertSections, type NumberedSection } from "../logs/log-table.ts";
 import { sessionSections } from "../logs/session-sections.ts";
 import { copyFiles, syncTarget } from "./copy-files.ts";
-import { loadTables } from "./load-tables.ts";
-import { inMove, type MovedCounts, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
-import { DATA_PARTS } from "./parts.ts";
+import { loadTables } from "./copy-tables.ts";
+import { DATA_PARTS, inMove, type MovedCounts, type MoveOptions, OPEN_DATABASES, sessionsOf, tenantsIn } from "./move.ts";
 
 /** Number of bytes from which sections are sent to PostgreSQL. */
 const INSERT_BYTES = 1024 * 1024;

@@ -1,15 +1,21 @@
 import { existsSync, readdirSync } from "node:fs";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
-import type { Layout } from "../../core/storage/data-folder/layout.ts";
-import { identityFolder } from "../../core/storage/data-folder/layout.ts";
+import { identityFolder, type Layout } from "../../core/storage/data-folder/layout.ts";
 import type { DatabasePool } from "../../core/storage/sqlite/database-pool.ts";
 import { ConnectError } from "../../core/util/postgres/open-connection.ts";
 import { READ_EPOCHS } from "../../sessions/session-store.ts";
+import { CONFIGURATION_PART } from "../configuration/move-configuration.ts";
 import { prepareDatabase } from "../database/checks/check-database.ts";
+import type { DataPart } from "../database/data-part.ts";
 import { Database, type Query } from "../database/database.ts";
 import { explainFailure } from "../database/explain-failure.ts";
 import { type MigrateOptions, migrate } from "../database/schema.ts";
 import { checkFilesFolder } from "../files-folder.ts";
+import { ACCOUNTS_PART } from "../identity/move-accounts.ts";
+import { ROOMS_PART } from "../rooms/rooms-part.ts";
+
+/** Parts that are moved after the platform, the registries, the sessions and the files, in this order. */
+export const DATA_PARTS: readonly DataPart[] = [CONFIGURATION_PART, ACCOUNTS_PART, ROOMS_PART];
 
 export interface MoveOptions {
   readonly dataDir: string;

@@ -12,7 +12,7 @@ import { ownVersion } from "../../core/util/own-version.ts";
 import { setEpochs } from "../../sessions/session-store.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Query } from "../database/database.ts";
-import { DECLARE_GONE } from "../membership/statements.ts";
+import { DECLARE_GONE } from "../membership/membership.ts";
 import { openCluster } from "../open-cluster.ts";
 import { withDatabase } from "./with-database.ts";
 

@@ -4,8 +4,7 @@ import type { TransferredError } from "../../core/storage/fault.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { PLATFORM_SCOPE } from "../database/tables/scopes.ts";
-import { type StatementKind, type Translation, toPostgres } from "./dialect.ts";
-import { fromStoredRow, toLiteral } from "./values.ts";
+import { fromStoredRow, type StatementKind, type Translation, toLiteral, toPostgres } from "./dialect.ts";
 
 /** A statement for the function `run_statements`. */
 export interface StatementCall {

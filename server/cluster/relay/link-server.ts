@@ -1,21 +1,28 @@
 import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import { setImmediate } from "node:timers/promises";
-import { WebSocketServer } from "ws";
+import { type WebSocket, WebSocketServer } from "ws";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { serializeServerShutdown } from "../../../generated/gateway/serializers.ts";
+import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import { OwnedElsewhereError } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { MessagePipeline, type MessagePipelineOptions } from "../../transports/pipeline/message-pipeline.ts";
+import type { RateLimitResult } from "../../transports/pipeline/message-rate.ts";
 import type { Admission } from "../../transports/websocket/admission.ts";
-import type { ClientConnection } from "../../transports/websocket/client-connection.ts";
+import { ClientConnection } from "../../transports/websocket/client-connection.ts";
 import { type GatewaySocket, isLost, SOCKET_OPTIONS } from "../../transports/websocket/gateway-socket.ts";
 import type { Heartbeat } from "../../transports/websocket/heartbeat.ts";
-import type { LinkQuery, SignalToOwner } from "./link-protocol.ts";
-import type { PeerAccess } from "./peer-access.ts";
+import type { LinkQuery, RelayedClientState, SignalFromOwner, SignalToOwner } from "./link-protocol.ts";
+import type { PeerAccess } from "./owner-search.ts";
 import { type Members, restoreCaller } from "./relayed-caller.ts";
-import { RelayedConnection } from "./relayed-connection.ts";
+
+/** First byte of an unfragmented binary frame. */
+const FIN_BINARY = 0x82;
+/** Replies from this size on wait until the client has read what came before, in bytes. */
+const LARGE_REPLY_BYTES = 16 * 1024;
+const ADMITTED: RateLimitResult = { kind: "admitted" };
 
 export interface LinkServerOptions {
   readonly peers: PeerAccess;
@@ -142,4 +149,73 @@ export class LinkServer {
 function close(connection: RelayedConnection): void {
   connection.flush();
   connection.close(CLOSE_CODES.SHUTDOWN, "The link is closed.");
+}
+
+/** A client of another gateway, at the owner's end of a link. */
+class RelayedConnection extends ClientConnection {
+  /** Number of sessions that the client has joined on other gateways. */
+  joinedElsewhere = 0;
+  /** Resolves each probe that waits for its answer, the oldest first. */
+  readonly #probes: (() => void)[] = [];
+
+  constructor({ clientId, address }: LinkQuery, webSocket: WebSocket, socket: Socket) {
+    super(clientId, address, webSocket, socket);
+  }
+
+  override get isRelayed(): boolean {
+    return true;
+  }
+
+  override get joinedCount(): number {
+    return super.joinedCount + this.joinedElsewhere;
+  }
+
+  get holdings(): RelayedClientState {
+    return { sessions: super.joinedCount, hasRooms: this.rooms !== null };
+  }
+
+  /** Admits every message: the gateway of the client has counted it. */
+  override admit(): RateLimitResult {
+    return ADMITTED;
+  }
+
+  /** Sends a signal after all frames that were delivered before. */
+  signal(signal: SignalFromOwner): void {
+    const frame = textFrame(JSON.stringify(signal));
+    frame[0] = FIN_BINARY;
+    this.deliverMessage(frame);
+    this.flush();
+  }
+
+  override reply(json: string): Promise<void> | undefined {
+    return json.length < LARGE_REPLY_BYTES ? super.reply(json) : this.replyLater(textFrame(json));
+  }
+
+  override writeReply(frame: Buffer): void {
+    if (frame.length >= LARGE_REPLY_BYTES) this.signal({ type: "reply" });
+    super.writeReply(frame);
+  }
+
+  override leave(sessionId: string): void {
+    if (!this.hasJoined(sessionId)) return;
+    super.leave(sessionId);
+    this.signal({ type: "holdings", holdings: this.holdings });
+  }
+
+  /** Resolves when the client itself has read most of what was sent, or when the link has closed. */
+  override drained(): Promise<void> {
+    if (!this.isOpen) return Promise.resolve();
+    this.signal({ type: "probe" });
+    return new Promise((resolve) => this.#probes.push(resolve));
+  }
+
+  /** Call it for each `drained` signal. */
+  probeAnswered(): void {
+    this.#probes.shift()?.();
+  }
+
+  override dispose(): void {
+    super.dispose();
+    for (const resolve of this.#probes.splice(0)) resolve();
+  }
 }

@@ -4,7 +4,7 @@ import { finished, Readable } from "node:stream";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { startTimeout } from "../../../packages/async/timeout.ts";
 import type { Peer } from "../../core/util/gateways.ts";
-import type { PeerAccess } from "./peer-access.ts";
+import type { PeerAccess } from "./owner-search.ts";
 import { encodeHead, PROGRESS_TIMEOUT_MS, REQUEST_PATH, type ResponseHead, readHead } from "./request-protocol.ts";
 
 /** Keeps connections to other gateways open between requests. Idle ones do not keep the process alive. */

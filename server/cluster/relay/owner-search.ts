@@ -94,3 +94,11 @@ export class OwnerSearch {
     return this.whileAlive(owner, ms, (signal) => new Promise((resolve) => signal.addEventListener("abort", resolve)));
   }
 }
+
+/** The means by which a gateway reaches the others. */
+export interface PeerAccess {
+  readonly gateways: Gateways;
+  readonly search: OwnerSearch;
+  /** Headers that authenticate a request to the peer port. */
+  readonly headers: Readonly<Record<string, string>>;
+}

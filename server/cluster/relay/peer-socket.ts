@@ -1,6 +1,6 @@
 import { WebSocket } from "ws";
 import { type Peer, Unreachable } from "../../core/util/gateways.ts";
-import type { PeerAccess } from "./peer-access.ts";
+import type { PeerAccess } from "./owner-search.ts";
 
 /** Close codes from here on concern the client, and are passed on to it. */
 export const FIRST_CLIENT_CODE = 4000;

@@ -1,15 +1,17 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { pipeline as pipe } from "node:stream/promises";
 import { ROUTES } from "../../../generated/gateway/routes.ts";
+import type { ByteStream } from "../../../generated/runtime/operation-types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
+import type { Logger } from "../../core/observability/logger.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";
 import { OwnedElsewhereError } from "../../core/util/gateways.ts";
 import type { Lifecycle } from "../../transports/pipeline/lifecycle.ts";
 import type { HttpReply } from "../../transports/rest/http-reply.ts";
-import type { OpenResponse } from "../../transports/rest/open-response.ts";
+import { OpenResponse } from "../../transports/rest/open-response.ts";
 import type { OperationPipeline } from "../../transports/rest/operation-pipeline.ts";
 import { type Members, restoreCaller } from "./relayed-caller.ts";
-import type { RequestHead } from "./request-protocol.ts";
-import { type Answer, isDisconnect, serveRequest } from "./serve-request.ts";
+import { encodeHead, PROGRESS_MS, type RequestHead, type ResponseHead, readHead } from "./request-protocol.ts";
 
 export interface RequestServerOptions extends Pick<ModuleContext, "gateways" | "log"> {
   readonly pipeline: Pick<OperationPipeline, "handle">;
@@ -75,4 +77,48 @@ async function toAnswer(reply: HttpReply, method: string): Promise<Answer> {
     return: async () => (await chunks.return?.()) ?? { done: true, value: undefined },
   };
   return { head, stream: { [Symbol.asyncIterator]: () => resumed } };
+}
+
+/** An answer for the gateway of the client. */
+export interface Answer {
+  readonly head: ResponseHead;
+  readonly stream?: ByteStream;
+}
+
+/** Reads a relayed request, and writes its answer. Never rejects. */
+export async function serveRequest<Head>(
+  request: IncomingMessage,
+  response: ServerResponse,
+  log: Logger,
+  handle: (head: Head, body: AsyncGenerator<Buffer>, open: OpenResponse) => Promise<Answer>,
+): Promise<void> {
+  const open = new OpenResponse(response);
+  const progress = setInterval(() => response.writeProcessing(), PROGRESS_MS);
+  try {
+    const { head, rest } = await readHead<Head>(request);
+    const answer = await handle(head, whenAsked(rest, response), open);
+    clearInterval(progress);
+    if (answer.stream === undefined) {
+      response.end(encodeHead(answer.head));
+      return;
+    }
+    response.write(encodeHead(answer.head));
+    await pipe(answer.stream, response);
+  } catch (error) {
+    clearInterval(progress);
+    if (!isDisconnect(error)) log.error({ error }, "relayed request failed");
+    response.destroy();
+  }
+}
+
+/** Yields the rest of a request, and asks for it at the first read. */
+async function* whenAsked(rest: AsyncGenerator<Buffer>, response: ServerResponse): AsyncGenerator<Buffer> {
+  response.writeContinue();
+  yield* rest;
+}
+
+/** Whether an error says that the other gateway has closed the connection, as it does when its client has left. */
+function isDisconnect(error: unknown): boolean {
+  const { code } = error as NodeJS.ErrnoException;
+  return code === "ECONNRESET" || code === "ERR_STREAM_PREMATURE_CLOSE" || code === "ERR_STREAM_UNABLE_TO_PIPE";
 }

@@ -1,4 +1,5 @@
 import { randomBytes } from "node:crypto";
+import { once } from "node:events";
 import {
   Agent,
   type ClientRequest,
@@ -11,12 +12,14 @@ import { Agent as SecureAgent, request as secureRequest } from "node:https";
 import type { Socket as TcpSocket } from "node:net";
 import { pipeline } from "node:stream";
 import type { Socket } from "socket.io";
+import { WebSocket } from "ws";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { ConnectionTaken } from "../../../packages/rooms/src/socket-io/host.ts";
+import { type EngineSocket, PacketWriter } from "../../../packages/rooms/src/socket-io/packet-writer.ts";
 import { type Peer, Unreachable } from "../../core/util/gateways.ts";
 import type { RelayedClients, SocketIoPeers } from "../../transports/socket-io/socket-io-peers.ts";
 import type { Cluster } from "../cluster.ts";
 import { OwnerSearch } from "../relay/owner-search.ts";
-import { SocketIoBridge } from "./socket-io-bridge.ts";
 
 /** Path on the peer port. */
 const PATH = "/relay/socket.io";
@@ -26,6 +29,17 @@ const ADDRESS_HEADER = "diminuendo-client-address";
 const OF_CONNECTION = new Set(["host", "connection", "keep-alive", "transfer-encoding", "expect"]);
 /** Finds the ID of the gateway in the `sid` of a URL. */
 const HOLDER = /[?&]sid=([0-9a-f-]{36})\./;
+
+/** Types of the packets of Engine.IO, and of the packet of Socket.IO that connects. */
+const PING = "2";
+const PONG = "3";
+const MESSAGE = "4";
+const CONNECT = "0";
+
+/** Time without a packet after which the owner counts as lost, in ms. Clients wait as long for a ping. */
+const OWNER_SILENCE_MS = 45_000;
+/** Time that a client has to read the last packets of the owner, in ms. */
+const CLIENT_CLOSE_MS = 2000;
 
 /**
  * Lets clients of Socket.IO use any gateway, in two steps. A connection stays at the gateway that has accepted it, which its `sid` names:
@@ -155,4 +169,76 @@ function passedHeaders({ headers }: IncomingMessage): OutgoingHttpHeaders {
 
 function statusLine({ statusCode, statusMessage }: IncomingMessage): string {
   return `HTTP/1.1 ${statusCode} ${statusMessage}\r\n`;
+}
+
+/** Passes the packets of a Socket.IO client to the owner of its rooms, and back. The owner serves it like its own client. */
+class SocketIoBridge {
+  readonly #client: EngineSocket;
+  readonly #owner: WebSocket;
+
+  private constructor(client: EngineSocket, owner: WebSocket) {
+    this.#client = client;
+    this.#owner = owner;
+  }
+
+  /** Connects to the owner. @throws Error if it does not accept the connection before the signal is aborted */
+  static async open(client: EngineSocket, url: URL, headers: Record<string, string>, signal: AbortSignal): Promise<SocketIoBridge> {
+    const owner = new WebSocket(url, { headers, perMessageDeflate: false, skipUTF8Validation: true, maxPayload: 0 });
+    const closed = new AbortController();
+    // `close` follows each error.
+    owner.on("error", () => undefined).once("close", () => closed.abort());
+    try {
+      // The first packet is the handshake of Engine.IO.
+      await once(owner, "message", { signal: AbortSignal.any([signal, closed.signal]) });
+    } catch (error) {
+      owner.terminate();
+      throw error;
+    }
+    return new SocketIoBridge(client, owner);
+  }
+
+  /** Passes packets until one side closes, and then closes the other. @param auth payload of the client's request to connect */
+  async serve(auth: object): Promise<void> {
+    const client = this.#client;
+    const owner = this.#owner;
+    const outlet = PacketWriter.of(client, LIMITS.sendBufferBytes);
+    const silence = setTimeout(() => this.cut(), OWNER_SILENCE_MS).unref();
+    const ended = Promise.withResolvers();
+    client.on("data", (data: string | Buffer) => this.#toOwner(data)).once("close", ended.resolve);
+    owner.once("close", ended.resolve).on("message", (data: Buffer, isBinary) => {
+      silence.refresh();
+      this.#toClient(data, isBinary);
+      if (!outlet.isBehind || owner.isPaused) return;
+      // The owner then paces replays, and disconnects a client that reads too slowly.
+      owner.pause();
+      void outlet.drained().then(() => owner.resume());
+    });
+    try {
+      this.#toOwner(`${CONNECT}${JSON.stringify(auth)}`);
+      if (client.readyState === "open" && owner.readyState === WebSocket.OPEN) await ended.promise;
+    } finally {
+      clearTimeout(silence);
+      // Both after what is still unsent.
+      owner.close();
+      client.close();
+      setTimeout(() => outlet.cut(), CLIENT_CLOSE_MS).unref();
+    }
+  }
+
+  /** Ends the connection to the owner at once. The client reconnects. */
+  cut(): void {
+    this.#owner.terminate();
+  }
+
+  #toOwner(data: string | Buffer): void {
+    if (this.#owner.bufferedAmount > LIMITS.sendBufferBytes) this.cut();
+    else this.#owner.send(typeof data === "string" ? `${MESSAGE}${data}` : data);
+  }
+
+  #toClient(data: Buffer, isBinary: boolean): void {
+    const type = data.toString("latin1", 0, 1);
+    if (isBinary) this.#client.write(data);
+    else if (type === MESSAGE) this.#client.write(data.toString("utf8", 1));
+    else if (type === PING) this.#owner.send(PONG);
+  }
 }

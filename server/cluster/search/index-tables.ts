@@ -2,9 +2,8 @@ import type { SqlValue } from "../../core/storage/requests.ts";
 import type { RunSql } from "../../features/search/index/engine.ts";
 import { type Database, DELETE_MS, type Query } from "../database/database.ts";
 import { SCOPE, SCOPE_SETTING } from "../database/tables/scopes.ts";
-import { toPostgres } from "../registries/dialect.ts";
+import { fromStoredRow, toPostgres, toStoredText } from "../registries/dialect.ts";
 import { RegistryReader } from "../registries/registry-reader.ts";
-import { fromStoredRow, toStoredText } from "../registries/values.ts";
 
 /** Arguments of the advisory lock that a transaction takes before it changes the index of its tenant. */
 export const INDEX_LOCK = `'search_progress'::regclass::oid::integer, hashtext(${SCOPE})`;

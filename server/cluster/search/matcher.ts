@@ -12,7 +12,7 @@ import {
 } from "../../features/search/index/engine.ts";
 import { type Expression, exactly } from "../../features/search/text/query.ts";
 import type { Database, Query } from "../database/database.ts";
-import { fromStoredRow } from "../registries/values.ts";
+import { fromStoredRow } from "../registries/dialect.ts";
 import type { LastIds } from "./document-writer.ts";
 import { inTenant } from "./index-tables.ts";
 import { blockGroups, blocksOf, gramsOf, PostingReader } from "./postings.ts";

@@ -10,7 +10,7 @@ import {
   quantize,
 } from "../../features/search/index/vectors.ts";
 import type { Query } from "../database/database.ts";
-import { fromStoredText } from "../registries/values.ts";
+import { fromStoredText } from "../registries/dialect.ts";
 import { INDEX_LOCK } from "./index-tables.ts";
 
 /** Condition on the progress. The vectors of a former model stay for a while, because gateways with both run during a rollout. */

@@ -7,7 +7,7 @@ import { GatewayProcess, type GatewayProcessOptions } from "../../test/fixtures/
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startTestGateway, type TestGateway, type TestGatewayOptions } from "../../test/fixtures/test-gateway.ts";
 import type { Cluster } from "../cluster.ts";
-import { DECLARE_GONE } from "../membership/statements.ts";
+import { DECLARE_GONE } from "../membership/membership.ts";
 import { createDatabase, ownerUrl } from "./create-database.ts";
 
 /** A gateway of a cluster in this process. */

@@ -15,7 +15,7 @@ import { GatewayDatabase } from "../../core/platform/platform-database.ts";
 import { BY_GATEWAY, eventEntry } from "../../core/storage/journal-entry.ts";
 import { isResponsible } from "../../core/util/gateways.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { DECLARE_GONE } from "../membership/statements.ts";
+import { DECLARE_GONE } from "../membership/membership.ts";
 import { openCluster } from "../open-cluster.ts";
 import { startTestCluster, type TestCluster } from "../testing/test-cluster.ts";
 import { PATIENT } from "./testing/two-gateways.ts";
