@@ -239,7 +239,7 @@ export const POSTGRES_EXCEPTIONS: readonly Exception[] = [
       "server/cluster/claims/adoption.ts",
       "server/cluster/configuration/move-configuration.ts",
       "server/cluster/identity/move-accounts.ts",
-      "server/cluster/limits/counters.ts: WHERE ends_at <= now()",
+      "server/cluster/counters.ts: WHERE ends_at <= now()",
       "server/cluster/membership/membership.ts: DELETE FROM takeovers",
       "server/cluster/move/",
       "server/cluster/operators/",

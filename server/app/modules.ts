@@ -3,7 +3,7 @@ import type { Operations } from "../../generated/gateway/operations.ts";
 import { type CatalogueHooks, Catalogues } from "../agents/catalogue.ts";
 import { billingModule } from "../billing/billing-module.ts";
 import type { BillingHooks } from "../billing/billing-operations.ts";
-import type { GatewayConnections } from "../cluster/drain/cluster-drain.ts";
+import type { GatewayConnections } from "../cluster/cluster-drain.ts";
 import { jobsModule } from "../core/modules/jobs-module.ts";
 import type { ModuleContext, NamedModule } from "../core/modules/module.ts";
 import { agUiModule } from "../features/ag-ui/ag-ui-module.ts";

@@ -10,7 +10,7 @@ import type { ConnectStore } from "../features/settings/store-connection.ts";
 import type { SessionDirectory } from "../sessions/directory/session-directory.ts";
 import type { SessionParts } from "../sessions/session-parts.ts";
 import type { Cluster } from "./cluster.ts";
-import { ClusterDrain, type GatewayConnections } from "./drain/cluster-drain.ts";
+import { ClusterDrain, type GatewayConnections } from "./cluster-drain.ts";
 import { ClusterHealth } from "./operators/cluster-health.ts";
 import { ClusterRegister } from "./operators/cluster-register.ts";
 import { ClusterSessions } from "./relay/cluster-sessions.ts";

@@ -8,8 +8,8 @@ import type { SqlValue, Statement, WalScope } from "../core/storage/requests.ts"
 import type { DatabaseName } from "../core/storage/sqlite/database-pool.ts";
 import type { StorageParts } from "../core/storage/start-storage.ts";
 import { Storage } from "../core/storage/storage.ts";
-import type { ChangeEntry } from "./changes/change-log.ts";
-import { ChangeLog, type ChangeLogOptions } from "./changes/change-log.ts";
+import type { ChangeEntry } from "./change-log.ts";
+import { ChangeLog, type ChangeLogOptions } from "./change-log.ts";
 import type { Database } from "./database/database.ts";
 import { ALL_SCOPES, PLATFORM_SCOPE } from "./database/tables/scopes.ts";
 import { LocalDisk } from "./disk/local-disk.ts";

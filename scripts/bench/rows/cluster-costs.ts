@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
-import type { StoredChange } from "../../../server/cluster/changes/change-log.ts";
-import { READ_CHANGES } from "../../../server/cluster/changes/change-log.ts";
+import type { StoredChange } from "../../../server/cluster/change-log.ts";
+import { READ_CHANGES } from "../../../server/cluster/change-log.ts";
 import type { Cluster } from "../../../server/cluster/cluster.ts";
 import { Database } from "../../../server/cluster/database/database.ts";
 import { HEARTBEAT, JOIN } from "../../../server/cluster/membership/membership.ts";

@@ -6,7 +6,7 @@ import type { DatabaseName } from "../../core/storage/sqlite/database-pool.ts";
 import type { WalPosition } from "../../core/storage/wal/write-ahead-log.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { readSession } from "../../sessions/session-store.ts";
-import type { ChangeLog } from "../changes/change-log.ts";
+import type { ChangeLog } from "../change-log.ts";
 import type { Database } from "../database/database.ts";
 import type { LocalDisk } from "../disk/local-disk.ts";
 import type { Fence } from "../fence.ts";

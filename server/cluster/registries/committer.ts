@@ -1,7 +1,7 @@
 import type { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { CoalescedTask } from "../../core/util/queues.ts";
-import type { ChangeEntry, ChangeLog, StoredChange } from "../changes/change-log.ts";
+import type { ChangeEntry, ChangeLog, StoredChange } from "../change-log.ts";
 import { type Database, leftCluster, type Prepared, type Query, violates } from "../database/database.ts";
 import { WRITER } from "../database/tables/core.ts";
 import type { LocalDisk } from "../disk/local-disk.ts";

@@ -1,5 +1,5 @@
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
-import type { ChangeEntry } from "../changes/change-log.ts";
+import type { ChangeEntry } from "../change-log.ts";
 import { type Database, DELETE_MS, type Query } from "../database/database.ts";
 import { PLATFORM_SCOPE, SCOPE_SETTING } from "../database/tables/scopes.ts";
 import type { CommitPart, Committer } from "./committer.ts";

@@ -1,10 +1,10 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { ModuleContext } from "../../core/modules/module.ts";
-import { OwnedElsewhereError, Unreachable } from "../../core/util/gateways.ts";
-import type { SessionDirectory } from "../../sessions/directory/session-directory.ts";
-import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
-import type { Cluster } from "../cluster.ts";
-import { sessionKey } from "../sessions/session-ownership.ts";
+import type { ModuleContext } from "../core/modules/module.ts";
+import { OwnedElsewhereError, Unreachable } from "../core/util/gateways.ts";
+import type { SessionDirectory } from "../sessions/directory/session-directory.ts";
+import type { SessionRuntime } from "../sessions/runtime/session-runtime.ts";
+import type { Cluster } from "./cluster.ts";
+import { sessionKey } from "./sessions/session-ownership.ts";
 
 /** The connections of this gateway. */
 export interface GatewayConnections {

@@ -1,12 +1,12 @@
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
-import type { ModuleContext } from "../../core/modules/module.ts";
-import type { ChangeNotification } from "../../core/storage/change-notifications.ts";
-import type { Gateways, Peer } from "../../core/util/gateways.ts";
-import { CoalescedTask, SerialQueue } from "../../core/util/queues.ts";
-import { type Database, leftCluster, type Prepared } from "../database/database.ts";
-import { WRITER } from "../database/tables/core.ts";
-import type { Fence } from "../fence.ts";
-import type { PeerCalls } from "../peers/peer-calls.ts";
+import type { ModuleContext } from "../core/modules/module.ts";
+import type { ChangeNotification } from "../core/storage/change-notifications.ts";
+import type { Gateways, Peer } from "../core/util/gateways.ts";
+import { CoalescedTask, SerialQueue } from "../core/util/queues.ts";
+import { type Database, leftCluster, type Prepared } from "./database/database.ts";
+import { WRITER } from "./database/tables/core.ts";
+import type { Fence } from "./fence.ts";
+import type { PeerCalls } from "./peers/peer-calls.ts";
 
 /*
  * Appends take their numbers from a sequence and no lock, so gateways commit at the same time. A reader that finds a number missing

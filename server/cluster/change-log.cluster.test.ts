@@ -1,9 +1,9 @@
 import pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
-import { BY_GATEWAY, eventEntry } from "../../core/storage/journal-entry.ts";
-import { startTestCluster } from "../testing/test-cluster.ts";
+import { BY_GATEWAY, eventEntry } from "../core/storage/journal-entry.ts";
 import type { StoredChange } from "./change-log.ts";
 import { READ_CHANGES } from "./change-log.ts";
+import { startTestCluster } from "./testing/test-cluster.ts";
 
 test("changes are removed once all gateways have applied them, and a new gateway starts after them", async () => {
   const cluster = await startTestCluster();

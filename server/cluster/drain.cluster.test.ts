@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { answer, startWaitingTurn } from "../../features/gateways/testing/waiting-turn.ts";
-import { apiOf } from "../../features/tenants/testing/test-tenants.ts";
-import { SessionsService } from "../../sessions/api/sessions-service.ts";
-import { startTestCluster } from "../testing/test-cluster.ts";
+import { answer, startWaitingTurn } from "../features/gateways/testing/waiting-turn.ts";
+import { apiOf } from "../features/tenants/testing/test-tenants.ts";
+import { SessionsService } from "../sessions/api/sessions-service.ts";
+import { startTestCluster } from "./testing/test-cluster.ts";
 
 const AT_ONCE = { config: { drainDelay: 0 } };
 

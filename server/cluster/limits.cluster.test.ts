@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { startThreeGateways, statusesOf } from "../tenants/testing/three-gateways.ts";
-import type { ClusterGateway } from "../testing/test-cluster.ts";
+import { startThreeGateways, statusesOf } from "./tenants/testing/three-gateways.ts";
+import type { ClusterGateway } from "./testing/test-cluster.ts";
 
 const get = (gateway: ClusterGateway, token = "acme~ada") => gateway.request("GET", "/api/v1/me", { token });
 

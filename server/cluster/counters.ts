@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
-import type { CounterIncrement, WindowCount } from "../../core/util/gateways.ts";
-import { CoalescedTask } from "../../core/util/queues.ts";
-import type { Database, Prepared } from "../database/database.ts";
+import type { CounterIncrement, WindowCount } from "../core/util/gateways.ts";
+import { CoalescedTask } from "../core/util/queues.ts";
+import type { Database, Prepared } from "./database/database.ts";
 
 /** A window that ends later than a new one has begun before the clock was set back. */
 const IS_OVER = "counters.ends_at <= now() OR counters.ends_at > excluded.ends_at + interval '10 s'";
