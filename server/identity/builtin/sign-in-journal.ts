@@ -28,19 +28,19 @@ export class SignInJournal {
     }
     for (const tenantId of tenants) {
       // Other tenants must not learn where else the person works.
-      const entry = eventEntry(actorOf(event), draftOf(event, tenantId === company ? name : undefined), event.time);
+      const entry = eventEntry(signInActor(event), signInDraft(event, tenantId === company ? name : undefined), event.time);
       await storage.transact({ kind: "registry", tenantId }, [entry]);
     }
   }
 }
 
 /** Nobody knows who has failed to sign in, so that is not the member. */
-function actorOf({ kind, userId, address }: SignInEvent): Actor {
+function signInActor({ kind, userId, address }: SignInEvent): Actor {
   const actor = kind === "failed" || kind === "expired" ? BY_GATEWAY.actor : `user:${userId}`;
   return { ...BY_GATEWAY, actor, address };
 }
 
-function draftOf({ kind, userId, sessionId, secondFactor, method }: SignInEvent, provider: string | undefined): EntryDraft {
+function signInDraft({ kind, userId, sessionId, secondFactor, method }: SignInEvent, provider: string | undefined): EntryDraft {
   const subject = `members/${userId}`;
   const signInId = sessionId ?? "";
   if (kind === "failed") return { type: "member.sign_in_failed", subject, data: { secondFactor }, before: null, after: null };

@@ -54,7 +54,7 @@ export async function startAccounts(
   });
   try {
     await people.operators.reviewAll();
-    return await noticeOf(operators, identity.publicUrl, gateways.isCluster);
+    return await firstStartNotice(operators, identity.publicUrl, gateways.isCluster);
   } catch (error) {
     // Members can sign in all the same.
     log.warn({ error }, "reading the operators failed");
@@ -62,7 +62,7 @@ export async function startAccounts(
   }
 }
 
-async function noticeOf(operators: Operators, publicUrl: string, isCluster: boolean): Promise<string | null> {
+async function firstStartNotice(operators: Operators, publicUrl: string, isCluster: boolean): Promise<string | null> {
   await operators.complete();
   const link = await operators.firstLink(publicUrl, isCluster);
   if (link !== null) return `Nobody has an account yet. Open this link within 24 hours to become the first owner:\n  ${link}`;

@@ -21,7 +21,7 @@ export const SOCIAL_LINK = `"providerId" IN ('${SOCIAL_SERVICES.join("', '")}')`
 export const UNLINKED = "unlinked";
 
 /** Returns the statement that links an account, if the person has no link at this provider and a further condition holds. */
-export function linking({ provider, sub }: ProviderUser, userId: string, condition = "TRUE", ...params: string[]): Statement {
+export function linkStatement({ provider, sub }: ProviderUser, userId: string, condition = "TRUE", ...params: string[]): Statement {
   const time = new Date().toISOString();
   const sql = `INSERT INTO account (id, "providerId", "accountId", "userId", "createdAt", "updatedAt") SELECT ?, ?, ?, ?, ?, ?
     WHERE NOT EXISTS (SELECT 1 FROM account WHERE "providerId" = ? AND "accountId" = ?) AND ${condition}`;
@@ -29,7 +29,7 @@ export function linking({ provider, sub }: ProviderUser, userId: string, conditi
 }
 
 /** Returns the statements that create an account with its link, unless another one has the address. */
-export function creating(
+export function newAccountStatements(
   person: ProviderUser,
   { name, email, isConfirmed }: NewAccount,
   userId: string = randomUUID(),
@@ -37,5 +37,5 @@ export function creating(
   const time = new Date().toISOString();
   const sql = `INSERT INTO "user" (id, name, email, "emailVerified", "twoFactorEnabled", "createdAt", "updatedAt")
     VALUES (?, ?, ?, ${isConfirmed ? "TRUE" : "FALSE"}, FALSE, ?, ?) ON CONFLICT DO NOTHING`;
-  return { userId, statements: [{ sql, params: [userId, name, email, time, time], isCondition: true }, linking(person, userId)] };
+  return { userId, statements: [{ sql, params: [userId, name, email, time, time], isCondition: true }, linkStatement(person, userId)] };
 }

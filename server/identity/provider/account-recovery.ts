@@ -1,6 +1,6 @@
 import { randomBytes, randomUUID } from "node:crypto";
 import { SOCIAL_LINK, UNLINKED } from "./account-links.ts";
-import { placeholderOf } from "./claim-protocol.ts";
+import { placeholderAddress } from "./claim-protocol.ts";
 import { type Accounts, type Statement, statement } from "./store/account-store.ts";
 
 /** Beginning of the tokens by which operators let people back into their accounts. The library's own tokens contain no dot. */
@@ -94,7 +94,7 @@ export async function releaseAddress(
 ): Promise<{ userId: string; placeholder: string } | null> {
   const userId = holder ?? (await ownerOfAddress(accounts, email));
   if (userId === null) return null;
-  const placeholder = placeholderOf(userId);
+  const placeholder = placeholderAddress(userId);
   const changes = [
     statement('UPDATE "user" SET email = ? WHERE id = ?', placeholder, userId),
     statement('DELETE FROM session WHERE "userId" = ?', userId),

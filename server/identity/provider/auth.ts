@@ -7,9 +7,9 @@ import { mayResetByEmail, prepareReset } from "./account-recovery.ts";
 import { disownClaim } from "./address-claims.ts";
 import type { IdentityDatabase } from "./database.ts";
 import { type Email, emailSender, type SendEmail } from "./email.ts";
-import { asked, checkAddressConfirmed, checkSignIn, endpoints, freeInvitedAddress, mayJoin } from "./endpoints.ts";
+import { askGateway, checkAddressConfirmed, checkSignIn, endpoints, freeInvitedAddress, mayJoin } from "./endpoints.ts";
 import type { GatewayLink } from "./gateway-link.ts";
-import { hasAllowedLength, MAX_PASSWORD_LENGTH, SHORTEST_PASSWORD, weaknessOf } from "./passwords.ts";
+import { hasAllowedLength, MAX_PASSWORD_LENGTH, MIN_PASSWORD_LENGTH, weaknessOf } from "./passwords.ts";
 import { ADDRESS_HEADER, AUDIENCE, AUTH_PATH, type IdentitySettings, KEYS_PATH, TOKEN_LIFETIME_S } from "./protocol.ts";
 import type { RefreshTokens } from "./refresh-tokens.ts";
 import type { Secret } from "./secrets.ts";
@@ -75,7 +75,7 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
       await freeInvitedAddress(store, gateway, context, email);
     }
     if (path !== "/reset-password") return;
-    const disown = (userId: string) => asked(() => disownClaim(store, gateway, userId));
+    const disown = (userId: string) => askGateway(() => disownClaim(store, gateway, userId));
     if (!(await prepareReset(store, String(body.token || query?.["token"]), Date.now(), disown)))
       throw new APIError("BAD_REQUEST", INVALID_TOKEN);
   };
@@ -131,7 +131,7 @@ export function createAuth({ settings, secrets, database, refreshTokens, compani
     },
     emailAndPassword: {
       enabled: true,
-      minPasswordLength: SHORTEST_PASSWORD,
+      minPasswordLength: MIN_PASSWORD_LENGTH,
       maxPasswordLength: MAX_PASSWORD_LENGTH,
       revokeSessionsOnPasswordReset: true,
       ...(send === null

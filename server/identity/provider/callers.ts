@@ -14,7 +14,7 @@ export function callers(accounts: Accounts, refreshTokens: Pick<RefreshTokens, "
   const sessionsOf = (headers: Headers) =>
     accounts.query<{ id: string; userId: string }>(
       'SELECT id, "userId" FROM session WHERE token IN (?, ?)',
-      ...secretsOf(headers, "session_token"),
+      ...cookieSecrets(headers, "session_token"),
     );
   return {
     async signInOf(headers, refreshToken) {
@@ -24,7 +24,7 @@ export function callers(accounts: Accounts, refreshTokens: Pick<RefreshTokens, "
     },
     async accountsOf(headers) {
       const sql = 'SELECT value AS "userId" FROM verification WHERE identifier IN (?, ?)';
-      const waiting = await accounts.query<{ userId: string }>(sql, ...secretsOf(headers, "two_factor"));
+      const waiting = await accounts.query<{ userId: string }>(sql, ...cookieSecrets(headers, "two_factor"));
       return [...new Set([...(await sessionsOf(headers)), ...waiting].map(({ userId }) => userId))];
     },
   };
@@ -34,7 +34,7 @@ export function callers(accounts: Accounts, refreshTokens: Pick<RefreshTokens, "
  * Returns the secrets in a cookie of the library, without their signatures: under its name with HTTPS, and without. Each is empty if there
  * is none. They must be read as the library reads them, or a request would count for nobody: the first cookie, unquoted and decoded.
  */
-function secretsOf(headers: Headers, name: string): string[] {
+function cookieSecrets(headers: Headers, name: string): string[] {
   const cookies = (headers.get("cookie") ?? "").split(";").map((cookie) => cookie.split("=", 2).map((part) => part.trim()));
   return [`__Secure-diminuendo.${name}`, `diminuendo.${name}`].map((wanted) => {
     const [, value = ""] = cookies.find((parts) => parts.length === 2 && parts[0] === wanted) ?? [];

@@ -4,7 +4,7 @@
 export type Grounds = { readonly invitation: string } | { readonly provider: string };
 
 /** Returns the address that an account gets when it loses its own. */
-export function placeholderOf(userId: string): string {
+export function placeholderAddress(userId: string): string {
   return `${userId.toLowerCase()}@released.invalid`;
 }
 

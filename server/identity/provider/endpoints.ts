@@ -90,7 +90,7 @@ export function endpoints({ gateway, services, socialAccounts, database, refresh
   /** Returns whether a tenant accepts the kind of a session, and for how many more seconds. */
   const standingIn = async (session: StoredSession, tenantId: string): Promise<{ isAllowed: boolean; leftS: number }> => {
     const { userId, provider = null } = session;
-    const { isAllowed, maxAgeMs } = await asked(() => gateway.ask("sign-in-rules", { tenantId, userId, provider }));
+    const { isAllowed, maxAgeMs } = await askGateway(() => gateway.ask("sign-in-rules", { tenantId, userId, provider }));
     return { isAllowed, leftS: Math.floor((signedInAt(session) + (maxAgeMs ?? Number.POSITIVE_INFINITY) - Date.now()) / 1000) };
   };
 
@@ -113,19 +113,19 @@ export function endpoints({ gateway, services, socialAccounts, database, refresh
         const { user, session } = await callerOf(context, refreshToken);
         // A provider must not redirect the email of other tenants than its own.
         const storesAddress = Boolean(session.provider) || (await database.isAddressAccepted(user.id));
-        const person = { ...personOf({ user, session }), invitation: await invitationOf(context) };
-        const role = await asked(() => gateway.ask("membership", { ...person, tenantId, storesAddress }));
+        const person = { ...toSignedInPerson({ user, session }), invitation: await invitationOf(context) };
+        const role = await askGateway(() => gateway.ask("membership", { ...person, tenantId, storesAddress }));
         if (role === null) throw new APIError("FORBIDDEN", { code: "NOT_A_MEMBER", message: "You are not a member of this tenant." });
         const expiresIn = await lifetimeFor(session, tenantId);
         // A token that was not given must not use up the refresh token.
         const next = refreshToken === undefined ? null : await refreshTokens.replace(refreshToken, Date.now());
-        const accessToken = await signJWT(context, { options: signing, payload: claimsOf({ user, session }, tenantId, expiresIn) });
+        const accessToken = await signJWT(context, { options: signing, payload: tokenClaims({ user, session }, tenantId, expiresIn) });
         return context.json({ accessToken, expiresIn, ...(next === null ? {} : { refreshToken: next }) });
       }),
       tenants: createAuthEndpoint("/tenants", { method: "POST", body: tenantsRequest }, async (context) => {
         const caller = await callerOf(context, context.body.refreshToken);
-        const person = { ...personOf(caller), invitation: await invitationOf(context) };
-        const all = await asked(() => gateway.ask("tenants", person));
+        const person = { ...toSignedInPerson(caller), invitation: await invitationOf(context) };
+        const all = await askGateway(() => gateway.ask("tenants", person));
         const judged = await Promise.all(all.map(async (tenant) => ({ tenant, ...(await standingIn(caller.session, tenant.tenantId)) })));
         const tenants = judged
           .filter(({ isAllowed }) => isAllowed)
@@ -134,22 +134,22 @@ export function endpoints({ gateway, services, socialAccounts, database, refresh
       }),
       sessions: createAuthEndpoint("/sessions", { method: "GET" }, async (context) => {
         const { user, session: current } = await signedIn(context);
-        const sessions = visible(await context.context.internalAdapter.listSessions(user.id), current);
-        return context.json({ sessions: sessions.map((session) => described(session, current.id)) });
+        const sessions = visibleSessions(await context.context.internalAdapter.listSessions(user.id), current);
+        return context.json({ sessions: sessions.map((session) => toSessionView(session, current.id)) });
       }),
       endSessions: createAuthEndpoint("/sessions/end", { method: "POST", body: endRequest }, async (context) => {
         const { id, others, refreshToken } = context.body;
         const { user, session: current } = await callerOf(context, refreshToken);
-        const sessions = visible(await context.context.internalAdapter.listSessions(user.id), current);
+        const sessions = visibleSessions(await context.context.internalAdapter.listSessions(user.id), current);
         const ending = sessions.filter((session) => (others ? session.id !== current.id : session.id === (id ?? current.id)));
         for (const session of ending) await end(session.id);
         return context.json({ ended: ending.length });
       }),
       invitation: createAuthEndpoint("/invitation", { method: "POST", body: invitationRequest }, async (context) => {
         const { name, attributes } = context.context.createAuthCookie(INVITATION_COOKIE, { maxAge: INVITATION_S });
-        if (!(await asked(() => gateway.ask("may-join", { email: null, invitation: context.body.token })))) throw invalidInvitation();
+        if (!(await askGateway(() => gateway.ask("may-join", { email: null, invitation: context.body.token })))) throw invalidInvitation();
         await context.setSignedCookie(name, context.body.token, context.context.secret, attributes);
-        const email = await asked(() => gateway.ask("invited-address", { invitation: context.body.token }));
+        const email = await askGateway(() => gateway.ask("invited-address", { invitation: context.body.token }));
         const holder = email === null ? undefined : (await context.context.internalAdapter.findUserByEmail(email))?.user;
         await noteDisclaimed(context, context.body.isNotMine ? holder?.id : undefined);
         return context.json({ success: true, ...(holder === undefined ? {} : { account: holder.email }) });
@@ -161,14 +161,14 @@ export function endpoints({ gateway, services, socialAccounts, database, refresh
         // The token of an invitation begins with its tenant.
         if (session.provider && !invitation?.startsWith(`${company?.tenantId}.`)) throw ownSignInRequired();
         const question = { userId: user.id, email: user.email, isVerified: user.emailVerified, invitation: invitation ?? "" };
-        const joined = invitation === null ? null : await asked(() => gateway.ask("accept", question));
+        const joined = invitation === null ? null : await askGateway(() => gateway.ask("accept", question));
         if (joined === null) throw invalidInvitation();
         const { name, attributes } = context.context.createAuthCookie(INVITATION_COOKIE);
         context.setCookie(name, "", { ...attributes, maxAge: 0 });
         return context.json(joined);
       }),
       offeredProviders: createAuthEndpoint("/providers", { method: "GET" }, async (context) => {
-        await asked(() => companies.refresh());
+        await askGateway(() => companies.refresh());
         const { offered, all } = companies;
         return context.json({ providers: offered.map(shownProvider), hasOthers: offered.length < all.length });
       }),
@@ -191,7 +191,7 @@ function shownProvider({ id, tenantId, company }: SsoProvider) {
 /** Whether a person without an account may create one: with a valid invitation for this address. */
 export async function mayJoin(gateway: GatewayLink, context: GenericEndpointContext, email: string): Promise<boolean> {
   const invitation = await invitationOf(context);
-  return invitation !== null && (await asked(() => gateway.ask("may-join", { email, invitation })));
+  return invitation !== null && (await askGateway(() => gateway.ask("may-join", { email, invitation })));
 }
 
 /** Frees an address for a new account, if the person has opened an invitation for it and disclaimed its present account. */
@@ -205,7 +205,7 @@ export async function freeInvitedAddress(
   if (invitation === null) return;
   const signedInAs = (await getSessionFromCtx(context))?.user.id;
   const disclaimed = await disclaimedAccount(context);
-  await asked(() => freeAddress(accounts, gateway, { email, invitation, signedInAs, disclaimed }));
+  await askGateway(() => freeAddress(accounts, gateway, { email, invitation, signedInAs, disclaimed }));
 }
 
 /** Returns the ID of the account of which the person has said that it is not theirs; null if there is none. */
@@ -260,7 +260,7 @@ async function invitationOf(context: GenericEndpointContext): Promise<string | n
 }
 
 /** Asks the gateway. @throws APIError 503 if it does not answer */
-export async function asked<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
+export async function askGateway<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
   try {
     return await ask();
   } catch (error) {
@@ -276,16 +276,16 @@ export async function signedIn(context: GenericEndpointContext): Promise<SignedI
   return found as SignedIn;
 }
 
-function personOf({ user, session }: SignedIn): SignedInPerson {
+function toSignedInPerson({ user, session }: SignedIn): SignedInPerson {
   return { userId: user.id, email: user.email, isVerified: user.emailVerified, provider: session.provider ?? null };
 }
 
 /** Returns the sessions that a session may see and end: at a single sign-on provider, only others that began there. */
-function visible(sessions: readonly StoredSession[], { provider }: StoredSession): readonly StoredSession[] {
+function visibleSessions(sessions: readonly StoredSession[], { provider }: StoredSession): readonly StoredSession[] {
   return provider ? sessions.filter((session) => session.provider === provider) : sessions;
 }
 
-function claimsOf({ user, session }: SignedIn, tenantId: string, lifetime: number): Record<string, unknown> {
+function tokenClaims({ user, session }: SignedIn, tenantId: string, lifetime: number): Record<string, unknown> {
   const iat = Math.floor(Date.now() / 1000);
   return {
     iat,
@@ -301,7 +301,7 @@ function claimsOf({ user, session }: SignedIn, tenantId: string, lifetime: numbe
   };
 }
 
-function described({ id, createdAt, updatedAt, ipAddress, userAgent }: Session, currentId: string) {
+function toSessionView({ id, createdAt, updatedAt, ipAddress, userAgent }: Session, currentId: string) {
   return { id, createdAt, updatedAt, address: ipAddress ?? "", userAgent: userAgent ?? "", isCurrent: id === currentId };
 }
 

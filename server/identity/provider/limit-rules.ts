@@ -26,7 +26,7 @@ export const EMAILS_TO_RECIPIENT: Quota = { name: "auth", max: 3 };
 export const EMAILS_OF_ADDRESS: Quota = { name: "auth", max: 300 };
 
 /** The first one that matches applies. */
-const RULES: readonly (readonly [RegExp, Counting])[] = [
+const COUNTING_RULES: readonly (readonly [RegExp, Counting])[] = [
   [/^\/sign-in\/email$/, "password"],
   [/^\/sign-up\/email$/, "sign-up"],
   [/^\/(reset-password|passkey\/verify-authentication)$/, "proof"],
@@ -39,17 +39,17 @@ const DEVICE_STATES: readonly unknown[] = ["authorization_pending", "slow_down",
 
 /** @param path below `/auth` */
 export function countingOf(path: string): Counting {
-  return RULES.find(([pattern]) => pattern.test(path))?.[1] ?? "other";
+  return COUNTING_RULES.find(([pattern]) => pattern.test(path))?.[1] ?? "other";
 }
 
 /** Whether a response rejects what the caller has sent. */
 export async function isFailure(response: Response): Promise<boolean> {
   if (response.status < 400 || response.status >= 500) return false;
-  return !DEVICE_STATES.includes((await fieldsOf(response))["error"]);
+  return !DEVICE_STATES.includes((await jsonFields(response))["error"]);
 }
 
 /** Returns the fields of a JSON body, and leaves it unread. None if it is no object. */
-export async function fieldsOf(message: Request | Response): Promise<Readonly<Record<string, unknown>>> {
+export async function jsonFields(message: Request | Response): Promise<Readonly<Record<string, unknown>>> {
   const value: unknown = await message
     .clone()
     .json()

@@ -1,16 +1,16 @@
 /** Minimum length of a password that is the only factor, as NIST SP 800-63B requires it. */
-export const SHORTEST_PASSWORD = 15;
+export const MIN_PASSWORD_LENGTH = 15;
 /** Maximum length of a password. Bounds the time that its checks take. */
 export const MAX_PASSWORD_LENGTH = 128;
 /** Minimum number of different characters. Rejects `aaaaaaaaaaaaaaa` and `121212121212121`. */
-const DIFFERENT = 6;
+const MIN_DIFFERENT_CHARACTERS = 6;
 /** Beginnings of the passwords that are tried first; lists of leaked ones contain few others of this length. */
 const COMMON = ["password", "qwertyuiop", "1234567890", "0123456789", "abcdefghij", "iloveyou", "letmein", "welcome", "diminuendo"];
 /** Passwords that were found in breaches, in lower case. Loaded when somebody sets a password for the first time. */
 let breached: Promise<ReadonlySet<string>> | undefined;
 
 export function hasAllowedLength({ length }: string): boolean {
-  return length >= SHORTEST_PASSWORD && length <= MAX_PASSWORD_LENGTH;
+  return length >= MIN_PASSWORD_LENGTH && length <= MAX_PASSWORD_LENGTH;
 }
 
 /** Returns why a password would be guessed early; null if it is good, or has a length that the library rejects. */
@@ -18,7 +18,7 @@ export async function weaknessOf(password: string, email: string): Promise<strin
   if (!hasAllowedLength(password)) return null;
   const text = password.toLowerCase();
   const [name = ""] = email.toLowerCase().split("@");
-  if (new Set(text).size < DIFFERENT) return "The password repeats a few characters. Use several words.";
+  if (new Set(text).size < MIN_DIFFERENT_CHARACTERS) return "The password repeats a few characters. Use several words.";
   if (COMMON.some((start) => text.startsWith(start))) return "The password starts like a common password. Use several words.";
   if (name.length > 3 && text.startsWith(name)) return "The password begins with your email address. Use several words.";
   if (await isBreached(password)) return "The password consists of some that are known from breaches. Use several random words.";
@@ -30,7 +30,7 @@ export async function weaknessOf(password: string, email: string): Promise<strin
  * has to be, so people put several together. The list is part of the program, so nobody learns of the password.
  */
 async function isBreached(password: string): Promise<boolean> {
-  breached ??= load();
+  breached ??= loadBreached();
   const list = await breached;
   const text = password.toLowerCase().replaceAll(/[^\p{L}\p{N}]/gu, "");
   // `dragondragondragon` is `dragon`.
@@ -39,7 +39,7 @@ async function isBreached(password: string): Promise<boolean> {
   return Array.from(once, (_, index) => index).some((index) => list.has(once.slice(0, index)) && list.has(once.slice(index)));
 }
 
-async function load(): Promise<ReadonlySet<string>> {
+async function loadBreached(): Promise<ReadonlySet<string>> {
   const { dictionary } = await import("@zxcvbn-ts/language-common");
   return new Set(dictionary["passwords-common"]);
 }

@@ -1,10 +1,10 @@
 import { parseCookies } from "better-auth/cookies";
 
 /** Maximum number of sign-ins that a browser can have begun. A further one replaces the oldest. */
-const MAX_PENDING = 8;
+const MAX_PENDING_SIGN_INS = 8;
 /** Time for which the library stores the state of a sign-in, in seconds. Its own cookie expires after half of it. */
 const STATE_S = 600;
-const SEPARATOR = "|";
+const PENDING_SEPARATOR = "|";
 
 type Handler = (request: Request) => Promise<Response>;
 
@@ -18,7 +18,7 @@ export function keepingPendingSignIns(stateCookie: string, handle: Handler): Han
   const pendingCookie = `${stateCookie}_pending`;
   return async (request) => {
     const header = request.headers.get("cookie") ?? "";
-    const pending = parseCookies(header).get(pendingCookie)?.split(SEPARATOR).map(encodeURIComponent) ?? [];
+    const pending = parseCookies(header).get(pendingCookie)?.split(PENDING_SEPARATOR).map(encodeURIComponent) ?? [];
     const state = new URL(request.url).searchParams.get("state");
     const signed = state === null ? undefined : pending.find((value) => value.startsWith(`${state}.`));
     if (signed !== undefined) {
@@ -29,7 +29,7 @@ export function keepingPendingSignIns(stateCookie: string, handle: Handler): Han
     const cookie = response.headers.getSetCookie().find((line) => line.startsWith(`${stateCookie}=`)) ?? "";
     const [begun, ...attributes] = cookie.slice(stateCookie.length + 1).split("; ");
     if (begun) {
-      const values = [...pending, begun].slice(-MAX_PENDING).join(SEPARATOR);
+      const values = [...pending, begun].slice(-MAX_PENDING_SIGN_INS).join(PENDING_SEPARATOR);
       const kept = attributes.filter((attribute) => !attribute.startsWith("Max-Age="));
       response.headers.append("set-cookie", [`${pendingCookie}=${values}`, `Max-Age=${STATE_S}`, ...kept].join("; "));
     }

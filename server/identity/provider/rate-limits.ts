@@ -7,8 +7,8 @@ import {
   countingOf,
   EMAILS_OF_ADDRESS,
   EMAILS_TO_RECIPIENT,
-  fieldsOf,
   isFailure,
+  jsonFields,
   NEW_ACCOUNTS,
   OTHERS,
   type Quota,
@@ -43,7 +43,7 @@ interface Allowance extends Quota {
 
 const WINDOW_MS = 60_000;
 /** Maximum number of counts in memory. The least recently changed one is dropped first. */
-const REMEMBERED = 100_000;
+const MAX_COUNTS = 100_000;
 /** Maximum number of passwords of an address that are being checked, or wait for it. */
 const WAITING_PASSWORDS = 250;
 const TOO_MANY = { code: "RATE_LIMITED", message: "Too many requests. Try again in a minute." };
@@ -54,7 +54,7 @@ const TOO_MANY = { code: "RATE_LIMITED", message: "Too many requests. Try again 
  */
 export class RateLimits {
   readonly #options: RateLimitsOptions;
-  readonly #counts = new BoundedMap<string, { readonly count: number; readonly end: number }>(REMEMBERED);
+  readonly #counts = new BoundedMap<string, { readonly count: number; readonly end: number }>(MAX_COUNTS);
   readonly #passwords = new SerialQueue();
   /** Number of passwords that are being checked or wait, by key. */
   readonly #waiting = new Map<string, number>();
@@ -84,14 +84,14 @@ export class RateLimits {
         return this.#countFirst(accounts.length === 0 ? [of(here, CHECKS)] : accounts, handle, "failures");
       }
       case "email": {
-        const { email } = await fieldsOf(request);
+        const { email } = await jsonFields(request);
         const recipient = `recipient ${typeof email === "string" ? email.toLowerCase().slice(0, 320) : ""}`;
         return this.#countFirst([of(recipient, EMAILS_TO_RECIPIENT), of(here, EMAILS_OF_ADDRESS)], handle);
       }
       case "start":
         return this.#countFirst([of(here, STARTS)], handle);
       case "other": {
-        const signIn = await callers.signInOf(request.headers, (await fieldsOf(request))["refreshToken"]);
+        const signIn = await callers.signInOf(request.headers, (await jsonFields(request))["refreshToken"]);
         return signIn === null ? this.#countFailure(of(here, OTHERS), handle) : this.#countFirst([of(`sign-in ${signIn}`, OTHERS)], handle);
       }
     }
@@ -107,16 +107,16 @@ export class RateLimits {
     }
     const response = await this.#countFirst(others, handle, counted);
     const isGivenBack = isRejection(response) || counted === (response.ok ? "failures" : "successes");
-    return reported(response, allowance, isGivenBack ? await this.#add(allowance, -1) : window);
+    return withLimitHeaders(response, allowance, isGivenBack ? await this.#add(allowance, -1) : window);
   }
 
   /** Handles a request whatever has failed before. A failure beyond the limit keeps its reason, and gets the status 429. */
   async #countFailure(allowance: Allowance, handle: Handle): Promise<Response> {
     const response = await handle();
-    if (!(await isFailure(response))) return reported(response, allowance, this.#known(allowance));
+    if (!(await isFailure(response))) return withLimitHeaders(response, allowance, this.#known(allowance));
     const window = await this.#add(allowance, 1);
-    if (window.count <= allowance.max) return reported(response, allowance, window);
-    return rejection(allowance, window, { ...TOO_MANY, ...(await fieldsOf(response)) });
+    if (window.count <= allowance.max) return withLimitHeaders(response, allowance, window);
+    return rejection(allowance, window, { ...TOO_MANY, ...(await jsonFields(response)) });
   }
 
   /** Checks the passwords of an address one at a time once too many were wrong. That slows guessing, and leaves time for other addresses. */
@@ -153,7 +153,7 @@ export class RateLimits {
 }
 
 /** Adds the headers of a limit, unless the response has those of another that rejects it. */
-function reported(response: Response, { name, max }: Quota, { count, leftMs }: WindowCount): Response {
+function withLimitHeaders(response: Response, { name, max }: Quota, { count, leftMs }: WindowCount): Response {
   if (isRejection(response)) return response;
   response.headers.set("ratelimit-policy", `"${name}";q=${max};w=${WINDOW_MS / 1000}`);
   response.headers.set("ratelimit", `"${name}";r=${Math.max(max - Math.max(count, 0), 0)};t=${Math.ceil(leftMs / 1000)}`);
@@ -165,7 +165,7 @@ function isRejection({ headers }: Response): boolean {
 }
 
 function rejection(quota: Quota, window: WindowCount, body: object): Response {
-  const response = reported(Response.json(body, { status: 429 }), quota, window);
+  const response = withLimitHeaders(Response.json(body, { status: 429 }), quota, window);
   response.headers.set("x-retry-after", String(Math.ceil(window.leftMs / 1000)));
   return response;
 }

@@ -1,7 +1,7 @@
 import type { SSOUserResolution, SSOUserResolutionInput } from "@better-auth/sso";
 import type { BetterAuthPlugin, GenericEndpointContext } from "better-auth";
 import { addOAuthServerContext, getOAuthState, getSessionFromCtx } from "better-auth/api";
-import { creating, linking, SOCIAL_LINK } from "./account-links.ts";
+import { linkStatement, newAccountStatements, SOCIAL_LINK } from "./account-links.ts";
 import { endEmailedResets } from "./account-recovery.ts";
 import { freeAddress } from "./address-claims.ts";
 import { arrive } from "./directory-sign-ins.ts";
@@ -101,7 +101,7 @@ export class SsoAccounts {
     const code = linkError(signIn, { ...holder, isConfirmed: holder.isConfirmed || isOwn });
     if (code !== null) return { action: "reject", code, message: LINK_ERRORS[code] };
     const isFree = `NOT EXISTS (SELECT 1 FROM ${LINKS} WHERE user_id = ? AND (provider IS NOT NULL OR sub <> ?))`;
-    const isLinked = await this.#accounts.transact([linking(signIn, holder.id, isFree, holder.id, sub)], holder.id);
+    const isLinked = await this.#accounts.transact([linkStatement(signIn, holder.id, isFree, holder.id, sub)], holder.id);
     return isLinked ? opening(holder.id) : null;
   }
 
@@ -115,7 +115,7 @@ export class SsoAccounts {
 
   async #create(signIn: SsoSignIn, name: string, newId: string | null): Promise<SSOUserResolution | null> {
     const { email, isVerified } = signIn;
-    const { userId, statements } = creating(signIn, { name, email, isConfirmed: isVerified !== false }, newId ?? undefined);
+    const { userId, statements } = newAccountStatements(signIn, { name, email, isConfirmed: isVerified !== false }, newId ?? undefined);
     return (await this.#accounts.transact(statements, email)) ? opening(userId) : null;
   }
 
@@ -124,7 +124,7 @@ export class SsoAccounts {
     const { provider, sub, email, isVerified } = signIn;
     const { id } = account;
     if (!account.links.some((link) => link.provider === provider && link.sub === sub)) {
-      await this.#accounts.transact([linking(signIn, id)], id);
+      await this.#accounts.transact([linkStatement(signIn, id)], id);
     }
     if (followsAddress(signIn, account)) {
       const sql = `UPDATE "user" SET email = ?, "emailVerified" = ${confirmation(signIn)}, "updatedAt" = ?

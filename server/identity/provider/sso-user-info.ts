@@ -15,15 +15,15 @@ export function readingUserInfo(companies: Pick<SsoRegistry, "all">, send: typeo
     if (!hasToken || !companies.all.some(({ endpoints }) => URL.parse(endpoints.userInfo ?? "")?.href === href)) return send(input, init);
     try {
       const response = await send(input, init);
-      if (!response.ok) return failure(response.status, `responds with the status ${response.status}.`);
+      if (!response.ok) return userInfoFailure(response.status, `responds with the status ${response.status}.`);
       const isSigned = /^application\/jwt\b/i.test(response.headers.get("content-type") ?? "");
       return isSigned ? Response.json(decodeJwt(await response.text())) : response;
     } catch {
-      return failure(502, "cannot be reached, or its response is encrypted or malformed.");
+      return userInfoFailure(502, "cannot be reached, or its response is encrypted or malformed.");
     }
   };
 }
 
-function failure(status: number, reason: string): Response {
+function userInfoFailure(status: number, reason: string): Response {
   return Response.json({ message: `The UserInfo endpoint ${reason}` }, { status });
 }

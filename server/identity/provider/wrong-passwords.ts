@@ -2,7 +2,7 @@ import { createHmac, randomBytes } from "node:crypto";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
 import type { Accounts } from "./store/account-store.ts";
 
-const REMEMBERED = 10_000;
+const MAX_WRONG_PASSWORDS = 10_000;
 
 /**
  * Remembers wrong passwords, so that a repeated one does not count towards the lock of its account: it is no further guess, and a program
@@ -11,7 +11,7 @@ const REMEMBERED = 10_000;
 export class WrongPasswords {
   readonly #accounts: Accounts;
   readonly #key = randomBytes(32);
-  readonly #wrong = new BoundedMap<string, true>(REMEMBERED);
+  readonly #wrong = new BoundedMap<string, true>(MAX_WRONG_PASSWORDS);
   /** Fingerprints of the attempts that are being checked. */
   readonly #checked = new WeakMap<Request, string>();
 

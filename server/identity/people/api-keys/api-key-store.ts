@@ -87,7 +87,7 @@ export class ApiKeyStore {
       params: [...values, key.createdBy, most],
       expectChanges: 1,
     };
-    const entry = journalEntry(actor, { ...entryOf(key.id, "api_key.created"), before: null, after: auditedState(key) });
+    const entry = journalEntry(actor, { ...keyEntry(key.id, "api_key.created"), before: null, after: auditedState(key) });
     await transactAsMember(this.#storage, tenantId, key.createdBy, [statement, entry]);
   }
 
@@ -99,7 +99,7 @@ export class ApiKeyStore {
       params: [...values, key.id, key.version],
     };
     const change = { before: auditedState(key), after: auditedState(settings) };
-    await this.#change(tenantId, statement, actor, { ...entryOf(key.id, "api_key.changed"), ...change });
+    await this.#change(tenantId, statement, actor, { ...keyEntry(key.id, "api_key.changed"), ...change });
   }
 
   /**
@@ -113,13 +113,13 @@ export class ApiKeyStore {
       params: [hash, previousExpiresAt === null ? null : key.hash, previousExpiresAt, key.id, key.version],
     };
     const state = auditedState(key);
-    await this.#change(tenantId, statement, actor, { ...entryOf(key.id, "api_key.rotated"), before: state, after: state });
+    await this.#change(tenantId, statement, actor, { ...keyEntry(key.id, "api_key.rotated"), before: state, after: state });
   }
 
   /** @throws StorageError `condition` if the key has changed since it was read */
   async delete(tenantId: string, key: StoredKey, actor: Actor): Promise<void> {
     const statement = { sql: "DELETE FROM api_keys WHERE id = ? AND version = ?", params: [key.id, key.version] };
-    await this.#change(tenantId, statement, actor, { ...entryOf(key.id, "api_key.deleted"), before: auditedState(key), after: null });
+    await this.#change(tenantId, statement, actor, { ...keyEntry(key.id, "api_key.deleted"), before: auditedState(key), after: null });
   }
 
   ofUser(tenantId: string, userId: string): Promise<StoredKey[]> {
@@ -130,7 +130,7 @@ export class ApiKeyStore {
   async deletionsOf(tenantId: string, userId: string, actor: Actor): Promise<Statement[]> {
     return (await this.ofUser(tenantId, userId)).flatMap((key) => [
       { sql: "DELETE FROM api_keys WHERE id = ?", params: [key.id] },
-      journalEntry(actor, { ...entryOf(key.id, "api_key.deleted"), before: auditedState(key), after: null }),
+      journalEntry(actor, { ...keyEntry(key.id, "api_key.deleted"), before: auditedState(key), after: null }),
     ]);
   }
 
@@ -150,7 +150,7 @@ export class ApiKeyStore {
   }
 }
 
-function entryOf<Type extends "api_key.created" | "api_key.changed" | "api_key.rotated" | "api_key.deleted">(id: string, type: Type) {
+function keyEntry<Type extends "api_key.created" | "api_key.changed" | "api_key.rotated" | "api_key.deleted">(id: string, type: Type) {
   return { type, subject: `api-keys/${id}`, data: {} } as const;
 }
 

@@ -48,7 +48,7 @@ export class ApiKeysOperations implements rest.ApiKeysOperations<Call> {
     const { store, files, changes, now } = this.#options;
     const { tenantId, userId } = call.membership;
     const { name, permissions, allowedAddresses = [], expiresAt } = body;
-    const settings = this.#checked({ name, permissions, allowedAddresses, expiresAt: timeOf(expiresAt) }, body, call);
+    const settings = this.#checked({ name, permissions, allowedAddresses, expiresAt: parseTime(expiresAt) }, body, call);
     const id = newKeyId();
     const key = newKeyText(id);
     const fresh = { previousHash: null, previousExpiresAt: null, lastUsedAt: null, createdBy: userId, createdAt: now(), version: 1 };
@@ -74,7 +74,7 @@ export class ApiKeysOperations implements rest.ApiKeysOperations<Call> {
       const key = await this.#findOwn(apiKeyId, call);
       checkPreconditions(preconditions, key.version, "API key");
       const { name = key.name, permissions = key.permissions, allowedAddresses = key.allowedAddresses } = body;
-      const expiresAt = body.expiresAt === undefined ? key.expiresAt : timeOf(body.expiresAt);
+      const expiresAt = body.expiresAt === undefined ? key.expiresAt : parseTime(body.expiresAt);
       const settings = this.#checked({ name, permissions, allowedAddresses, expiresAt }, body, call);
       await this.#options.store.update(call.membership.tenantId, key, settings, call.actor);
       this.#closeEarlier(key);
@@ -159,6 +159,6 @@ function toView(key: Omit<StoredKey, "number">): ApiKey {
   };
 }
 
-function timeOf(text: string | null | undefined): number | null {
+function parseTime(text: string | null | undefined): number | null {
   return text == null ? null : Date.parse(text);
 }

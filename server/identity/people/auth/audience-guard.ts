@@ -47,7 +47,7 @@ export class AudienceGuard {
     this.#options = options;
     this.#queue = (options.gateways ?? ALONE).queue("audiences");
     this.#remembered = remembered;
-    this.#expected = options.configured ?? remembered[keyOf(options.issuer)] ?? null;
+    this.#expected = options.configured ?? remembered[issuerKey(options.issuer)] ?? null;
   }
 
   /** Reads the stored audiences and logs the accepted ones. The next admission replaces a damaged file. */
@@ -98,7 +98,7 @@ export class AudienceGuard {
     const { file, issuer, log, gateways } = this.#options;
     if (gateways?.isCluster) {
       this.#remembered = await readOrNone(file, log);
-      this.#expected = this.#remembered[keyOf(issuer)] ?? null;
+      this.#expected = this.#remembered[issuerKey(issuer)] ?? null;
     }
     this.check(audiences);
     const entered = await enter();
@@ -110,7 +110,7 @@ export class AudienceGuard {
     const own = audiences.filter((one) => !COMMON.test(one));
     const expected = own.length > 0 ? own : audiences;
     this.#expected = expected;
-    this.#remembered = { ...this.#remembered, [keyOf(this.#options.issuer)]: expected };
+    this.#remembered = { ...this.#remembered, [issuerKey(this.#options.issuer)]: expected };
     this.#isSaved = false;
     this.#announce();
     await this.#save();
@@ -151,6 +151,6 @@ function readOrNone(file: string, log: Logger): Promise<RememberedAudiences> {
 }
 
 /** Removes a trailing slash: providers write their issuer with or without one. */
-function keyOf(issuer: string): string {
+function issuerKey(issuer: string): string {
   return issuer.replace(/(?<!\/)\/+$/, "");
 }

@@ -4,7 +4,7 @@ import type { Claims } from "../../../core/request/membership.ts";
 import { authFailed } from "./token-claims.ts";
 
 /** Separates the name of an issuer from its user ID. */
-const SEPARATOR = ":";
+const ISSUER_SEPARATOR = ":";
 
 /** Users that an issuer may authenticate. */
 export interface IssuerBinding {
@@ -26,11 +26,11 @@ export const UNBOUND: IssuerBinding = { name: null, names: [], tenants: "*" };
 export function bindClaims(claims: Claims, { name, names, tenants }: IssuerBinding): Claims {
   if (tenants !== "*" && !tenants.includes(claims.tenantId)) throw authFailed("The issuer of the token is not accepted for this tenant.");
   if (name === null) {
-    if (names.some((other) => claims.userId.startsWith(other + SEPARATOR)))
+    if (names.some((other) => claims.userId.startsWith(other + ISSUER_SEPARATOR)))
       throw authFailed("The user id in sub begins with the name of another issuer.");
     return claims;
   }
-  const userId = name + SEPARATOR + claims.userId;
+  const userId = name + ISSUER_SEPARATOR + claims.userId;
   if (codePoints(userId) > SCALARS.UserId.maxLength) throw authFailed("The token has no valid user id in sub.");
   return { ...claims, userId, issuer: name };
 }

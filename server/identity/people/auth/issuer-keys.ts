@@ -1,6 +1,6 @@
 import { errors, type JWTVerifyGetKey } from "jose";
 import { withTimeout } from "../../../../packages/async/timeout.ts";
-import { findKeys, KeySearchError, type KeySet, shown } from "./key-search.ts";
+import { displayUrl, findKeys, KeySearchError, type KeySet } from "./key-search.ts";
 
 export interface IssuerKeysOptions {
   issuer: string;
@@ -76,7 +76,7 @@ export class IssuerKeys {
   async check(): Promise<void> {
     if (this.#age < FRESH_MS) return;
     const { issuer, jwksUrl } = this.#options;
-    const late = () => new KeySearchError(`No keys came from ${shown(jwksUrl ?? issuer)} within ${CHECK_MS / 1000} s.`);
+    const late = () => new KeySearchError(`No keys came from ${displayUrl(jwksUrl ?? issuer)} within ${CHECK_MS / 1000} s.`);
     await withTimeout(this.#fetch(), CHECK_MS, late);
   }
 

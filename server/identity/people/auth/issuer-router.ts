@@ -18,7 +18,7 @@ export class IssuerRouter implements TokenVerifier {
   }
 
   async verify(token: string, address: string): Promise<Claims> {
-    const issuer = issuerOf(token);
+    const issuer = unverifiedIssuer(token);
     // The first one also rejects tokens of unknown issuers, and counts them as failed attempts.
     return (this.#all.find((verifier) => verifier.isOf(issuer)) ?? this.#first).verify(token, address);
   }
@@ -45,7 +45,7 @@ export class IssuerRouter implements TokenVerifier {
 }
 
 /** Reads the issuer of a token that is not verified yet. */
-function issuerOf(token: string): string {
+function unverifiedIssuer(token: string): string {
   try {
     return String(decodeJwt(token).iss);
   } catch {

@@ -17,7 +17,7 @@ class FetchError extends Error {
   readonly isSilent: boolean;
 
   constructor(address: string, answer: string, isSilent = false) {
-    super(`${shown(address)}: ${answer}`);
+    super(`${displayUrl(address)}: ${answer}`);
     this.isSilent = isSilent;
   }
 }
@@ -90,7 +90,10 @@ async function metadataAt(address: string, issuer: string): Promise<Record<strin
   const metadata = await fetchObject(address);
   const { issuer: named } = metadata;
   if (typeof named !== "string" || !isSameIssuer(named, issuer)) {
-    throw new FetchError(address, `is of the issuer ${typeof named === "string" ? shown(named) : "nobody"}, not ${shown(issuer)}`);
+    throw new FetchError(
+      address,
+      `is of the issuer ${typeof named === "string" ? displayUrl(named) : "nobody"}, not ${displayUrl(issuer)}`,
+    );
   }
   return metadata;
 }
@@ -98,7 +101,7 @@ async function metadataAt(address: string, issuer: string): Promise<Record<strin
 async function keysByMetadata(address: string, issuer: string): Promise<KeySet> {
   const { jwks_uri: keys } = await metadataAt(address, issuer);
   if (typeof keys !== "string" || !URL.canParse(keys)) throw new FetchError(address, "no jwks_uri in the metadata");
-  if (!isUsable(keys, issuer)) throw new FetchError(address, `names the jwks_uri ${shown(keys)}, which is not https`);
+  if (!isUsable(keys, issuer)) throw new FetchError(address, `names the jwks_uri ${displayUrl(keys)}, which is not https`);
   return keysAt(keys);
 }
 
@@ -131,24 +134,24 @@ async function fetchObject(address: string): Promise<Record<string, unknown>> {
     });
     text = await response.text();
   } catch (error) {
-    throw new FetchError(address, reasonOf(error as Error), true);
+    throw new FetchError(address, failureReason(error as Error), true);
   }
   const target = response.headers.get("location");
-  if (response.status !== 200) throw new FetchError(address, `${response.status}${target === null ? "" : ` to ${shown(target)}`}`);
+  if (response.status !== 200) throw new FetchError(address, `${response.status}${target === null ? "" : ` to ${displayUrl(target)}`}`);
   const value = parsedJson(text);
   if (typeof value !== "object" || value === null) throw new FetchError(address, "200, but no JSON object");
   return value as Record<string, unknown>;
 }
 
 /** Returns the system's error code, which `fetch` wraps. */
-function reasonOf({ name, cause, message }: Error): string {
+function failureReason({ name, cause, message }: Error): string {
   if (name === "TimeoutError") return `no response within ${TIMEOUT_MS / 1000} s`;
   if (cause instanceof OperatorProxyError) return cause.message.replace(/^The/, "the").replace(/\.$/, "");
   return (cause as NodeJS.ErrnoException | undefined)?.code ?? message;
 }
 
 /** Removes user, password, query and fragment from a URL, so that it can be shown to anyone. */
-export function shown(address: string): string {
+export function displayUrl(address: string): string {
   if (!URL.canParse(address)) return JSON.stringify(address.slice(0, 100));
   const { protocol, host, pathname } = new URL(address);
   return `${protocol}//${host}${pathname}`;

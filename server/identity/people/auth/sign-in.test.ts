@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { stub } from "../../../core/request/testing/access-checks.ts";
 import { TestIssuer } from "../../../test/fixtures/test-issuer.ts";
-import { findEndpoints, findKeys, shown } from "./key-search.ts";
+import { displayUrl, findEndpoints, findKeys } from "./key-search.ts";
 import { signInWith } from "./sign-in.ts";
 
 const CONFIG = { devMode: false, authUrl: null, namedIssuers: [], builtinIdentity: null, authClientId: "web", authScope: "openid" };
@@ -53,5 +53,5 @@ test("metadata counts only if it is the issuer's own and names HTTP URLs, and a 
   await expect(findKeys(issuer.url, null)).rejects.toThrow(/which is not https.*200, but no keys/);
   await issuer.stop();
   await expect(findKeys(issuer.url, null)).rejects.toThrow(/^[^;]+$/);
-  expect(shown("https://user:secret@login.example:8443/keys?code=secret#secret")).toBe("https://login.example:8443/keys");
+  expect(displayUrl("https://user:secret@login.example:8443/keys?code=secret#secret")).toBe("https://login.example:8443/keys");
 });

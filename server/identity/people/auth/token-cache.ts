@@ -22,7 +22,7 @@ export class TokenCache {
 
   /** @param now Unix milliseconds */
   get(token: string, now: number): Claims | undefined {
-    const key = keyOf(token);
+    const key = tokenHash(token);
     const entry = this.#entries.get(key);
     if (entry === undefined) return undefined;
     if (now < entry.until) return entry.claims;
@@ -33,7 +33,7 @@ export class TokenCache {
   /** @param now Unix milliseconds */
   set(token: string, claims: Claims, now: number): void {
     const until = Math.min(claims.expiresAt ?? Number.POSITIVE_INFINITY, now + LIMITS.tokenCacheTime);
-    this.#entries.set(keyOf(token), { claims, until });
+    this.#entries.set(tokenHash(token), { claims, until });
   }
 
   /**
@@ -46,6 +46,6 @@ export class TokenCache {
   }
 }
 
-function keyOf(token: string): string {
+function tokenHash(token: string): string {
   return createHash("sha256").update(token).digest("base64");
 }

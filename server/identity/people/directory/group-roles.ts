@@ -13,7 +13,7 @@ export async function readGroupRoles(store: DirectoryStore, rules: readonly Grou
   const matchers: RoleOfGroups[] = [];
   for (const { group, role } of rules) {
     const name = group.toLowerCase();
-    const sent = groups.filter((entry) => isNamed(entry, name));
+    const sent = groups.filter((entry) => isGroupNamed(entry, name));
     const users = await Promise.all(sent.map(({ id }) => store.usersIn(id)));
     const members = new Set(users.flat().map(({ userId }) => userId));
     const isClaimed = ({ claimedGroups }: DirectoryPerson) => claimedGroups.some((claimed) => claimed.toLowerCase() === name);
@@ -22,6 +22,6 @@ export async function readGroupRoles(store: DirectoryStore, rules: readonly Grou
   return (person) => matchers.reduce<string | null>((role, match) => role ?? match(person), null);
 }
 
-function isNamed({ name, externalId }: DirectoryEntry, wanted: string): boolean {
+function isGroupNamed({ name, externalId }: DirectoryEntry, wanted: string): boolean {
   return name === wanted || externalId?.toLowerCase() === wanted;
 }

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 import type { InvitationWithToken } from "../../../../generated/gateway/types.ts";
 import { startMailServer } from "../../../test/fixtures/mail-server.ts";
 import { startTestGateway, type TestGateway } from "../../../test/fixtures/test-gateway.ts";
-import { emailOf } from "./invitation-email.ts";
+import { invitationEmail } from "./invitation-email.ts";
 
 const INVITATION = {
   email: "bob@example.com",
@@ -55,7 +55,7 @@ test.each([
 });
 
 test("the email says who invites, to what and until when, in plain words", () => {
-  const { subject, text } = emailOf(INVITATION);
+  const { subject, text } = invitationEmail(INVITATION);
   expect(subject).toBe("ada@example.com invites you to Diminuendo");
   for (const part of ['"acme"', '"member"', "2 January 2030 at 03:04 UTC", `\n${INVITATION.link}\n`, "ignore this message"]) {
     expect(text).toContain(part);
@@ -63,7 +63,7 @@ test("the email says who invites, to what and until when, in plain words", () =>
 });
 
 test("the name of the member who invites adds neither lines nor headers", () => {
-  const { subject, text } = emailOf({ ...INVITATION, inviter: "ada\r\nBcc: eve@example.com\u2028\u202e" });
+  const { subject, text } = invitationEmail({ ...INVITATION, inviter: "ada\r\nBcc: eve@example.com\u2028\u202e" });
   expect(subject).toBe("ada Bcc: eve@example.com invites you to Diminuendo");
-  expect(text.split("\n")).toHaveLength(emailOf(INVITATION).text.split("\n").length);
+  expect(text.split("\n")).toHaveLength(invitationEmail(INVITATION).text.split("\n").length);
 });

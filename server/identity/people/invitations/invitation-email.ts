@@ -30,12 +30,12 @@ export function invitationMailer({ mail, publicUrl }: Pick<Config, "mail" | "pub
     if (publicUrl === null) throw new Error("Emails contain links to the gateway. Set PUBLIC_URL to its address.");
     const { emailSender } = await import("../../provider/email.ts");
     const late = () => new Error(`The mail server did not respond within ${TIMEOUT_MS / 1000} s.`);
-    await withTimeout(emailSender(mail.smtpUrl, mail.from)(emailOf(invitation)), TIMEOUT_MS, late);
+    await withTimeout(emailSender(mail.smtpUrl, mail.from)(invitationEmail(invitation)), TIMEOUT_MS, late);
   };
 }
 
 /** Returns the email for an invited person. Pure. */
-export function emailOf({ email, inviter, tenantId, role, expiresAt, link }: EmailedInvitation): Email {
+export function invitationEmail({ email, inviter, tenantId, role, expiresAt, link }: EmailedInvitation): Email {
   const name = inOneLine(inviter);
   return {
     to: email,

@@ -108,7 +108,7 @@ export class Invitations {
     await sessions.openTenant(tenantId);
     const entry = journalEntry(actor, {
       type: "invitation.created",
-      subject: subjectOf(row.id),
+      subject: invitationSubject(row.id),
       data: { role },
       before: null,
       after: { role },
@@ -264,7 +264,7 @@ export class Invitations {
     };
     const entry = journalEntry(actor, {
       type: "invitation.accepted",
-      subject: subjectOf(row.id),
+      subject: invitationSubject(row.id),
       data,
       before: null,
       after: { role: data.role },
@@ -316,7 +316,7 @@ export class Invitations {
 export function deleteInvitation(id: string, actor: Actor): Statement[] {
   return [
     { sql: "DELETE FROM invitations WHERE id = ? AND accepted_by IS NULL", params: [id] },
-    journalEntry(actor, { type: "invitation.deleted", subject: subjectOf(id), data: {}, before: {}, after: null }),
+    journalEntry(actor, { type: "invitation.deleted", subject: invitationSubject(id), data: {}, before: {}, after: null }),
   ];
 }
 
@@ -339,7 +339,7 @@ function insertion(row: InvitationRow, secret: string): Statement {
   };
 }
 
-function subjectOf(id: string): string {
+function invitationSubject(id: string): string {
   return `invitations/${id}`;
 }
 

@@ -4,7 +4,7 @@ import { hasJoinedAsOperator, isOperator } from "../../../core/platform/operator
 import { platformEvent } from "../../../core/platform/platform-entry.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
 import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
-import { type ClaimAnswers, type Grounds, placeholderOf } from "../../provider/claim-protocol.ts";
+import { type ClaimAnswers, type Grounds, placeholderAddress } from "../../provider/claim-protocol.ts";
 import type { MemberDirectory } from "./member-directory.ts";
 import { listUnvouched, type MemberRow, releaseEmail, verifiedEmailOf } from "./member-store.ts";
 
@@ -70,7 +70,7 @@ export function claimAnswers(options: AddressClaimsOptions): ClaimAnswers {
       if (await isOperator(platform, userId)) return false;
       const release = { type: "account.address_released", subject: `accounts/${userId}`, data: {} } as const;
       await platform.transact([platformEvent(BY_GATEWAY, release, now())]);
-      await storage.transact({ kind: "registry", tenantId: inviting }, [releaseEmail(userId, placeholderOf(userId))]);
+      await storage.transact({ kind: "registry", tenantId: inviting }, [releaseEmail(userId, placeholderAddress(userId))]);
       return true;
     },
 

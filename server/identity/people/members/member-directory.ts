@@ -104,7 +104,7 @@ export class MemberDirectory {
 
   /** Gives a member in memory an address that was stored. */
   applyEmail(tenantId: string, userId: string, change: { readonly email?: string; readonly hasUnverifiedEmail: boolean }): void {
-    const key = keyOf(tenantId, userId);
+    const key = memberKey(tenantId, userId);
     if (this.#admitting.has(key)) this.#outdated.add(key);
     const member = this.known(tenantId, userId);
     if (member !== undefined) Object.assign(member, change);
@@ -162,7 +162,7 @@ export class MemberDirectory {
 
   /** Returns the membership if it is in memory. */
   known(tenantId: string, userId: string): Member | undefined {
-    return this.#memberships.get(keyOf(tenantId, userId))?.deref();
+    return this.#memberships.get(memberKey(tenantId, userId))?.deref();
   }
 
   /**
@@ -171,7 +171,7 @@ export class MemberDirectory {
    * @param grant null if the member was removed
    */
   assign(tenantId: string, userId: string, grant: RoleGrant | null): Member | undefined {
-    const key = keyOf(tenantId, userId);
+    const key = memberKey(tenantId, userId);
     const member = this.known(tenantId, userId);
     if (this.#admitting.has(key)) this.#outdated.add(key);
     if (grant === null) this.#memberships.delete(key);
@@ -182,7 +182,7 @@ export class MemberDirectory {
 
   /** Gives the members of a role its new permissions. */
   regrant(tenantId: string, grant: RoleGrant): void {
-    for (const key of this.#admitting.keys()) if (key.startsWith(keyOf(tenantId, ""))) this.#outdated.add(key);
+    for (const key of this.#admitting.keys()) if (key.startsWith(memberKey(tenantId, ""))) this.#outdated.add(key);
     for (const reference of this.#memberships.values()) {
       const member = reference.deref();
       if (member?.tenantId === tenantId && member.grant.name === grant.name) member.grant = grant;
@@ -191,7 +191,7 @@ export class MemberDirectory {
 
   /** Reads a membership, unless that is being done. */
   #admit(claims: Claims): Promise<Member> {
-    const key = keyOf(claims.tenantId, claims.userId);
+    const key = memberKey(claims.tenantId, claims.userId);
     const admitting = this.#admitting.get(key) ?? this.#load(key, claims);
     this.#admitting.set(key, admitting);
     return admitting;
@@ -264,6 +264,6 @@ function joinStatements(person: Person, role: Role | null, now: number): Stateme
   return role === null ? asOwner : [...asOwner, insertMember({ ...person, role }, now), joined(role)];
 }
 
-function keyOf(tenantId: string, userId: string): string {
+function memberKey(tenantId: string, userId: string): string {
   return `${tenantId}/${userId}`;
 }

@@ -72,7 +72,7 @@ export class ProviderStore {
 
   /** Decrypts the secret of a provider. @throws SealedSecretError */
   secretOf(tenantId: string, { name, clientSecret }: StoredProvider): Promise<string> {
-    return this.#secrets.open({ tenantId, name: subjectOf(name) }, clientSecret);
+    return this.#secrets.open({ tenantId, name: providerSubject(name) }, clientSecret);
   }
 
   /**
@@ -82,7 +82,7 @@ export class ProviderStore {
    */
   async write(tenantId: string, provider: NewStoredProvider, secret: string, existing: StoredProvider | null, actor: Actor): Promise<void> {
     const { name } = provider;
-    const clientSecret = await this.#secrets.seal({ tenantId, name: subjectOf(name) }, secret);
+    const clientSecret = await this.#secrets.seal({ tenantId, name: providerSubject(name) }, secret);
     const { names, placeholders, assignments, values } = toSql(SETTINGS, { ...provider, clientSecret });
     const statement =
       existing === null
@@ -90,7 +90,7 @@ export class ProviderStore {
         : { sql: `UPDATE sign_in_providers SET ${assignments}, version = version + 1 WHERE name = ?`, params: [...values, name] };
     const entry = journalEntry(actor, {
       type: existing === null ? "sign_in_provider.created" : "sign_in_provider.changed",
-      subject: subjectOf(name),
+      subject: providerSubject(name),
       data: {},
       before: existing === null ? null : audited(existing),
       after: audited(provider),
@@ -107,7 +107,7 @@ export class ProviderStore {
       before: { ...before.rules, scimToken: before.scimTokenHash && "set" },
       after: { ...rules, scimToken: scimTokenHash && (isReplaced ? "replaced" : "set") },
     };
-    const entry = journalEntry(actor, { type: "sign_in_provider.changed", subject: subjectOf(name), data: {}, ...change });
+    const entry = journalEntry(actor, { type: "sign_in_provider.changed", subject: providerSubject(name), data: {}, ...change });
     await this.#storage.transact({ kind: "registry", tenantId }, [{ sql, params: [JSON.stringify(rules), scimTokenHash, name] }, entry]);
   }
 
@@ -116,7 +116,7 @@ export class ProviderStore {
     const { name } = provider;
     const statement = { sql: "DELETE FROM sign_in_providers WHERE name = ?", params: [name] };
     const change = { before: audited(provider), after: null };
-    const entry = journalEntry(actor, { type: "sign_in_provider.deleted", subject: subjectOf(name), data: {}, ...change });
+    const entry = journalEntry(actor, { type: "sign_in_provider.deleted", subject: providerSubject(name), data: {}, ...change });
     await this.#storage.transact({ kind: "registry", tenantId }, [statement, entry, ...further]);
   }
 
@@ -125,7 +125,7 @@ export class ProviderStore {
   }
 }
 
-function subjectOf(name: string): string {
+function providerSubject(name: string): string {
   return `sign-in-providers/${name}`;
 }
 

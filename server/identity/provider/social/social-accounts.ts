@@ -1,5 +1,5 @@
 import { SOCIAL_SERVICES, type SocialService } from "../../../core/config/social-sign-in.ts";
-import { creating, linking, SOCIAL_LINK, UNLINKED } from "../account-links.ts";
+import { linkStatement, newAccountStatements, SOCIAL_LINK, UNLINKED } from "../account-links.ts";
 import { type Accounts, statement } from "../store/account-store.ts";
 import type { ReportedAddress, SocialProfile } from "./profiles.ts";
 
@@ -48,7 +48,7 @@ export class SocialAccounts {
   /** Links the account of a person who is signed in, whatever their addresses at the service are. */
   async link(provider: SocialService, sub: string, userId: string): Promise<Opened> {
     const isFree = 'NOT EXISTS (SELECT 1 FROM account WHERE "userId" = ? AND "providerId" = ?)';
-    await this.#accounts.transact([linking({ provider, sub }, userId, isFree, userId, provider)], userId);
+    await this.#accounts.transact([linkStatement({ provider, sub }, userId, isFree, userId, provider)], userId);
     const owner = await this.#ownerOf(provider, sub);
     return owner?.userId === userId ? owner : { error: owner === undefined ? "ADDRESS_TAKEN" : "LINKED_ELSEWHERE" };
   }
@@ -83,7 +83,7 @@ export class SocialAccounts {
     const holder = await this.#holderOf(email);
     if (holder === undefined) {
       if (invited === undefined && !admission.isOpen) return { error: "UNINVITED" };
-      const { userId, statements } = creating({ provider, sub }, { name, email, isConfirmed: isCurrent });
+      const { userId, statements } = newAccountStatements({ provider, sub }, { name, email, isConfirmed: isCurrent });
       return (await this.#accounts.transact(statements, email)) ? { userId, isNew: true } : null;
     }
     if (!isVerified) return { error: "UNVERIFIED" };

@@ -15,7 +15,7 @@ const NOT_STORED = new Set(["id", "meta", "schemas", "groups", "password"]);
 const READ = ["userName", "displayName", "externalId", "active", "name", "emails", "members"];
 
 /** Returns the name under which an object has an attribute, or else the given one. */
-export function keyOf(attributes: Attributes, name: string): string {
+export function attributeKey(attributes: Attributes, name: string): string {
   const wanted = name.toLowerCase();
   return Object.keys(attributes).find((key) => key.toLowerCase() === wanted) ?? name;
 }
@@ -23,12 +23,12 @@ export function keyOf(attributes: Attributes, name: string): string {
 /** Returns an attribute of a value; undefined if it has none. */
 export function attributeOf(value: unknown, name: string): unknown {
   if (!isRecord(value)) return undefined;
-  const key = keyOf(value, name);
+  const key = attributeKey(value, name);
   return Object.hasOwn(value, key) ? value[key] : undefined;
 }
 
 /** Splits a path without a filter into names. The URN of an extension is the first of them; that of a core schema is dropped. */
-export function namesOf(path: string): string[] {
+export function pathNames(path: string): string[] {
   // Entra ID names the manager without the extension.
   if (/^manager(\.|$)/i.test(path)) return [ENTERPRISE_SCHEMA, ...path.split(".")];
   if (!/^urn:/i.test(path)) return path.split(".");
@@ -78,16 +78,16 @@ function withBooleans(value: unknown): unknown {
 }
 
 /** Returns the keys by which a resource is found, after checking them and its size. @throws ScimError */
-export function keysOf(attributes: Attributes, nameAttribute: string): { name: string; externalId: string | null } {
+export function lookupKeys(attributes: Attributes, nameAttribute: string): { name: string; externalId: string | null } {
   if (Buffer.byteLength(JSON.stringify(attributes)) > LIMITS.directoryEntryBytes) {
     throw new ScimError("invalidValue", `The attributes exceed ${LIMITS.directoryEntryBytes} bytes.`);
   }
-  const name = textOf(attributes, nameAttribute);
+  const name = attributeText(attributes, nameAttribute);
   if (name === null) throw new ScimError("invalidValue", `${nameAttribute} is required.`);
-  return { name: name.toLowerCase(), externalId: textOf(attributes, "externalId") };
+  return { name: name.toLowerCase(), externalId: attributeText(attributes, "externalId") };
 }
 
-function textOf(attributes: Attributes, name: string): string | null {
+function attributeText(attributes: Attributes, name: string): string | null {
   const value = attributes[name] ?? "";
   if (typeof value === "string" && value.length <= LIMITS.scimNameLength) return value.trim() === "" ? null : value;
   throw new ScimError("invalidValue", `${name} must be a string of at most ${LIMITS.scimNameLength} characters.`);

@@ -1,6 +1,6 @@
 import { type Compare, type Filter, parse } from "scim2-parse-filter";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
-import { attributeOf, booleanOf, namesOf } from "./attributes.ts";
+import { attributeOf, booleanOf, pathNames } from "./attributes.ts";
 import { ScimError } from "./messages.ts";
 
 /* Filters of SCIM (RFC 7644 section 3.4.2.2). Pure. */
@@ -38,7 +38,7 @@ function withStrings(filter: Filter, strings: readonly string[]): Filter {
 export function matches(filter: Filter, value: unknown): boolean {
   if ("filters" in filter) return filter.filters[filter.op === "and" ? "every" : "some"]((part) => matches(part, value));
   if (filter.op === "not") return !matches(filter.filter, value);
-  const found = namesOf(filter.attrPath).reduce((values, name) => values.flatMap((one) => attributeOf(one, name) ?? []), [value]);
+  const found = pathNames(filter.attrPath).reduce((values, name) => values.flatMap((one) => attributeOf(one, name) ?? []), [value]);
   if (filter.op === "[]") return found.some((item) => matches(filter.valFilter, item));
   if (filter.op === "pr") return found.some((item) => item !== "");
   if (filter.op === "ne") return !matches({ ...filter, op: "eq" }, value);
@@ -66,5 +66,5 @@ export function demandedValues(filter: Filter): Record<string, unknown> {
 /** Whether a filter reads an attribute, whose name is in lower case. */
 export function reads(filter: Filter, name: string): boolean {
   if ("filters" in filter) return filter.filters.some((part) => reads(part, name));
-  return filter.op === "not" ? reads(filter.filter, name) : namesOf(filter.attrPath.toLowerCase())[0] === name;
+  return filter.op === "not" ? reads(filter.filter, name) : pathNames(filter.attrPath.toLowerCase())[0] === name;
 }

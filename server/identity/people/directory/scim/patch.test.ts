@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
-import { checkAttributeCount, keysOf, storedAttributes } from "./attributes.ts";
+import { checkAttributeCount, lookupKeys, storedAttributes } from "./attributes.ts";
 import { demandedValues, matches, parseFilter, reads } from "./filter.ts";
 import { applyPatch } from "./patch.ts";
 import { Selection } from "./selection.ts";
-import { addressOf, displayNameOf } from "./user-attributes.ts";
+import { displayNameOf, preferredAddress } from "./user-attributes.ts";
 
 const ENTERPRISE = "urn:ietf:params:scim:schemas:extension:enterprise:2.0:User";
 const WORK = { type: "work", value: "Ada@acme.example" };
@@ -127,8 +127,8 @@ test("a body may have long lists, but no object with more attributes than can be
 test("a request has at least one operation, and operations, filters and names have their limits", () => {
   const patch = (count: number) => () => applyPatch({}, { Operations: times(count, () => ({ op: "remove", path: "a" })) });
   const filter = (length: number) => () => parseFilter(`a eq "${"x".repeat(length - 7)}"`);
-  const name = (length: number) => () => keysOf({ userName: "x".repeat(length) }, "userName");
-  const size = (bytes: number) => () => keysOf({ n: "x", a: `é${"x".repeat(bytes - 18)}` }, "n");
+  const name = (length: number) => () => lookupKeys({ userName: "x".repeat(length) }, "userName");
+  const size = (bytes: number) => () => lookupKeys({ n: "x", a: `é${"x".repeat(bytes - 18)}` }, "n");
   for (const [of, limit] of [
     [patch, LIMITS.scimOperations],
     [filter, LIMITS.scimFilterLength],
@@ -139,7 +139,7 @@ test("a request has at least one operation, and operations, filters and names ha
     expect(of(limit + 1)).toThrow();
   }
   expect(patch(0)).toThrow("must list the changes");
-  expect(() => keysOf({ userName: " " }, "userName")).toThrow("is required");
+  expect(() => lookupKeys({ userName: " " }, "userName")).toThrow("is required");
 });
 
 test("attributes are stored as responses spell them, without those of the gateway and the password", () => {
@@ -157,7 +157,7 @@ test("the address of a user is the primary one, that at work, another or the use
   const foreign = ["a@sub.acme.example", "a@notacme.example", "a@b@acme.example", "a b@acme.example", "@acme.example"];
   const emails = [{ value: "other@acme.example" }, WORK, { value: "first@acme.example", primary: true }];
   const of = (count: number) =>
-    addressOf({ userName: "name@acme.example", emails: [...foreign.map((value) => ({ value })), ...emails.slice(0, count)] }, [
+    preferredAddress({ userName: "name@acme.example", emails: [...foreign.map((value) => ({ value })), ...emails.slice(0, count)] }, [
       "acme.example",
     ]);
   expect([3, 2, 1, 0].map(of)).toEqual(["first", "ada", "other", "name"].map((name) => `${name}@acme.example`));

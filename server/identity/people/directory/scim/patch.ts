@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import { isRecord } from "../../../../core/util/objects.ts";
-import { type Attributes, attributeOf, booleanOf, keyOf, namesOf } from "./attributes.ts";
+import { type Attributes, attributeKey, attributeOf, booleanOf, pathNames } from "./attributes.ts";
 import { demandedValues, type Filter, matches, parseFilter } from "./filter.ts";
 import { ScimError } from "./messages.ts";
 
@@ -15,7 +15,7 @@ interface Step {
 }
 
 const MAX_PATH_NAMES = 4;
-/** Maximum work of the operations of a request (see `workOf`), so that it cannot hold up the gateway. */
+/** Maximum work of the operations of a request (see `estimateWork`), so that it cannot hold up the gateway. */
 const MAX_WORK = 2_000_000;
 const PATH = /^([^[\]]+)(?:\[(.+)\](?:\.([^[\].]+))?)?$/;
 const NAME = /^(?:[a-z$][\w$-]*|urn:[\w:.-]+)$/i;
@@ -28,7 +28,7 @@ export function applyPatch(attributes: Attributes, body: unknown): Attributes {
   const changes = operations.flatMap(changesOf);
   let [patched, work] = [attributes, 0];
   for (const { op, path, value } of changes) {
-    work += workOf(patched, path, value);
+    work += estimateWork(patched, path, value);
     if (changes.length > LIMITS.scimOperations || work > MAX_WORK)
       throw new ScimError("invalidValue", "Send fewer operations in a request.");
     patched = change(patched, stepsOf(path), value === null ? "remove" : op, value ?? undefined);
@@ -37,7 +37,7 @@ export function applyPatch(attributes: Attributes, body: unknown): Attributes {
 }
 
 /** Estimates the work of an operation: the values that it passes over, times the length of what it may compare with or copy into each. */
-function workOf(attributes: Attributes, path: string, value: unknown): number {
+function estimateWork(attributes: Attributes, path: string, value: unknown): number {
   const text = JSON.stringify(attributes);
   const copied = /[[.]/.test(path) ? JSON.stringify(value ?? null).length : 0;
   // Parsing a filter takes time also if there are no values.
@@ -60,7 +60,7 @@ function changesOf(operation: unknown): { op: Op; path: string; value: unknown }
 
 function stepsOf(path: string): Step[] {
   const [, attribute = "", filter, part] = PATH.exec(path) ?? [];
-  const names = namesOf(attribute);
+  const names = pathNames(attribute);
   if (names.length > MAX_PATH_NAMES || ![...names, part ?? "a"].every((name) => NAME.test(name))) {
     throw new ScimError("invalidPath", "The path is not valid.");
   }
@@ -70,7 +70,7 @@ function stepsOf(path: string): Step[] {
 
 function change(target: Attributes, [step, ...rest]: readonly Step[], op: Op, value: unknown): Attributes {
   if (step === undefined) return merged(target, value);
-  const key = keyOf(target, step.name);
+  const key = attributeKey(target, step.name);
   const result = changedValue(attributeOf(target, key), step, rest, op, value);
   const { [key]: _before, ...others } = target;
   return result === undefined ? others : { ...target, [key]: result };
@@ -92,8 +92,8 @@ function changedList(items: readonly unknown[], op: Op, value: unknown): unknown
   const given: unknown[] = [value].flat();
   if (op === "replace") return given;
   // Entra ID names the members to remove in the value, and not by a filter.
-  const named = new Set(given.map(identityOf));
-  const others = items.filter((item) => !named.has(identityOf(item)));
+  const named = new Set(given.map(itemKey));
+  const others = items.filter((item) => !named.has(itemKey(item)));
   return op === "add" ? [...others, ...given] : others;
 }
 
@@ -122,6 +122,6 @@ function merged(target: Attributes, value: unknown): Attributes {
 }
 
 /** Items of a list are the same if their values are. */
-function identityOf(item: unknown): string {
+function itemKey(item: unknown): string {
   return JSON.stringify(attributeOf(item, "value") ?? item);
 }

@@ -7,7 +7,7 @@ import type { Statement } from "../../../../core/storage/requests.ts";
 import { yieldIfBusy } from "../../../../core/util/time-slice.ts";
 import type { DirectoryMembers } from "../directory-members.ts";
 import type { DirectoryEntry } from "../directory-store.ts";
-import { type Attributes, attributeOf, keysOf } from "./attributes.ts";
+import { type Attributes, attributeOf, lookupKeys } from "./attributes.ts";
 import { matches, reads } from "./filter.ts";
 import { ScimError } from "./messages.ts";
 import { type ScimCall, type ScimQuery, type ScimResources, toResource } from "./resources.ts";
@@ -26,14 +26,14 @@ export class ScimGroups implements ScimResources {
     const matching: DirectoryEntry[] = [];
     for (const group of await call.store.groups()) {
       await yieldIfBusy();
-      if (filter === null || matches(filter, await shown(call, group, reads(filter, "members")))) matching.push(group);
+      if (filter === null || matches(filter, await toGroupResource(call, group, reads(filter, "members")))) matching.push(group);
     }
-    const page = matching.slice(offset, offset + limit).map((group) => shown(call, group, call.selection.has("members")));
+    const page = matching.slice(offset, offset + limit).map((group) => toGroupResource(call, group, call.selection.has("members")));
     return { resources: await Promise.all(page), total: matching.length };
   }
 
   async read(call: ScimCall, id: string): Promise<Attributes> {
-    return shown(call, found(await call.store.group(id), "group"), call.selection.has("members"));
+    return toGroupResource(call, found(await call.store.group(id), "group"), call.selection.has("members"));
   }
 
   async create(call: ScimCall, attributes: Attributes): Promise<string> {
@@ -65,7 +65,7 @@ export class ScimGroups implements ScimResources {
     before: { readonly group: DirectoryEntry; readonly userIds: readonly string[] } | null,
   ): Promise<void> {
     const { store, actor } = call;
-    const group = { id, ...keysOf(attributes, "displayName"), attributes, createdAt, updatedAt: this.#now() };
+    const group = { id, ...lookupKeys(attributes, "displayName"), attributes, createdAt, updatedAt: this.#now() };
     if (group.name !== before?.group.name) await checkRoom(call, group.name, before === null);
     const [wanted, had] = [userIdsOf(members), new Set(before?.userIds)];
     const [named, removed] = [[...wanted].filter((one) => !had.has(one)), [...had].filter((one) => !wanted.has(one))];
@@ -126,7 +126,7 @@ async function membersOf({ store }: ScimCall, id: string): Promise<{ value: stri
   return (await store.usersIn(id)).map((user) => ({ value: user.id }));
 }
 
-async function shown(call: ScimCall, group: DirectoryEntry, hasMembers: boolean): Promise<Attributes> {
+async function toGroupResource(call: ScimCall, group: DirectoryEntry, hasMembers: boolean): Promise<Attributes> {
   const resource = toResource("Group", group, call.baseUrl);
   if (!hasMembers) return resource;
   return {

@@ -16,11 +16,11 @@ import { type MemberRow, membersWithEmail } from "../../members/member-store.ts"
 import { providerId } from "../../providers/sso-providers.ts";
 import type { DirectoryMembers } from "../directory-members.ts";
 import type { DirectoryUser } from "../directory-store.ts";
-import { type Attributes, attributeOf, keysOf } from "./attributes.ts";
+import { type Attributes, attributeOf, lookupKeys } from "./attributes.ts";
 import { demandedValues, type Filter, matches } from "./filter.ts";
 import { ScimError } from "./messages.ts";
 import { type ScimCall, type ScimQuery, type ScimResources, toResource } from "./resources.ts";
-import { addressOf, displayNameOf, isActive } from "./user-attributes.ts";
+import { displayNameOf, isActive, preferredAddress } from "./user-attributes.ts";
 
 export interface ScimUsersOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly members: Pick<MemberDirectory, "read" | "storeEmail">;
@@ -58,7 +58,7 @@ export class ScimUsers implements ScimResources {
   }
 
   async read(call: ScimCall, id: string): Promise<Attributes> {
-    return toResource("User", await userOf(call, id), call.baseUrl);
+    return toResource("User", await readUser(call, id), call.baseUrl);
   }
 
   async create(call: ScimCall, attributes: Attributes): Promise<string> {
@@ -74,7 +74,7 @@ export class ScimUsers implements ScimResources {
   }
 
   async update(call: ScimCall, id: string, change: (attributes: Attributes) => Attributes): Promise<void> {
-    const before = await userOf(call, id);
+    const before = await readUser(call, id);
     await this.#store(call, { ...before, ...(await this.#checked(call, change(before.attributes), before)) }, before);
   }
 
@@ -82,7 +82,7 @@ export class ScimUsers implements ScimResources {
     const { store, actor } = call;
     // If a step fails, the user still exists for the request that the directory repeats.
     await this.update(call, id, (attributes) => ({ ...attributes, active: false }));
-    const user = await userOf(call, id);
+    const user = await readUser(call, id);
     const entry = {
       type: "directory_user.deleted",
       subject: `directory-users/${id}`,
@@ -96,12 +96,12 @@ export class ScimUsers implements ScimResources {
   async #checked({ store, tenantId }: ScimCall, sent: Attributes, before: DirectoryUser | null) {
     const active = isActive(sent, before?.isActive ?? true);
     const attributes = { ...sent, active };
-    const keys = keysOf(attributes, "userName");
+    const keys = lookupKeys(attributes, "userName");
     const isOther = ({ id }: DirectoryUser) => id !== before?.id;
     if ((await store.findUsers("name", keys.name)).some(isOther)) throw new ScimError("uniqueness", "Another user has this userName.");
     const domains = await this.#options.domains.confirmedDomains(tenantId);
     // Directories rename people who leave, and that must not prevent their deactivation.
-    const email = addressOf(attributes, domains) ?? (active ? null : (before?.email ?? null));
+    const email = preferredAddress(attributes, domains) ?? (active ? null : (before?.email ?? null));
     if (email === null) {
       const confirmed = domains.join(", ") || "none";
       throw new ScimError("invalidValue", `emails or userName must have an address in a confirmed domain of the tenant: ${confirmed}.`);
@@ -118,7 +118,7 @@ export class ScimUsers implements ScimResources {
     const { store, tenantId } = call;
     const { userId } = user;
     const isChanged = JSON.stringify(user.attributes) !== JSON.stringify(before?.attributes);
-    const writing = isChanged ? [store.putUser(user), entryOf(call, user, before)] : [];
+    const writing = isChanged ? [store.putUser(user), userEntry(call, user, before)] : [];
     if (before === null && user.isPending) writing.push(store.putPerson({ userId, claimedGroups: [], hasGroupRole: false }));
     if (!user.isActive) return this.#deactivate(call, user, before, writing);
     const row = await members.read(tenantId, userId);
@@ -160,7 +160,7 @@ export class ScimUsers implements ScimResources {
   /** Returns the addresses by which a sign-in finds a user, before or after a change. */
   async #addressesOf({ store, tenantId }: ScimCall, user: DirectoryUser, before: DirectoryUser): Promise<string[]> {
     const domains = await this.#options.domains.confirmedDomains(tenantId);
-    const addresses = new Set([user, before].flatMap(({ email, name }) => [email, addressOf({ userName: name }, domains) ?? email]));
+    const addresses = new Set([user, before].flatMap(({ email, name }) => [email, preferredAddress({ userName: name }, domains) ?? email]));
     const own: string[] = [];
     for (const address of addresses) {
       // The company may have given the address to somebody else.
@@ -190,11 +190,11 @@ async function* candidates({ store }: ScimCall, filter: Filter): AsyncGenerator<
   for (let offset = 0; offset < count; offset += BATCH) yield store.users(offset, BATCH);
 }
 
-async function userOf({ store }: ScimCall, id: string): Promise<DirectoryUser> {
+async function readUser({ store }: ScimCall, id: string): Promise<DirectoryUser> {
   return found((await store.findUsers("id", id))[0], "user");
 }
 
-function entryOf({ actor }: ScimCall, user: DirectoryUser, before: DirectoryUser | null): Statement {
+function userEntry({ actor }: ScimCall, user: DirectoryUser, before: DirectoryUser | null): Statement {
   const type = before === null ? "directory_user.created" : "directory_user.changed";
   return journalEntry(actor, {
     type,

@@ -1,5 +1,5 @@
 import { isRecord } from "../../../../core/util/objects.ts";
-import { type Attributes, namesOf } from "./attributes.ts";
+import { type Attributes, pathNames } from "./attributes.ts";
 
 /** Names that lead to an attribute, in lower case. */
 type Path = readonly string[];
@@ -30,7 +30,7 @@ export class Selection {
 }
 
 function pathsOf(list: string): Path[] {
-  return list.split(",").map((path) => namesOf(path.trim()).map((name) => name.toLowerCase()));
+  return list.split(",").map((path) => pathNames(path.trim()).map((name) => name.toLowerCase()));
 }
 
 /** @param wanted null for all */
