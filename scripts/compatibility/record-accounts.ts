@@ -5,8 +5,7 @@ import { fileURLToPath } from "node:url";
 import Database from "better-sqlite3";
 import { createLogger } from "../../server/core/observability/logger.ts";
 import { OwnIdentity } from "../../server/identity/builtin/own-identity.ts";
-import { WITHOUT_CLAIMS } from "../../server/identity/provider/claim-protocol.ts";
-import { WITHOUT_DIRECTORIES } from "../../server/identity/provider/directory-protocol.ts";
+import { WITHOUT_CLAIMS, WITHOUT_DIRECTORIES } from "../../server/identity/provider/protocol.ts";
 
 /*
  * Records accounts at the gateway, which later versions must open. Run it for each new version of the library that changes its tables:

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { createLogger } from "../../core/observability/logger.ts";
-import { audienceFile, readAudiences } from "../../identity/people/auth/audience-file.ts";
-import { AudienceGuard } from "../../identity/people/auth/audience-guard.ts";
+import { AudienceGuard, audienceFile, readAudiences } from "../../identity/people/auth/audience-guard.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 
 test("of two first tokens at two gateways, one decides the audience for both", async () => {

@@ -8,8 +8,7 @@ import { ACCOUNT_SECRETS } from "../../core/storage/data-folder/folder-rules.ts"
 import { identityFolder } from "../../core/storage/data-folder/layout.ts";
 import { type IdentityAnswers, OwnIdentity } from "../../identity/builtin/own-identity.ts";
 import { PostgresAccounts } from "../../identity/provider/store/postgres-accounts.ts";
-import { accountsSchemaSql } from "../../identity/provider/store/postgres-schema.ts";
-import { ACCOUNT_TABLES, MARKER_TABLE } from "../../identity/provider/store/postgres-tables.ts";
+import { ACCOUNT_TABLES, accountsSchemaSql, MARKER_TABLE } from "../../identity/provider/store/postgres-tables.ts";
 import { DATABASE_FILE } from "../../identity/provider/store/sqlite-accounts.ts";
 import type { DataPart } from "../database/data-part.ts";
 import type { Query } from "../database/database.ts";

@@ -4,12 +4,11 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Claims } from "../../core/request/membership.ts";
 import { identityFolder } from "../../core/storage/data-folder/layout.ts";
 import type { Gateways } from "../../core/util/gateways.ts";
-import { audienceFile } from "../people/auth/audience-file.ts";
-import { AudienceGuard } from "../people/auth/audience-guard.ts";
+import { AudienceGuard, audienceFile } from "../people/auth/audience-guard.ts";
 import type { TokenVerifier } from "../people/auth/authenticator.ts";
 import { IssuerKeys } from "../people/auth/issuer-keys.ts";
 import { JwtVerifier } from "../people/auth/jwt-verifier.ts";
-import type { AccountCommand } from "../provider/directory-protocol.ts";
+import type { AccountCommand } from "../provider/protocol.ts";
 import { AUDIENCE, AUTH_PATH, KEYS_PATH } from "../provider/protocol.ts";
 import { type IdentityAnswers, OwnIdentity } from "./own-identity.ts";
 

@@ -6,8 +6,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { createLogger } from "../../core/observability/logger.ts";
 import { until } from "../../test/fixtures/concordance-process.ts";
-import { WITHOUT_CLAIMS } from "../provider/claim-protocol.ts";
-import { WITHOUT_DIRECTORIES } from "../provider/directory-protocol.ts";
+import { WITHOUT_CLAIMS, WITHOUT_DIRECTORIES } from "../provider/protocol.ts";
 import { OwnIdentity } from "./own-identity.ts";
 
 test("a killed process comes back, also if its port is taken meanwhile, and answers nobody but the gateway", async () => {

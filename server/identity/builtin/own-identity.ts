@@ -9,8 +9,14 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { parsedRecord } from "../../core/util/json.ts";
 import { SupervisedProcess } from "../../core/util/supervised-process.ts";
-import type { AccountCommand } from "../provider/directory-protocol.ts";
-import type { FromIdentity, IdentityQuestion, IdentityQuestions, IdentitySettings, ToIdentity } from "../provider/protocol.ts";
+import type {
+  AccountCommand,
+  FromIdentity,
+  IdentityQuestion,
+  IdentityQuestions,
+  IdentitySettings,
+  ToIdentity,
+} from "../provider/protocol.ts";
 
 /** Answers the questions of the identity process. */
 export type IdentityAnswers = {

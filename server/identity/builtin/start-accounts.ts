@@ -1,12 +1,17 @@
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { OperatorInvitations } from "../../core/platform/operator-invitations.ts";
 import { storeOperatorEmail } from "../../core/platform/operator-store.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
+import type { OpenAccess } from "../people/access/open-access.ts";
+import type { Invitations } from "../people/invitations/invitations.ts";
 import type { People } from "../people/people-module.ts";
-import type { SignedInPerson } from "../provider/protocol.ts";
-import type { BuiltinIdentity } from "./builtin-identity.ts";
+import type { SsoProviders } from "../people/providers/sso-providers.ts";
+import type { ClaimAnswers, DirectoryAnswers, SignedInPerson } from "../provider/protocol.ts";
+import type { BuiltinIdentity, IdentityStart } from "./builtin-identity.ts";
+import { Memberships, type MembershipsOptions } from "./memberships.ts";
 import { FIRST_TENANT, Operators } from "./operators.ts";
-import { startIdentity } from "./start-identity.ts";
+import { SignInJournal, type SignInJournalOptions } from "./sign-in-journal.ts";
 
 /** Starts the gateway's own accounts. Returns a text for whoever started the gateway; null if there is nothing to do. */
 export async function startAccounts(
@@ -68,4 +73,67 @@ async function firstStartNotice(operators: Operators, publicUrl: string, isClust
   if (link !== null) return `Nobody has an account yet. Open this link within 24 hours to become the first owner:\n  ${link}`;
   if (await operators.exist()) return null;
   return "The members of this gateway have no operator with an account here. To invite one, run: diminuendo operator invite";
+}
+
+interface StartIdentityOptions extends MembershipsOptions {
+  readonly identity: BuiltinIdentity;
+  readonly sessions: MembershipsOptions["sessions"] & SignInJournalOptions["sessions"];
+  readonly invitations: Pick<Invitations, "isOpen" | "accept">;
+  readonly operators: Pick<Operators, "isOpen" | "accept">;
+  readonly storage: SignInJournalOptions["storage"];
+  readonly companies: Pick<SsoProviders, "all" | "enter">;
+  /** Lets a person in without an invitation, if people may join so. */
+  readonly admit: (person: SignedInPerson) => Promise<void>;
+  /** Gives a member the address of their account. */
+  readonly storeAddress: (tenantId: string, person: SignedInPerson) => Promise<void>;
+  readonly directoryAnswers: DirectoryAnswers;
+  readonly claimAnswers: ClaimAnswers;
+  readonly access: Pick<OpenAccess, "endSession">;
+}
+
+/** Starts the identity process. */
+function startIdentity(options: StartIdentityOptions): void {
+  const { identity, invitations, operators, storage, companies, admit, storeAddress, access } = options;
+  const memberships = new Memberships(options);
+  const journal = new SignInJournal({ storage, memberships, sessions: options.sessions });
+  const answers: IdentityStart["answers"] = {
+    ...options.directoryAnswers,
+    ...options.claimAnswers,
+    "may-join": async ({ email, invitation }) => (await operators.isOpen(invitation)) || invitations.isOpen(invitation, email),
+    accept: async ({ userId, email, isVerified, invitation }) => {
+      const tenantId = await operators.accept(invitation, { userId, email });
+      if (tenantId !== null) {
+        const role = await memberships.roleIn(tenantId, userId);
+        return role === null ? null : { tenantId, role };
+      }
+      try {
+        return await invitations.accept({ token: invitation, userId, email, isVerified });
+      } catch (error) {
+        if (error instanceof GatewayError && error.code === "NOT_FOUND") return null;
+        throw error;
+      }
+    },
+    companies: () => companies.all(),
+    membership: async ({ tenantId, storesAddress, ...person }) => {
+      if (person.provider === null) await admit(person);
+      const mayEnter = person.provider === null || (await companies.enter(person)) === tenantId;
+      const role = mayEnter ? await memberships.roleIn(tenantId, person.userId) : null;
+      if (role !== null && storesAddress) await storeAddress(tenantId, person);
+      return role;
+    },
+    record: async ({ event }) => {
+      await journal.record(event);
+      return true;
+    },
+    tenants: async (person) => {
+      if (person.provider === null) {
+        await admit(person);
+        return memberships.of(person.userId);
+      }
+      const tenantId = await companies.enter(person);
+      const role = tenantId === null ? null : await memberships.roleIn(tenantId, person.userId);
+      return tenantId === null || role === null ? [] : [{ tenantId, role }];
+    },
+  };
+  identity.start({ answers, onEnded: (sessionId) => access.endSession(sessionId) });
 }

@@ -1,6 +1,6 @@
 import { randomBytes, randomUUID } from "node:crypto";
 import { SOCIAL_LINK, UNLINKED } from "./account-links.ts";
-import { placeholderAddress } from "./claim-protocol.ts";
+import { placeholderAddress } from "./protocol.ts";
 import { type Accounts, type Statement, statement } from "./store/account-store.ts";
 
 /** Beginning of the tokens by which operators let people back into their accounts. The library's own tokens contain no dot. */

@@ -1,6 +1,6 @@
 import { releaseAddress } from "./account-recovery.ts";
-import type { Grounds } from "./claim-protocol.ts";
 import type { GatewayLink } from "./gateway-link.ts";
+import type { Grounds } from "./protocol.ts";
 import type { Accounts } from "./store/account-store.ts";
 
 /* Accounts whose address is only claimed. Anybody can type an address at sign-up, and only the gateway knows who was invited by it. */

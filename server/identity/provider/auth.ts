@@ -9,19 +9,18 @@ import type { IdentityDatabase } from "./database.ts";
 import { type Email, emailSender, type SendEmail } from "./email.ts";
 import { askGateway, checkAddressConfirmed, checkSignIn, endpoints, freeInvitedAddress, mayJoin } from "./endpoints.ts";
 import type { GatewayLink } from "./gateway-link.ts";
-import { hasAllowedLength, MAX_PASSWORD_LENGTH, MIN_PASSWORD_LENGTH, weaknessOf } from "./passwords.ts";
+import { ssoFailureLog } from "./library-adapters.ts";
+import { hasAllowedLength, MAX_PASSWORD_LENGTH, MIN_PASSWORD_LENGTH, WrongPasswords, weaknessOf } from "./passwords.ts";
 import { ADDRESS_HEADER, AUDIENCE, AUTH_PATH, type IdentitySettings, KEYS_PATH, TOKEN_LIFETIME_S } from "./protocol.ts";
 import type { RefreshTokens } from "./refresh-tokens.ts";
 import type { Secret } from "./secrets.ts";
 import { ORIGIN_FIELDS, SESSION_S, SessionOrigins } from "./session-origins.ts";
 import type { SignInEvents } from "./sign-in-events.ts";
-import { signInRecorder } from "./sign-in-recorder.ts";
+import { signInRecorder } from "./sign-in-events.ts";
 import { SocialAccounts } from "./social/social-accounts.ts";
 import { socialSignIn } from "./social/social-sign-in.ts";
 import { allowUserResolution, noteAccounts, SsoAccounts } from "./sso-accounts.ts";
-import { ssoFailureLog } from "./sso-failure-log.ts";
 import { isSsoSignIn, type SsoRegistry } from "./sso-registry.ts";
-import { WrongPasswords } from "./wrong-passwords.ts";
 
 export interface AuthOptions {
   readonly settings: IdentitySettings;

@@ -1,8 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { createRemoteJWKSet, customFetch, errors, type JWTPayload, jwtVerify } from "jose";
 import { isRecord } from "../../core/util/objects.ts";
-import { LOGOUT_PATH } from "./directory-protocol.ts";
-import { AUTH_PATH, type SsoProvider } from "./protocol.ts";
+import { AUTH_PATH, LOGOUT_PATH, type SsoProvider } from "./protocol.ts";
 import type { SsoRegistry } from "./sso-registry.ts";
 import { type Accounts, statement } from "./store/account-store.ts";
 

@@ -1,7 +1,6 @@
 import { PendingCalls } from "../../../packages/async/pending-calls.ts";
 import { startTimeout } from "../../../packages/async/timeout.ts";
-import type { AccountCommand } from "./directory-protocol.ts";
-import type { FromIdentity, IdentityQuestions, ToIdentity } from "./protocol.ts";
+import type { AccountCommand, FromIdentity, IdentityQuestions, ToIdentity } from "./protocol.ts";
 
 /**
  * Time that the gateway has for an answer while somebody waits for it, in ms. An answer may create a tenant or need the database of a

@@ -1,3 +1,7 @@
+import { createHmac, randomBytes } from "node:crypto";
+import { BoundedMap } from "../../core/util/bounded-map.ts";
+import type { Accounts } from "./store/account-store.ts";
+
 /** Minimum length of a password that is the only factor, as NIST SP 800-63B requires it. */
 export const MIN_PASSWORD_LENGTH = 15;
 /** Maximum length of a password. Bounds the time that its checks take. */
@@ -6,6 +10,9 @@ export const MAX_PASSWORD_LENGTH = 128;
 const MIN_DIFFERENT_CHARACTERS = 6;
 /** Beginnings of the passwords that are tried first; lists of leaked ones contain few others of this length. */
 const COMMON = ["password", "qwertyuiop", "1234567890", "0123456789", "abcdefghij", "iloveyou", "letmein", "welcome", "diminuendo"];
+
+const MAX_WRONG_PASSWORDS = 10_000;
+
 /** Passwords that were found in breaches, in lower case. Loaded when somebody sets a password for the first time. */
 let breached: Promise<ReadonlySet<string>> | undefined;
 
@@ -42,4 +49,36 @@ async function isBreached(password: string): Promise<boolean> {
 async function loadBreached(): Promise<ReadonlySet<string>> {
   const { dictionary } = await import("@zxcvbn-ts/language-common");
   return new Set(dictionary["passwords-common"]);
+}
+
+/**
+ * Remembers wrong passwords, so that a repeated one does not count towards the lock of its account: it is no further guess, and a program
+ * with an old password would keep its owner locked out. They are in memory only, as hashes with a key of this process.
+ */
+export class WrongPasswords {
+  readonly #accounts: Accounts;
+  readonly #key = randomBytes(32);
+  readonly #wrong = new BoundedMap<string, true>(MAX_WRONG_PASSWORDS);
+  /** Fingerprints of the attempts that are being checked. */
+  readonly #checked = new WeakMap<Request, string>();
+
+  constructor(accounts: Accounts) {
+    this.#accounts = accounts;
+  }
+
+  /** Whether a password was wrong before, and the account still has the same one. Call it before the check. */
+  async isRepeated(request: Request | undefined, email: string, password: unknown): Promise<boolean> {
+    if (request === undefined || typeof password !== "string") return false;
+    const sql = 'SELECT password FROM account WHERE password IS NOT NULL AND "userId" IN (SELECT id FROM "user" WHERE email = ?)';
+    const attempt = JSON.stringify([email, password, await this.#accounts.query(sql, email)]);
+    const fingerprint = createHmac("sha256", this.#key).update(attempt).digest("base64");
+    this.#checked.set(request, fingerprint);
+    return this.#wrong.use(fingerprint) === true;
+  }
+
+  /** Notes that the password of a request was wrong. */
+  add(request: Request | undefined): void {
+    const fingerprint = request && this.#checked.get(request);
+    if (fingerprint !== undefined) this.#wrong.set(fingerprint, true);
+  }
 }

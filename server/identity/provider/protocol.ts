@@ -1,13 +1,32 @@
 import type { SignInMethod } from "../../../generated/gateway/types.ts";
 import type { SocialClient } from "../../core/config/social-sign-in.ts";
 import type { CounterIncrement, WindowCount } from "../../core/util/gateways.ts";
-import type { ClaimQuestions } from "./claim-protocol.ts";
-import type { AccountCommand, DirectoryQuestions } from "./directory-protocol.ts";
 
 /*
  * Messages between the gateway and its identity process, over the IPC channel of Node.js. The process knows who people are, the
  * gateway what they may do.
  */
+
+/** Answers of a gateway that has invited everybody by address, for programs that run the process alone. */
+export const WITHOUT_CLAIMS: ClaimAnswers = {
+  confirmed: async () => true,
+  unconfirmed: async () => true,
+  "invited-address": async () => null,
+  "take-address": async () => false,
+  disown: async () => false,
+};
+
+/** Path of back-channel logout below `AUTH_PATH`. The ID of the provider follows. */
+export const LOGOUT_PATH = "/sso/logout";
+
+export const SSO_REQUIRED = { code: "SSO_REQUIRED", message: "This tenant requires single sign-on. Sign in with your company." } as const;
+
+/** Answers of a gateway whose tenants have no directories, for programs that run the process alone. */
+export const WITHOUT_DIRECTORIES: DirectoryAnswers = {
+  "admit-arrival": async () => ({ rejection: null, userId: null }),
+  arrived: async () => true,
+  "sign-in-rules": async () => ({ isAllowed: true, maxAgeMs: null }),
+};
 
 /** Settings of the identity process. The first message that it receives. */
 export interface IdentitySettings {
@@ -182,3 +201,97 @@ export const AUDIENCE = "diminuendo";
 export const TOKEN_LIFETIME_S = 600;
 /** Time for which the gateway has to remember an ended session: its tokens have expired afterwards, whatever the clocks say. */
 export const ENDED_MS = (TOKEN_LIFETIME_S + 60) * 1000;
+
+/* Messages between the gateway and its identity process about addresses that nobody has confirmed. */
+
+/** Grounds for a new account: the token of an invitation, or the single sign-on provider that has verified the address. */
+export type Grounds = { readonly invitation: string } | { readonly provider: string };
+
+/** Returns the address that an account gets when it loses its own. */
+export function placeholderAddress(userId: string): string {
+  return `${userId.toLowerCase()}@released.invalid`;
+}
+
+/** Questions of the process; see `IdentityQuestions`. */
+interface ClaimQuestions {
+  /** Reports that a person has confirmed their address by email. */
+  readonly confirmed: { readonly question: { readonly userId: string; readonly email: string }; readonly answer: true };
+  /** Reports all accounts that have not confirmed their address. */
+  readonly unconfirmed: { readonly question: { readonly userIds: readonly string[] }; readonly answer: true };
+  /** Address that an open invitation is for; null if it is for anybody. */
+  readonly "invited-address": { readonly question: { readonly invitation: string }; readonly answer: string | null };
+  /** Whether a newcomer gets the address of the account `userId`, which has not confirmed it. If so, its member gets the placeholder. */
+  readonly "take-address": { readonly question: Grounds & { readonly userId: string; readonly email: string }; readonly answer: boolean };
+  /**
+   * Deletes the API keys and personal data of a person in the tenants in which their address is unconfirmed. The answer is false if there is
+   * no such tenant, and another one has confirmed the address.
+   */
+  readonly disown: { readonly question: { readonly userId: string }; readonly answer: boolean };
+}
+
+export type ClaimAnswers = {
+  readonly [Kind in keyof ClaimQuestions]: (question: ClaimQuestions[Kind]["question"]) => Promise<ClaimQuestions[Kind]["answer"]>;
+};
+
+/* Messages between the gateway and its identity process about what the directories of companies decide. */
+
+/** A person who has signed in at a single sign-on provider. */
+export interface Arrival {
+  readonly provider: string;
+  readonly sub: string;
+  /** In lower case. */
+  readonly email: string;
+  /** Whether the provider has verified the address; null if it does not report that. */
+  readonly isVerified: boolean | null;
+}
+
+/** The decision of a directory about an arrival. */
+export interface Admission {
+  readonly rejection: "DEACTIVATED" | "ADDRESS_UNVERIFIED" | null;
+  /** ID for a new account, because a member waits under it; null for any. */
+  readonly userId: string | null;
+}
+
+/** Demands of a tenant on a sign-in. */
+export interface SignInRules {
+  /** False if the person has to use single sign-on instead. */
+  readonly isAllowed: boolean;
+  /** Null if the sign-in does not end by its age. */
+  readonly maxAgeMs: number | null;
+}
+
+/** Questions of the process; see `IdentityQuestions`. */
+interface DirectoryQuestions {
+  readonly "admit-arrival": { readonly question: Arrival; readonly answer: Admission };
+  /** Reports the account and the groups of an arrival. The answer is false if the directory has deactivated the person. */
+  readonly arrived: {
+    readonly question: Arrival & { readonly userId: string; readonly groups: readonly string[] };
+    readonly answer: boolean;
+  };
+  /** The rules of a tenant for one of its members. */
+  readonly "sign-in-rules": {
+    readonly question: { readonly tenantId: string; readonly userId: string; readonly provider: string | null };
+    readonly answer: SignInRules;
+  };
+}
+
+export type DirectoryAnswers = {
+  readonly [Kind in keyof DirectoryQuestions]: (
+    question: DirectoryQuestions[Kind]["question"],
+  ) => Promise<DirectoryQuestions[Kind]["answer"]>;
+};
+
+/** Commands of the gateway. Each has a boolean result. */
+export type AccountCommand = { readonly userId: string } & (
+  | { readonly kind: "has-own-sign-in" }
+  /** Ends the sessions that began at the providers of a tenant, or all sessions if that is null. */
+  | { readonly kind: "end-sign-ins"; readonly tenantId: string | null }
+  /** Changes an account that can sign in only at a provider. The result is whether the account has the address then. */
+  | { readonly kind: "describe"; readonly provider: string; readonly name: string | null; readonly email: string }
+);
+
+/** The accounts, as directories use them. */
+export interface DirectoryAccounts {
+  /** @throws GatewayError SHUTTING_DOWN while the process is not ready, UPSTREAM_TIMEOUT */
+  command(command: AccountCommand): Promise<boolean>;
+}

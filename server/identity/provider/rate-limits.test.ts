@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { CHECKS, EMAILS_OF_ADDRESS, EMAILS_TO_RECIPIENT, NEW_ACCOUNTS, OTHERS, STARTS } from "./limit-rules.ts";
-import { RateLimits } from "./rate-limits.ts";
+import { CHECKS, EMAILS_OF_ADDRESS, EMAILS_TO_RECIPIENT, NEW_ACCOUNTS, OTHERS, RateLimits, STARTS } from "./rate-limits.ts";
 
 interface Asked {
   /** Holder of the cookie. */

@@ -1,19 +1,28 @@
+import { unescape as decode } from "node:querystring";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
 import type { CounterIncrement, WindowCount } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
-import type { Callers } from "./callers.ts";
-import {
-  CHECKS,
-  countingOf,
-  EMAILS_OF_ADDRESS,
-  EMAILS_TO_RECIPIENT,
-  isFailure,
-  jsonFields,
-  NEW_ACCOUNTS,
-  OTHERS,
-  type Quota,
-  STARTS,
-} from "./limit-rules.ts";
+import type { RefreshTokens } from "./refresh-tokens.ts";
+import type { Accounts } from "./store/account-store.ts";
+
+export const CHECKS: Quota = { name: "auth", max: 10 };
+export const OTHERS: Quota = { name: "read", max: 100 };
+export const STARTS: Quota = { name: "read", max: 2000 };
+export const NEW_ACCOUNTS: Quota = { name: "auth", max: 500 };
+export const EMAILS_TO_RECIPIENT: Quota = { name: "auth", max: 3 };
+export const EMAILS_OF_ADDRESS: Quota = { name: "auth", max: 300 };
+
+/** The first one that matches applies. */
+const COUNTING_RULES: readonly (readonly [RegExp, Counting])[] = [
+  [/^\/sign-in\/email$/, "password"],
+  [/^\/sign-up\/email$/, "sign-up"],
+  [/^\/(reset-password|passkey\/verify-authentication)$/, "proof"],
+  [/^\/(two-factor\/.*|change-password|device(\/approve|\/deny)?)$/, "guess"],
+  [/^\/(request-password-reset|send-verification-email)$/, "email"],
+  [/^\/(sign-in\/.*|device\/code|passkey\/generate-authenticate-options)$/, "start"],
+];
+/** Errors by which a device with a valid code learns the state of its sign-in. */
+const DEVICE_STATES: readonly unknown[] = ["authorization_pending", "slow_down", "access_denied", "expired_token"];
 
 /** See `Gateways.count`. Never rejects. */
 export type CountShared = (counting: CounterIncrement) => Promise<WindowCount | null>;
@@ -168,4 +177,84 @@ function rejection(quota: Quota, window: WindowCount, body: object): Response {
   const response = withLimitHeaders(Response.json(body, { status: 429 }), quota, window);
   response.headers.set("x-retry-after", String(Math.ceil(window.leftMs / 1000)));
   return response;
+}
+
+/** A number of requests in a minute. */
+interface Quota {
+  /** Name in the `RateLimit` headers. */
+  readonly name: "auth" | "read";
+  readonly max: number;
+}
+
+/**
+ * Way of counting the requests to an endpoint.
+ *
+ * - `password`, `proof`: the request has a credential that cannot be guessed, or whose account has a lock of its own. It is always checked,
+ *   and only failures count, per address. A `password` takes long to check.
+ * - `sign-up`: like `password`, but each new account also counts per address, because it is stored and gets an email.
+ * - `guess`: it tries a code or password for an account that is known already. Failures count for that account, and block further ones.
+ * - `email`: it sends a message, and counts for the recipient.
+ * - `start`: anybody can begin a sign-in with it, which is stored. It counts per address, up to what a large office needs.
+ * - `other`: it counts for its sign-in. Without one, only failures count, per address.
+ */
+type Counting = "password" | "sign-up" | "proof" | "guess" | "email" | "start" | "other";
+
+/** @param path below `/auth` */
+function countingOf(path: string): Counting {
+  return COUNTING_RULES.find(([pattern]) => pattern.test(path))?.[1] ?? "other";
+}
+
+/** Whether a response rejects what the caller has sent. */
+async function isFailure(response: Response): Promise<boolean> {
+  if (response.status < 400 || response.status >= 500) return false;
+  return !DEVICE_STATES.includes((await jsonFields(response))["error"]);
+}
+
+/** Returns the fields of a JSON body, and leaves it unread. None if it is no object. */
+async function jsonFields(message: Request | Response): Promise<Readonly<Record<string, unknown>>> {
+  const value: unknown = await message
+    .clone()
+    .json()
+    .catch(() => null);
+  return { ...(typeof value === "object" ? value : null) };
+}
+
+/** Holders of the credentials in a request, for counting it. This authenticates nobody. */
+interface Callers {
+  /** Returns the ID of the sign-in that a refresh token belongs to, or without a valid one the cookie; null if there is none. */
+  signInOf(headers: Headers, refreshToken: unknown): Promise<string | null>;
+  /** Returns the accounts that are signed in or wait for their second factor. A request with cookies of both counts for both. */
+  accountsOf(headers: Headers): Promise<string[]>;
+}
+
+export function callers(accounts: Accounts, refreshTokens: Pick<RefreshTokens, "ownerOf">): Callers {
+  const sessionsOf = (headers: Headers) =>
+    accounts.query<{ id: string; userId: string }>(
+      'SELECT id, "userId" FROM session WHERE token IN (?, ?)',
+      ...cookieSecrets(headers, "session_token"),
+    );
+  return {
+    async signInOf(headers, refreshToken) {
+      const owner = typeof refreshToken === "string" ? await refreshTokens.ownerOf(refreshToken, Date.now()) : null;
+      if (owner !== null) return owner.sessionId;
+      return headers.has("cookie") ? ((await sessionsOf(headers))[0]?.id ?? null) : null;
+    },
+    async accountsOf(headers) {
+      const sql = 'SELECT value AS "userId" FROM verification WHERE identifier IN (?, ?)';
+      const waiting = await accounts.query<{ userId: string }>(sql, ...cookieSecrets(headers, "two_factor"));
+      return [...new Set([...(await sessionsOf(headers)), ...waiting].map(({ userId }) => userId))];
+    },
+  };
+}
+
+/**
+ * Returns the secrets in a cookie of the library, without their signatures: under its name with HTTPS, and without. Each is empty if there
+ * is none. They must be read as the library reads them, or a request would count for nobody: the first cookie, unquoted and decoded.
+ */
+function cookieSecrets(headers: Headers, name: string): string[] {
+  const cookies = (headers.get("cookie") ?? "").split(";").map((cookie) => cookie.split("=", 2).map((part) => part.trim()));
+  return [`__Secure-diminuendo.${name}`, `diminuendo.${name}`].map((wanted) => {
+    const [, value = ""] = cookies.find((parts) => parts.length === 2 && parts[0] === wanted) ?? [];
+    return /^"?([\w-]+)\./.exec(decode(value))?.[1] ?? "";
+  });
 }

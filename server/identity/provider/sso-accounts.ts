@@ -4,7 +4,7 @@ import { addOAuthServerContext, getOAuthState, getSessionFromCtx } from "better-
 import { linkStatement, newAccountStatements, SOCIAL_LINK } from "./account-links.ts";
 import { endEmailedResets } from "./account-recovery.ts";
 import { freeAddress } from "./address-claims.ts";
-import { arrive } from "./directory-sign-ins.ts";
+import { arrive } from "./directories.ts";
 import { disclaimedAccount } from "./endpoints.ts";
 import type { GatewayLink } from "./gateway-link.ts";
 import type { SessionOrigins } from "./session-origins.ts";

@@ -2,8 +2,7 @@ import { Agent, request as send } from "node:http";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { IdentityAddress } from "../../identity/builtin/builtin-identity.ts";
-import { LOGOUT_PATH } from "../../identity/provider/directory-protocol.ts";
-import { ADDRESS_HEADER, AUTH_PATH, PROXY_KEY_HEADER } from "../../identity/provider/protocol.ts";
+import { ADDRESS_HEADER, AUTH_PATH, LOGOUT_PATH, PROXY_KEY_HEADER } from "../../identity/provider/protocol.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
 import { unknownPathError } from "../http/send-problem.ts";
 

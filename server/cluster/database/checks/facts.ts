@@ -1,7 +1,6 @@
 import { configuredSchema } from "../../../core/util/postgres/database-url.ts";
 import { LIFTED_TIMEOUTS } from "../../../core/util/postgres/postgres-client.ts";
-import { accountsSchemaSql } from "../../../identity/provider/store/postgres-schema.ts";
-import { ACCOUNT_TABLES, MARKER_TABLE } from "../../../identity/provider/store/postgres-tables.ts";
+import { ACCOUNT_TABLES, accountsSchemaSql, MARKER_TABLE } from "../../../identity/provider/store/postgres-tables.ts";
 import type { Query } from "../database.ts";
 import { MIGRATION_LOCK, MIGRATIONS } from "../schema.ts";
 

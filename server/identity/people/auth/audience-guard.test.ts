@@ -4,8 +4,7 @@ import { createLogger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { ALONE } from "../../../core/util/gateways.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import { audienceFile, readAudiences } from "./audience-file.ts";
-import { AudienceGuard, type AudienceGuardOptions } from "./audience-guard.ts";
+import { AudienceGuard, type AudienceGuardOptions, audienceFile, readAudiences } from "./audience-guard.ts";
 
 const ISSUER = "https://login.example.com/";
 

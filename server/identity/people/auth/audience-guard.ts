@@ -1,9 +1,12 @@
+import { mkdir } from "node:fs/promises";
+import { dirname, join } from "node:path";
 import type { AuthenticationConfig } from "../../../core/config/authentication.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
+import { replaceFile } from "../../../core/util/durable-files.ts";
+import { readIfExists } from "../../../core/util/files.ts";
 import { ALONE, type Gateways } from "../../../core/util/gateways.ts";
 import type { Queue } from "../../../core/util/queues.ts";
-import { type RememberedAudiences, readAudiences, writeAudiences } from "./audience-file.ts";
 import { authFailed } from "./token-claims.ts";
 
 export interface AudienceGuardOptions extends Pick<ModuleContext, "log"> {
@@ -153,4 +156,35 @@ function readOrNone(file: string, log: Logger): Promise<RememberedAudiences> {
 /** Removes a trailing slash: providers write their issuer with or without one. */
 function issuerKey(issuer: string): string {
   return issuer.replace(/(?<!\/)\/+$/, "");
+}
+
+/** Stored audiences by issuer. */
+type RememberedAudiences = Readonly<Record<string, readonly string[]>>;
+
+/** Returns the path of the file in a data folder. */
+export function audienceFile(dataDir: string): string {
+  return join(dataDir, "audiences.json");
+}
+
+/**
+ * Reads the file. Returns no audiences if it does not exist.
+ *
+ * @throws Error if it cannot be read or is damaged
+ */
+export async function readAudiences(path: string): Promise<RememberedAudiences> {
+  const text = (await readIfExists(path)) ?? "{}";
+  const value: unknown = JSON.parse(text);
+  if (!isRemembered(value)) throw new Error("The file does not contain audiences by issuer.");
+  return value;
+}
+
+/** Replaces the file atomically. */
+async function writeAudiences(path: string, audiences: RememberedAudiences): Promise<void> {
+  await mkdir(dirname(path), { recursive: true });
+  await replaceFile(path, `${JSON.stringify(audiences, null, 2)}\n`);
+}
+
+function isRemembered(value: unknown): value is RememberedAudiences {
+  if (typeof value !== "object" || value === null || Array.isArray(value)) return false;
+  return Object.values(value).every((list) => Array.isArray(list) && list.every((one) => typeof one === "string"));
 }

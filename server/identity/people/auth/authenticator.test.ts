@@ -3,7 +3,7 @@ import { Member } from "../../../core/request/membership.ts";
 import { keyWithout, outcomeOf, stub } from "../../../core/request/testing/access-checks.ts";
 import { OpenAccess } from "../access/open-access.ts";
 import { Authenticator } from "./authenticator.ts";
-import { IssuerRouter } from "./issuer-router.ts";
+import { IssuerRouter } from "./token-verifier.ts";
 
 const ADA = new Member("ada", "acme", "", "owner");
 const CLAIMS = { tenantId: "acme", userId: "ada", email: "", expiresAt: 9 };

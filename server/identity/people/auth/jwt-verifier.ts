@@ -1,5 +1,7 @@
 import { errors, type JWTPayload, jwtVerify } from "jose";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { SCALARS } from "../../../../generated/gateway/scalars.ts";
+import { codePoints } from "../../../../generated/runtime/validation.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Claims } from "../../../core/request/membership.ts";
@@ -8,10 +10,15 @@ import type { Gateways } from "../../../core/util/gateways.ts";
 import { AttemptLimiter } from "./attempt-limiter.ts";
 import type { AudienceGuard } from "./audience-guard.ts";
 import type { TokenVerifier } from "./authenticator.ts";
-import { bindClaims, type IssuerBinding, UNBOUND } from "./issuer-binding.ts";
 import type { IssuerKeys } from "./issuer-keys.ts";
 import { TokenCache } from "./token-cache.ts";
 import { audiencesOf, authFailed, CLOCK_TOLERANCE_S, type ClaimNames, readClaims, readSignIn } from "./token-claims.ts";
+
+/** Separates the name of an issuer from its user ID. */
+const ISSUER_SEPARATOR = ":";
+
+/** Binding of the only issuer. */
+const UNBOUND: IssuerBinding = { name: null, names: [], tenants: "*" };
 
 export interface JwtVerifierOptions extends Pick<ModuleContext, "now"> {
   issuer: string;
@@ -127,4 +134,30 @@ function toRejection(error: unknown): GatewayError {
   }
   if (error instanceof errors.JOSEAlgNotAllowed) return authFailed(`The token must be signed with one of ${ALGORITHMS.join(", ")}.`);
   return authFailed("The token is not valid.");
+}
+
+/** Users that an issuer may authenticate. */
+export interface IssuerBinding {
+  /** Prefix of its user IDs; null for the first issuer. */
+  readonly name: string | null;
+  /** Names of all issuers, which the user IDs of the first one must not begin with. */
+  readonly names: readonly string[];
+  readonly tenants: readonly string[] | "*";
+}
+
+/**
+ * Restricts the claims of a token to what its issuer may say. Pure.
+ *
+ * @throws GatewayError AUTH_FAILED
+ */
+export function bindClaims(claims: Claims, { name, names, tenants }: IssuerBinding): Claims {
+  if (tenants !== "*" && !tenants.includes(claims.tenantId)) throw authFailed("The issuer of the token is not accepted for this tenant.");
+  if (name === null) {
+    if (names.some((other) => claims.userId.startsWith(other + ISSUER_SEPARATOR)))
+      throw authFailed("The user id in sub begins with the name of another issuer.");
+    return claims;
+  }
+  const userId = name + ISSUER_SEPARATOR + claims.userId;
+  if (codePoints(userId) > SCALARS.UserId.maxLength) throw authFailed("The token has no valid user id in sub.");
+  return { ...claims, userId, issuer: name };
 }

@@ -1,6 +1,6 @@
 import type { JWTPayload } from "jose";
 import { expect, test } from "vitest";
-import { bindClaims } from "./issuer-binding.ts";
+import { bindClaims } from "./jwt-verifier.ts";
 import { audiencesOf, readClaims, readSignIn } from "./token-claims.ts";
 
 const read = (payload: JWTPayload, tenant: string | null = null) =>

@@ -7,8 +7,7 @@ import { checkPreconditions, found, versioned } from "../../../core/request/reso
 import { hashOfToken, newToken } from "../../../core/security/tokens.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import type { Queue } from "../../../core/util/queues.ts";
-import { type DirectoryAccounts, LOGOUT_PATH } from "../../provider/directory-protocol.ts";
-import { AUTH_PATH } from "../../provider/protocol.ts";
+import { AUTH_PATH, type DirectoryAccounts, LOGOUT_PATH } from "../../provider/protocol.ts";
 import { canSucceed } from "../members/departures.ts";
 import type { MemberDirectory } from "../members/member-directory.ts";
 import type { MemberRow } from "../members/member-store.ts";

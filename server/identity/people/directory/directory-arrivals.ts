@@ -1,4 +1,4 @@
-import type { Admission, Arrival } from "../../provider/directory-protocol.ts";
+import type { Admission, Arrival } from "../../provider/protocol.ts";
 import { markUnverified } from "../members/member-store.ts";
 import type { Directories } from "./directories.ts";
 import type { Directory, DirectoryMembers } from "./directory-members.ts";

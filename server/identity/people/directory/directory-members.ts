@@ -1,3 +1,4 @@
+import type { GroupRole } from "../../../../generated/gateway/types.ts";
 import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
@@ -10,8 +11,7 @@ import { type MemberRow, replaceMember, setRole } from "../members/member-store.
 import type { RoleChanges } from "../members/role-changes.ts";
 import type { StoredProvider } from "../providers/provider-store.ts";
 import type { RoleStore } from "../roles/role-store.ts";
-import type { DirectoryPerson, DirectoryStore } from "./directory-store.ts";
-import { type RoleOfGroups, readGroupRoles } from "./group-roles.ts";
+import type { DirectoryEntry, DirectoryPerson, DirectoryStore } from "./directory-store.ts";
 
 /** The directory of a provider, while it makes a change. */
 export interface Directory {
@@ -124,4 +124,29 @@ export class DirectoryMembers {
   async #grant(tenantId: string, role: string | null): Promise<RoleGrant | null> {
     return role === null ? null : this.#options.roles.grant(tenantId, role);
   }
+}
+
+/** Returns the role that groups give a person; null if no rule matches. */
+type RoleOfGroups = (person: DirectoryPerson) => string | null;
+
+/**
+ * Reads who is in the groups that rules name. If SCIM has sent a group, it alone decides who is in it, because
+ * the claims of a person's last sign-in may be older.
+ */
+async function readGroupRoles(store: DirectoryStore, rules: readonly GroupRole[]): Promise<RoleOfGroups> {
+  const groups = rules.length === 0 ? [] : await store.groups();
+  const matchers: RoleOfGroups[] = [];
+  for (const { group, role } of rules) {
+    const name = group.toLowerCase();
+    const sent = groups.filter((entry) => isGroupNamed(entry, name));
+    const users = await Promise.all(sent.map(({ id }) => store.usersIn(id)));
+    const members = new Set(users.flat().map(({ userId }) => userId));
+    const isClaimed = ({ claimedGroups }: DirectoryPerson) => claimedGroups.some((claimed) => claimed.toLowerCase() === name);
+    matchers.push((person) => ((sent.length > 0 ? members.has(person.userId) : isClaimed(person)) ? role : null));
+  }
+  return (person) => matchers.reduce<string | null>((role, match) => role ?? match(person), null);
+}
+
+function isGroupNamed({ name, externalId }: DirectoryEntry, wanted: string): boolean {
+  return name === wanted || externalId?.toLowerCase() === wanted;
 }

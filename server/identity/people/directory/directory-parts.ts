@@ -1,4 +1,4 @@
-import type { DirectoryAnswers } from "../../provider/directory-protocol.ts";
+import type { DirectoryAnswers } from "../../provider/protocol.ts";
 import { Directories, type DirectoriesOptions } from "./directories.ts";
 import { DirectoriesOperations, type DirectoriesOperationsOptions } from "./directories-operations.ts";
 import { DirectoryArrivals } from "./directory-arrivals.ts";

@@ -2,7 +2,7 @@ import { CLOSE_CODES } from "../../../../generated/gateway/close-codes.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Claims } from "../../../core/request/membership.ts";
 import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
-import { type SignInRules, SSO_REQUIRED } from "../../provider/directory-protocol.ts";
+import { type SignInRules, SSO_REQUIRED } from "../../provider/protocol.ts";
 import type { OpenAccess } from "../access/open-access.ts";
 import type { MemberDirectory } from "../members/member-directory.ts";
 import { maxAgeOf, type StoredProvider } from "../providers/provider-store.ts";

@@ -10,7 +10,7 @@ import { type Actor, byUser, journalEntry } from "../../../core/storage/journal-
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Queue } from "../../../core/util/queues.ts";
 import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
-import type { Grounds } from "../../provider/claim-protocol.ts";
+import type { Grounds } from "../../provider/protocol.ts";
 import { transactAsMember } from "../members/holdings.ts";
 import type { MemberDirectory } from "../members/member-directory.ts";
 import { readMember, replaceMember, verifiedEmailOf } from "../members/member-store.ts";

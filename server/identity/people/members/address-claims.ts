@@ -4,7 +4,7 @@ import { hasJoinedAsOperator, isOperator } from "../../../core/platform/operator
 import { platformEvent } from "../../../core/platform/platform-entry.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
 import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
-import { type ClaimAnswers, type Grounds, placeholderAddress } from "../../provider/claim-protocol.ts";
+import { type ClaimAnswers, type Grounds, placeholderAddress } from "../../provider/protocol.ts";
 import type { MemberDirectory } from "./member-directory.ts";
 import { listUnvouched, type MemberRow, releaseEmail, verifiedEmailOf } from "./member-store.ts";
 

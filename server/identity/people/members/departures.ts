@@ -5,8 +5,7 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import { type Actor, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { transactRemoval } from "./holdings.ts";
-import { grantOf, type MemberDirectory } from "./member-directory.ts";
-import { lastOwner, notAMember } from "./member-errors.ts";
+import { grantOf, lastOwner, type MemberDirectory, notAMember } from "./member-directory.ts";
 import { type MemberRow, removeMember } from "./member-store.ts";
 import type { RoleChanges } from "./role-changes.ts";
 

@@ -8,7 +8,6 @@ import { byUser, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
 import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
-import { notAMember } from "./member-errors.ts";
 import {
   firstJoin,
   formerWithEmail,
@@ -266,4 +265,12 @@ function joinStatements(person: Person, role: Role | null, now: number): Stateme
 
 function memberKey(tenantId: string, userId: string): string {
   return `${tenantId}/${userId}`;
+}
+
+export function notAMember(): GatewayError {
+  return new GatewayError("MEMBER_NOT_FOUND", "The user is not a member of the tenant.");
+}
+
+export function lastOwner(): GatewayError {
+  return new GatewayError("LAST_OWNER", "A tenant must have at least one owner. Make another member an owner first.");
 }

@@ -5,7 +5,7 @@ import { listed, pageByKey } from "../../../core/request/paging.ts";
 import type { RoleGrant } from "../../../core/request/role-grant.ts";
 import type { Departures } from "./departures.ts";
 import type { MemberDirectory } from "./member-directory.ts";
-import { notAMember } from "./member-errors.ts";
+import { notAMember } from "./member-directory.ts";
 import { type MembersService, toMember } from "./members-service.ts";
 
 export interface MembersOperationsOptions {

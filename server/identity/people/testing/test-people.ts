@@ -12,7 +12,7 @@ import { SealedSecrets } from "../../../core/security/sealed-secrets.ts";
 import type { SqlValue } from "../../../core/storage/requests.ts";
 import { openTestStorage } from "../../../core/storage/testing/test-storage.ts";
 import { ALONE } from "../../../core/util/gateways.ts";
-import type { AccountCommand } from "../../provider/directory-protocol.ts";
+import type { AccountCommand } from "../../provider/protocol.ts";
 import { peopleModule } from "../people-module.ts";
 
 export const TEST_SECRETS = new SealedSecrets(new EncryptionKeys([{ id: "test", value: Buffer.alloc(32).toString("base64") }], ""));

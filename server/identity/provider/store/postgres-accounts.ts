@@ -1,8 +1,7 @@
 import pg from "pg";
 import { PostgresPool } from "../../../core/util/postgres/postgres-pool.ts";
 import type { Accounts, Statement } from "./account-store.ts";
-import { accountsSchemaSql } from "./postgres-schema.ts";
-import { ACCOUNT_TABLES } from "./postgres-tables.ts";
+import { ACCOUNT_TABLES, accountsSchemaSql } from "./postgres-tables.ts";
 
 /** A connection of the pool. */
 export interface Connection {

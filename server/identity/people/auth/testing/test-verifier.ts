@@ -3,8 +3,8 @@ import { onTestFinished } from "vitest";
 import { readAuthentication } from "../../../../core/config/authentication.ts";
 import { createLogger } from "../../../../core/observability/logger.ts";
 import { temporaryFolder } from "../../../../test/fixtures/temporary-folder.ts";
-import type { IssuerRouter } from "../issuer-router.ts";
 import type { JwtVerifier } from "../jwt-verifier.ts";
+import type { IssuerRouter } from "../token-verifier.ts";
 import { openTokenVerifier } from "../token-verifier.ts";
 
 export interface TestVerifierOptions {

@@ -3,8 +3,8 @@ import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import { checkAttributeCount, lookupKeys, storedAttributes } from "./attributes.ts";
 import { demandedValues, matches, parseFilter, reads } from "./filter.ts";
 import { applyPatch } from "./patch.ts";
+import { displayNameOf, preferredAddress } from "./scim-users.ts";
 import { Selection } from "./selection.ts";
-import { displayNameOf, preferredAddress } from "./user-attributes.ts";
 
 const ENTERPRISE = "urn:ietf:params:scim:schemas:extension:enterprise:2.0:User";
 const WORK = { type: "work", value: "Ada@acme.example" };

@@ -9,18 +9,19 @@ import { found } from "../../../../core/request/resource.ts";
 import { journalEntry } from "../../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../../core/storage/requests.ts";
 import { yieldIfBusy } from "../../../../core/util/time-slice.ts";
-import type { DirectoryAccounts } from "../../../provider/directory-protocol.ts";
+import type { DirectoryAccounts } from "../../../provider/protocol.ts";
 import { deleteInvitation, type Invitations } from "../../invitations/invitations.ts";
 import type { MemberDirectory } from "../../members/member-directory.ts";
 import { type MemberRow, membersWithEmail } from "../../members/member-store.ts";
 import { providerId } from "../../providers/sso-providers.ts";
 import type { DirectoryMembers } from "../directory-members.ts";
 import type { DirectoryUser } from "../directory-store.ts";
-import { type Attributes, attributeOf, lookupKeys } from "./attributes.ts";
+import { type Attributes, attributeOf, booleanOf, lookupKeys } from "./attributes.ts";
 import { demandedValues, type Filter, matches } from "./filter.ts";
 import { ScimError } from "./messages.ts";
 import { type ScimCall, type ScimQuery, type ScimResources, toResource } from "./resources.ts";
-import { displayNameOf, isActive, preferredAddress } from "./user-attributes.ts";
+
+const MAX_DISPLAY_NAME_LENGTH = 200;
 
 export interface ScimUsersOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly members: Pick<MemberDirectory, "read" | "storeEmail">;
@@ -207,4 +208,31 @@ function userEntry({ actor }: ScimCall, user: DirectoryUser, before: DirectoryUs
 
 function audited({ userId, isActive: active }: DirectoryUser) {
   return { userId, active };
+}
+
+/* What the gateway reads from the attributes of a user. Pure. */
+
+const EMAIL_ADDRESS = /^[^\s@\p{C}]{1,190}@[^\s@\p{C}]{1,253}$/u;
+
+/** Returns the first address of a user in one of some domains, in lower case: the primary one, that at work, another, or the user name. */
+export function preferredAddress(attributes: Attributes, domains: readonly string[]): string | null {
+  const emails: unknown[] = [attributes["emails"] ?? []].flat();
+  const rank = (email: unknown) => (attributeOf(email, "primary") === true ? 0 : attributeOf(email, "type") === "work" ? 1 : 2);
+  const candidates = emails.toSorted((one, other) => rank(one) - rank(other)).map((email) => attributeOf(email, "value"));
+  const addresses = [...candidates, attributes["userName"]].flatMap((text) => (typeof text === "string" ? text.toLowerCase() : []));
+  return addresses.find((address) => EMAIL_ADDRESS.test(address) && domains.includes(address.slice(address.indexOf("@") + 1))) ?? null;
+}
+
+/** Returns the name of a user for people; null if there is none that an account can have. */
+export function displayNameOf({ displayName, name }: Attributes): string | null {
+  const parts = ["givenName", "familyName"].map((part) => attributeOf(name, part)).filter((part) => typeof part === "string");
+  const names = [displayName, attributeOf(name, "formatted"), parts.join(" ")].filter((text) => typeof text === "string");
+  return names.find((text) => text.trim() !== "" && text.length <= MAX_DISPLAY_NAME_LENGTH && !text.includes("\0")) ?? null;
+}
+
+/** Returns whether a user is active. @param before applies if the attribute is absent @throws ScimError */
+function isActive({ active }: Attributes, before: boolean): boolean {
+  const value = active === undefined ? before : booleanOf(active);
+  if (value === undefined) throw new ScimError("invalidValue", "active must be true or false.");
+  return value;
 }
