@@ -9,7 +9,6 @@ import type { IdentityDatabase } from "./database.ts";
 import { type Email, emailSender, type SendEmail } from "./email.ts";
 import { askGateway, checkAddressConfirmed, checkSignIn, endpoints, freeInvitedAddress, mayJoin } from "./endpoints.ts";
 import type { GatewayLink } from "./gateway-link.ts";
-import { ssoFailureLog } from "./library-adapters.ts";
 import { hasAllowedLength, MAX_PASSWORD_LENGTH, MIN_PASSWORD_LENGTH, WrongPasswords, weaknessOf } from "./passwords.ts";
 import { ADDRESS_HEADER, AUDIENCE, AUTH_PATH, type IdentitySettings, KEYS_PATH, TOKEN_LIFETIME_S } from "./protocol.ts";
 import type { RefreshTokens } from "./refresh-tokens.ts";
@@ -19,8 +18,9 @@ import type { SignInEvents } from "./sign-in-events.ts";
 import { signInRecorder } from "./sign-in-events.ts";
 import { SocialAccounts } from "./social/social-accounts.ts";
 import { socialSignIn } from "./social/social-sign-in.ts";
-import { allowUserResolution, noteAccounts, SsoAccounts } from "./sso-accounts.ts";
-import { isSsoSignIn, type SsoRegistry } from "./sso-registry.ts";
+import { ssoFailureLog } from "./sso/library-adapters.ts";
+import { allowUserResolution, noteAccounts, SsoAccounts } from "./sso/sso-accounts.ts";
+import { isSsoSignIn, type SsoRegistry } from "./sso/sso-registry.ts";
 
 export interface AuthOptions {
   readonly settings: IdentitySettings;

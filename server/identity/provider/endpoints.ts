@@ -6,14 +6,14 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { SocialService } from "../../core/config/social-sign-in.ts";
 import { freeAddress } from "./address-claims.ts";
 import type { IdentityDatabase } from "./database.ts";
-import { expireSession } from "./directories.ts";
 import { type GatewayLink, NoAnswerError } from "./gateway-link.ts";
 import type { SignedInPerson, SsoProvider } from "./protocol.ts";
 import { SSO_REQUIRED, TOKEN_LIFETIME_S } from "./protocol.ts";
 import type { RefreshTokens } from "./refresh-tokens.ts";
 import { authenticatedAt, type SessionOrigin, signedInAt } from "./session-origins.ts";
 import type { SocialAccounts } from "./social/social-accounts.ts";
-import type { SsoRegistry } from "./sso-registry.ts";
+import { expireSession } from "./sso/directories.ts";
+import type { SsoRegistry } from "./sso/sso-registry.ts";
 import type { Accounts } from "./store/account-store.ts";
 
 export interface EndpointsOptions {

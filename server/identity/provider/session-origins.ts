@@ -1,8 +1,8 @@
 import type { GenericEndpointContext } from "better-auth";
 import { getOAuthState, getSessionFromCtx } from "better-auth/api";
 import type { SignInMethod } from "../../../generated/gateway/types.ts";
-import type { ReportedSignIn } from "./sso-claims.ts";
-import type { SsoRegistry } from "./sso-registry.ts";
+import type { ReportedSignIn } from "./sso/sso-claims.ts";
+import type { SsoRegistry } from "./sso/sso-registry.ts";
 import type { Accounts } from "./store/account-store.ts";
 
 /** Origin of a session. Stored with it. */

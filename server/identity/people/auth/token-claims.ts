@@ -3,7 +3,7 @@ import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { codePoints } from "../../../../generated/runtime/validation.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Claims, SignIn } from "../../../core/request/membership.ts";
-import { readVerified } from "../../provider/sso-links.ts";
+import { readVerified } from "../../provider/sso/sso-links.ts";
 
 /** Names of the configurable claims. */
 export interface ClaimNames {

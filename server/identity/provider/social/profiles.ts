@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { SocialClient } from "../../../core/config/social-sign-in.ts";
-import { isUnhostedAtGoogle, type ProviderClaims, readAddress, readName } from "../sso-claims.ts";
-import { readVerified } from "../sso-links.ts";
+import { isUnhostedAtGoogle, type ProviderClaims, readAddress, readName } from "../sso/sso-claims.ts";
+import { readVerified } from "../sso/sso-links.ts";
 
 /* Reads who a person is at GitHub, Google and Microsoft. Pure. */
 

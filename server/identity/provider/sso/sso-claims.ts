@@ -1,6 +1,6 @@
-import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
 
-import { isRecord } from "../../core/util/objects.ts";
+import { isRecord } from "../../../core/util/objects.ts";
 
 /* Reads what a single sign-on provider reports about a person and their sign-in. Pure. */
 

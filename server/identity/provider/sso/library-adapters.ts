@@ -2,7 +2,7 @@ import type { BetterAuthPlugin } from "better-auth";
 import { createAuthMiddleware, getOAuthState } from "better-auth/api";
 import { parseCookies } from "better-auth/cookies";
 import { decodeJwt } from "jose";
-import { RateWindow } from "../../../packages/async/rate-window.ts";
+import { RateWindow } from "../../../../packages/async/rate-window.ts";
 import type { SsoRegistry } from "./sso-registry.ts";
 
 /** Maximum number of sign-ins that a browser can have begun. A further one replaces the oldest. */

@@ -1,17 +1,17 @@
 import type { SSOUserResolution, SSOUserResolutionInput } from "@better-auth/sso";
 import type { BetterAuthPlugin, GenericEndpointContext } from "better-auth";
 import { addOAuthServerContext, getOAuthState, getSessionFromCtx } from "better-auth/api";
-import { linkStatement, newAccountStatements, SOCIAL_LINK } from "./account-links.ts";
-import { endEmailedResets } from "./account-recovery.ts";
-import { freeAddress } from "./address-claims.ts";
+import { linkStatement, newAccountStatements, SOCIAL_LINK } from "../account-links.ts";
+import { endEmailedResets } from "../account-recovery.ts";
+import { freeAddress } from "../address-claims.ts";
+import { disclaimedAccount } from "../endpoints.ts";
+import type { GatewayLink } from "../gateway-link.ts";
+import type { SessionOrigins } from "../session-origins.ts";
+import { type Accounts, statement } from "../store/account-store.ts";
 import { arrive } from "./directories.ts";
-import { disclaimedAccount } from "./endpoints.ts";
-import type { GatewayLink } from "./gateway-link.ts";
-import type { SessionOrigins } from "./session-origins.ts";
 import { isUnhostedAtGoogle, isWithinAge, readAddress, readName, readReportedSignIn } from "./sso-claims.ts";
 import { followsAddress, LINK_ERRORS, type Link, type LinkedAccount, linkError, readVerified, type SsoSignIn } from "./sso-links.ts";
 import type { SsoRegistry } from "./sso-registry.ts";
-import { type Accounts, statement } from "./store/account-store.ts";
 
 /** Links of all accounts, also to providers that are gone. */
 const LINKS = `(

@@ -1,9 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { createRemoteJWKSet, customFetch, errors, type JWTPayload, jwtVerify } from "jose";
-import { isRecord } from "../../core/util/objects.ts";
-import { AUTH_PATH, LOGOUT_PATH, type SsoProvider } from "./protocol.ts";
+import { isRecord } from "../../../core/util/objects.ts";
+import { AUTH_PATH, LOGOUT_PATH, type SsoProvider } from "../protocol.ts";
+import { type Accounts, statement } from "../store/account-store.ts";
 import type { SsoRegistry } from "./sso-registry.ts";
-import { type Accounts, statement } from "./store/account-store.ts";
 
 const EVENT = "http://schemas.openid.net/event/backchannel-logout";
 /** Maximum age of a logout token, and tolerated difference of clocks, in seconds. Their IDs are kept for longer. */

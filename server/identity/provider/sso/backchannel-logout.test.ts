@@ -1,8 +1,8 @@
 import { exportJWK, generateKeyPair, type JWK, SignJWT } from "jose";
 import { expect, test } from "vitest";
+import type { SsoProvider } from "../protocol.ts";
+import type { Accounts } from "../store/account-store.ts";
 import { BackchannelLogout } from "./backchannel-logout.ts";
-import type { SsoProvider } from "./protocol.ts";
-import type { Accounts } from "./store/account-store.ts";
 
 const ISSUER = "https://login.acme.example";
 

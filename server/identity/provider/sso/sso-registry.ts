@@ -1,8 +1,8 @@
 import type { SSOOptions } from "@better-auth/sso";
-import { CoalescedTask } from "../../core/util/queues.ts";
-import type { GatewayLink } from "./gateway-link.ts";
-import type { SsoProvider } from "./protocol.ts";
-import { type Accounts, statement } from "./store/account-store.ts";
+import { CoalescedTask } from "../../../core/util/queues.ts";
+import type { GatewayLink } from "../gateway-link.ts";
+import type { SsoProvider } from "../protocol.ts";
+import { type Accounts, statement } from "../store/account-store.ts";
 
 /** A row of the table `company`. */
 interface KnownProvider {

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import type { GatewayLink } from "../gateway-link.ts";
+import type { Accounts } from "../store/account-store.ts";
 import { BackchannelLogout } from "./backchannel-logout.ts";
-import type { GatewayLink } from "./gateway-link.ts";
 import { SsoRegistry } from "./sso-registry.ts";
-import type { Accounts } from "./store/account-store.ts";
 
 test("logouts read the providers only after a read has failed, and concurrent sign-ins share a read", async () => {
   let reads = 0;

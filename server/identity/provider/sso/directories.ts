@@ -1,8 +1,8 @@
 import type { SSOUserResolution } from "@better-auth/sso";
-import type { GatewayLink } from "./gateway-link.ts";
-import type { AccountCommand, Arrival, SsoProvider } from "./protocol.ts";
-import { signedInAt } from "./session-origins.ts";
-import { type Accounts, statement } from "./store/account-store.ts";
+import type { GatewayLink } from "../gateway-link.ts";
+import type { AccountCommand, Arrival, SsoProvider } from "../protocol.ts";
+import { signedInAt } from "../session-origins.ts";
+import { type Accounts, statement } from "../store/account-store.ts";
 
 /** Time that the gateway has for an arrival, which waits for other changes of the tenant's members, in ms. */
 const ARRIVAL_MS = 20_000;
