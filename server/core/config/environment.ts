@@ -68,7 +68,7 @@ export class ConfigError extends Error {
 }
 
 /**
- * Reads the configuration from environment variables. Each group of variables has its own file.
+ * Reads the configuration from environment variables. Large groups of variables have their own files.
  *
  * @throws ConfigError with all problems
  */

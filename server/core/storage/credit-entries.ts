@@ -4,9 +4,8 @@ import { BY_GATEWAY, journalEntry } from "./journal-entry.ts";
 import type { SqlValue, Statement } from "./requests.ts";
 
 /*
- * Statements that add entries to the credit ledger, or change the row of a turn that is not charged. All entries of a turn have the user
- * and the time of its first reservation, so that they count in the same day and month. They name the session, too, because a fork has the
- * same turns in its log.
+ * Statements that charge turns and count their usage. All entries of a turn in the credit ledger have the user and the time of its first
+ * reservation, so that they count in the same day and month. They name the session, too, because a fork has the same turns in its log.
  */
 
 /** Decimal places of credits in the ledger and in the table `usage`. */

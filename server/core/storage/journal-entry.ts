@@ -2,7 +2,7 @@ import { v7 as uuidv7 } from "uuid";
 import type { JournalData } from "../../../generated/gateway/types.ts";
 import type { Statement } from "./requests.ts";
 
-/** Who made a change, as recorded in the journal of the tenant. */
+/** Author of a change, as recorded in the journal of the tenant. */
 export interface Actor {
   /** `user:…`, `key:…`, `operator:…`, `agent:…`, `directory:…` or `system`. */
   readonly actor: string;

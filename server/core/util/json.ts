@@ -2,7 +2,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { isRecord } from "./objects.ts";
 import { parseInSlices } from "./sliced-json.ts";
 
-/* Measures JSON without parsing it. Its size does not bound the time of `JSON.parse`: 16 MiB of `{}` take seconds. Pure. */
+/* Measures and parses JSON from elsewhere. Its size does not bound the time of `JSON.parse`: 16 MiB of `{}` take seconds. */
 
 const QUOTE = 0x22;
 const COMMA = 0x2c;

@@ -202,7 +202,7 @@ export const TOKEN_LIFETIME_S = 600;
 /** Time for which the gateway has to remember an ended session: its tokens have expired afterwards, whatever the clocks say. */
 export const ENDED_MS = (TOKEN_LIFETIME_S + 60) * 1000;
 
-/* Messages between the gateway and its identity process about addresses that nobody has confirmed. */
+/* Messages about addresses that nobody has confirmed. */
 
 /** Grounds for a new account: the token of an invitation, or the single sign-on provider that has verified the address. */
 export type Grounds = { readonly invitation: string } | { readonly provider: string };
@@ -233,7 +233,7 @@ export type ClaimAnswers = {
   readonly [Kind in keyof ClaimQuestions]: (question: ClaimQuestions[Kind]["question"]) => Promise<ClaimQuestions[Kind]["answer"]>;
 };
 
-/* Messages between the gateway and its identity process about what the directories of companies decide. */
+/* Messages about what the directories of companies decide. */
 
 /** A person who has signed in at a single sign-on provider. */
 export interface Arrival {

@@ -7,7 +7,7 @@ import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { hasRule, unruledEntries } from "../testing/unruled-entries.ts";
 import { Layout } from "./layout.ts";
 
-const SERVER = join(import.meta.dirname, "../..");
+const SERVER = join(import.meta.dirname, "../../..");
 /** A literal name that is joined to the data folder, or to the folder of a session or tenant. */
 const JOINED =
   /(?:join|resolve)\([\w.#]*(?:[dD]ataDir|filesDir|ayout\.(?:root|files|(session|tenant)(?:Data|Files)?\([\w.#]+\))), ["`]([^"`]+)/g;

@@ -210,8 +210,6 @@ function audited({ userId, isActive: active }: DirectoryUser) {
   return { userId, active };
 }
 
-/* What the gateway reads from the attributes of a user. Pure. */
-
 const EMAIL_ADDRESS = /^[^\s@\p{C}]{1,190}@[^\s@\p{C}]{1,253}$/u;
 
 /** Returns the first address of a user in one of some domains, in lower case: the primary one, that at work, another, or the user name. */
