@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { addDecimals, fromScaled, toScaled } from "../core/util/money.ts";
+import { addDecimals, fromScaled, toScaled } from "./money.ts";
 
 const PLACES = 30;
 const digits = (minLength: number) => fc.string({ unit: fc.constantFrom(..."0123456789"), minLength, maxLength: 25 });
