@@ -1,8 +1,10 @@
 import { expect, test, vi } from "vitest";
 import type { Holding } from "../../../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
+import { SharedStorage } from "../../../cluster/shared-storage.ts";
 import { Storage } from "../../../core/storage/storage.ts";
 import { apiOf } from "../../../features/tenants/testing/test-tenants.ts";
+import { engine } from "../../../test/fixtures/engine.ts";
 import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 
 const BOB = "members/Bob@Example.com";
@@ -65,8 +67,9 @@ test("a removal deletes or transfers all that was listed, and the successor can 
 
 /** Runs a function just before the next transaction with an entry of a type. */
 function beforeEntry(type: string, run: () => Promise<unknown>): void {
-  const { transact } = Storage.prototype;
-  const spy = vi.spyOn(Storage.prototype, "transact").mockImplementation(async function (this: Storage, database, statements) {
+  const prototype: Storage = (engine.isPostgres ? SharedStorage : Storage).prototype;
+  const { transact } = prototype;
+  const spy = vi.spyOn(prototype, "transact").mockImplementation(async function (this: Storage, database, statements) {
     if (statements.some(({ notification }) => notification?.type === "journal.entry_added" && notification.entryType === type)) {
       spy.mockRestore();
       await run();
