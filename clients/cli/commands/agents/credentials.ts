@@ -47,7 +47,7 @@ export const COMMANDS = [
       const { body } = await resourceOf(rest, options).write({ name, body: { value } });
       if (options.personal && body.usedBy.length === 0)
         return { json: body, note: `Stored ${oneLine(name, NAME_LENGTH)}, but no agent uses this name.` };
-      return { json: body, note: `Stored ${oneLine(name, NAME_LENGTH)}. Agents receive it with their next start.` };
+      return { json: body, note: `Stored ${oneLine(name, NAME_LENGTH)}. Agents receive it before their next turn.` };
     },
   }),
   command({

@@ -75,7 +75,7 @@ function ValueField(): JSX.Element {
         aria-describedby={`${id}-hint`}
       />
       <span id={`${id}-hint`} class="soft">
-        Agents receive it with their next start.
+        Agents receive it before their next turn.
       </span>
     </div>
   );

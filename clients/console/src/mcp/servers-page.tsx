@@ -75,7 +75,7 @@ export function ServersPage(): JSX.Element {
           onConfirm={() => requested(() => rest.mcpServers.delete({ name: deleted })).then(list.reload)}
           onClose={() => setDeleted(null)}
         >
-          <p>Sessions that have chosen this server lose its tools with the next start of their agent.</p>
+          <p>Sessions that have chosen this server lose its tools from their next turn on.</p>
         </ConfirmDialog>
       )}
     </SettingsFrame>
