@@ -14,7 +14,7 @@ export interface FailoverOptions {
 const RETRY_MS = 2;
 const ANSWER_MS = 5_000;
 /** Minimum and maximum time between two kills, in ms. */
-const [CALM_LEAST, CALM_MOST] = [300, 600];
+const [CALM_MIN, CALM_MAX] = [300, 600];
 
 /** Repeatedly kills the leader while a client writes. @returns the time without a successful write for each kill, in ms */
 export async function measureFailover({ folder, nodes, times, print }: FailoverOptions): Promise<number[]> {
@@ -25,7 +25,7 @@ export async function measureFailover({ folder, nodes, times, print }: FailoverO
   try {
     const gaps: number[] = [];
     for (let time = 1; time <= times; time += 1) {
-      await delay(CALM_LEAST + Math.random() * (CALM_MOST - CALM_LEAST));
+      await delay(CALM_MIN + Math.random() * (CALM_MAX - CALM_MIN));
       const leader = await cluster.leader();
       if (leader === undefined) throw new Error("The healthy cluster has no leader.");
       const killed = leader.end("SIGKILL");

@@ -145,8 +145,8 @@ test("rejects bodies and frames above the maximum size", async () => {
 test("a batch may have 256 operations but not 257 or none", async () => {
   const operations = (count: number) =>
     Array.from({ length: count }, (_, at) => ({ op: "set", namespace: "t/batch", key: String(at), value: at }));
-  const most = await rest(node.address, "POST", "/api/v1/batch", { body: { operations: operations(LIMITS.batchOperations) } });
-  expect(most.body).toMatchObject({ results: { length: LIMITS.batchOperations } });
+  const max = await rest(node.address, "POST", "/api/v1/batch", { body: { operations: operations(LIMITS.batchOperations) } });
+  expect(max.body).toMatchObject({ results: { length: LIMITS.batchOperations } });
   await refused("POST", "/api/v1/batch", { body: { operations: operations(LIMITS.batchOperations + 1) } }, 400, "INVALID_REQUEST");
   await refused("POST", "/api/v1/batch", { body: { operations: [] } }, 400, "INVALID_REQUEST");
 });

@@ -58,8 +58,8 @@ function sendAppend(raft: RaftState, to: NodeId, progress: Progress): void {
 }
 
 function nextEntries({ log, options }: RaftState, first: number): Entry[] {
-  const most = Math.min(log.lastIndex, first + options.maxAppendEntries - 1);
+  const max = Math.min(log.lastIndex, first + options.maxAppendEntries - 1);
   let last = first;
-  while (last < most && log.payloadBytes(first, last) < options.maxAppendBytes) last += 1;
+  while (last < max && log.payloadBytes(first, last) < options.maxAppendBytes) last += 1;
   return log.slice(first, last);
 }

@@ -8,7 +8,7 @@ import { textFrame } from "./text-frame.ts";
  */
 export class FrameWriter {
   readonly #socket: Socket;
-  readonly #mostUnsent: number;
+  readonly #maxUnsent: number;
   readonly #onFull: () => void;
   #frames: Buffer[] = [];
   #waitingBytes = 0;
@@ -16,9 +16,9 @@ export class FrameWriter {
   #isFull = false;
 
   /** @param onFull called once, when more than `mostUnsent` bytes of earlier events are unsent; nothing is sent after it */
-  constructor(socket: Socket, mostUnsent: number, onFull: () => void) {
+  constructor(socket: Socket, maxUnsent: number, onFull: () => void) {
     this.#socket = socket;
-    this.#mostUnsent = mostUnsent;
+    this.#maxUnsent = maxUnsent;
     this.#onFull = onFull;
   }
 
@@ -34,7 +34,7 @@ export class FrameWriter {
   send(frame: string | Buffer, taken?: () => void): void {
     if (this.#isFull) return;
     if (this.#frames.length === 0) {
-      if (this.#socket.writableLength > this.#mostUnsent) {
+      if (this.#socket.writableLength > this.#maxUnsent) {
         this.#isFull = true;
         this.#onFull();
         return;

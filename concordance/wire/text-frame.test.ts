@@ -6,7 +6,7 @@ import { FrameWriter } from "./frame-writer.ts";
 import { textFrame } from "./text-frame.ts";
 
 /** Creates a connection whose server side writes its own frames. */
-async function connection(mostUnsent = Number.POSITIVE_INFINITY, onFull = () => {}) {
+async function connection(maxUnsent = Number.POSITIVE_INFINITY, onFull = () => {}) {
   const server = new WebSocketServer({ port: 0, host: "127.0.0.1", perMessageDeflate: false });
   onTestFinished(() => void server.close());
   await once(server, "listening");
@@ -14,7 +14,7 @@ async function connection(mostUnsent = Number.POSITIVE_INFINITY, onFull = () => 
   onTestFinished(() => client.terminate());
   const [webSocket, request] = (await once(server, "connection")) as [WebSocket, { socket: Socket }];
   await once(client, "open");
-  return { client, webSocket, wire: new FrameWriter(request.socket, mostUnsent, onFull) };
+  return { client, webSocket, wire: new FrameWriter(request.socket, maxUnsent, onFull) };
 }
 
 test("texts with lengths around the header limits arrive unchanged and in order, between pings and frames of ws", async () => {

@@ -34,13 +34,13 @@ test("checks that wait take no place of others, and outcomes keep the order of t
 
 test("on a target that all checks share they go one after the other, those that wait, too", async () => {
   let running = 0;
-  let most = 0;
+  let max = 0;
   const run = async () => {
     running += 1;
-    most = Math.max(most, running);
+    max = Math.max(max, running);
     await Promise.resolve();
     running -= 1;
   };
   await runChecks(spec, targetOf(1), [check("w", { waits: true, run }), check("a", { run }), check("b", { run })]);
-  expect(most).toBe(1);
+  expect(max).toBe(1);
 });

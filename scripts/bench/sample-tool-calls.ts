@@ -22,8 +22,8 @@ export function sampleToolCalls(random: (below: number) => number, word: () => s
   const paths = [KNOWN_PATH, ...Array.from({ length: FILES }, () => `src/${word()}/${word()}-${word()}.ts`)];
   const anyPath = () => paths[Math.floor(FILES ** (random(1000) / 1000)) - 1] as string;
   const words = (length: number) => Array.from({ length }, word).join(" ");
-  const lines = (most: number, line: () => string) => Array.from({ length: 1 + random(most) }, line).join("\n");
-  const code = (most: number) => lines(most, () => `  const ${word()} = await ${word()}(${word()});`);
+  const lines = (max: number, line: () => string) => Array.from({ length: 1 + random(max) }, line).join("\n");
+  const code = (max: number) => lines(max, () => `  const ${word()} = await ${word()}(${word()});`);
   const passed = () => lines(60, () => ` \u001b[32m✓\u001b[39m ${anyPath()} (${random(40)} tests) \u001b[2m${random(900)}ms\u001b[22m`);
   const failure = () =>
     `\u001b[31mFAIL\u001b[39m ${words(6)}\n${ERRORS[random(ERRORS.length)]}\n${lines(8, () => `    at ${word()} (${anyPath()}:${random(400)}:7)`)}`;

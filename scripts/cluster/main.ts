@@ -49,9 +49,9 @@ function readArguments(): { port: number; count: number } {
       port: { type: "string", default: process.env["PORT"] || "8080" },
     } as const;
     const { values } = parseArgs({ options });
-    const within = (text: string, least: number, most: number, option: string) => {
-      if (/^\d+$/.test(text) && Number(text) >= least && Number(text) <= most) return Number(text);
-      throw new Error(`${option} must be a number from ${least} to ${most}.`);
+    const within = (text: string, min: number, max: number, option: string) => {
+      if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
+      throw new Error(`${option} must be a number from ${min} to ${max}.`);
     };
     return { port: within(values.port, 0, 65_000, "--port"), count: within(values.gateways, 1, MAX_GATEWAYS, "--gateways") };
   } catch (error) {

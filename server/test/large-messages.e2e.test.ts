@@ -30,23 +30,23 @@ test("a photo of 2 MB reaches the agent with a prompt over the socket and over R
 
 test("who has not authenticated may send less, until they do", async () => {
   const gateway = await useGateway({ withTokens: true });
-  const most = LIMITS.unauthenticatedFrameBytes;
+  const max = LIMITS.unauthenticatedFrameBytes;
   const ping = (bytes: number) => ofBytes(bytes, '{"type":"ping","ref":"mine","pad":"');
   const client = await gateway.open();
-  client.sendRaw(ping(most));
+  client.sendRaw(ping(max));
   expect(await client.next("error")).toMatchObject({ code: "UNAUTHENTICATED", ref: "mine" });
   await client.request({ type: "authenticate", token: "acme~ada" }, "authenticated");
-  client.sendRaw(ping(most + 1));
+  client.sendRaw(ping(max + 1));
   expect(await client.next("pong")).toMatchObject({ ref: "mine" });
 
   const stranger = await gateway.open();
-  stranger.sendRaw(ping(most + 1));
-  expect(await stranger.next("error")).toMatchObject({ code: "MESSAGE_TOO_LARGE", message: expect.stringContaining(String(most)) });
+  stranger.sendRaw(ping(max + 1));
+  expect(await stranger.next("error")).toMatchObject({ code: "MESSAGE_TOO_LARGE", message: expect.stringContaining(String(max)) });
   expect((await stranger.closed).code).toBe(1009);
 
   const editor = new WebSocket(`${gateway.url.replace("http", "ws")}/acp`);
   const closed = new Promise<number>((resolve) => editor.once("close", resolve));
   await new Promise((resolve) => editor.once("open", resolve));
-  editor.send(ofBytes(most + 1, '{"jsonrpc":"2.0","method":"_x","pad":"'));
+  editor.send(ofBytes(max + 1, '{"jsonrpc":"2.0","method":"_x","pad":"'));
   expect(await closed).toBe(1009);
 });

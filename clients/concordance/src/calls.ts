@@ -45,15 +45,15 @@ export function encodeParams(params: object): string {
 }
 
 function rejectTooLarge(text: string): void {
-  const most = LIMITS.frameBytes - ENVELOPE_BYTES;
+  const max = LIMITS.frameBytes - ENVELOPE_BYTES;
   // A UTF-16 code unit takes at most three bytes in UTF-8.
-  if (text.length * 3 <= most || Buffer.byteLength(text) <= most) return;
+  if (text.length * 3 <= max || Buffer.byteLength(text) <= max) return;
   throw new ConcordanceError("TOO_LARGE", `Message exceeds the maximum size of ${LIMITS.frameBytes} bytes.`);
 }
 
 function rejectTooDeep(text: string): void {
-  const most = LIMITS.jsonNesting - ENVELOPE_LEVELS;
-  if (text.length <= most * 2 || !isDeeper(text, most)) return;
+  const max = LIMITS.jsonNesting - ENVELOPE_LEVELS;
+  if (text.length <= max * 2 || !isDeeper(text, max)) return;
   throw new ConcordanceError("INVALID_JSON", `Arrays and objects are nested deeper than ${LIMITS.jsonNesting} levels.`);
 }
 
@@ -80,12 +80,12 @@ export function isDeeper(text: string, levels: number): boolean {
 }
 
 /** A fast check that rules out nearly all texts. */
-function hasMoreBrackets(text: string, most: number): boolean {
+function hasMoreBrackets(text: string, max: number): boolean {
   let count = 0;
   for (const bracket of ["{", "["]) {
     for (let at = text.indexOf(bracket); at !== -1; at = text.indexOf(bracket, at + 1)) {
       count += 1;
-      if (count > most) return true;
+      if (count > max) return true;
     }
   }
   return false;

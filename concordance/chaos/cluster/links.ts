@@ -40,7 +40,7 @@ export class Links {
     return {
       isRejected: [...there, ...back].some(({ kind }) => kind === "refuse"),
       isSilent: there.some(({ kind }) => kind === "silence"),
-      delayMs: there.reduce((most, obstacle) => (obstacle.kind === "delay" ? Math.max(most, obstacle.ms) : most), 0),
+      delayMs: there.reduce((max, obstacle) => (obstacle.kind === "delay" ? Math.max(max, obstacle.ms) : max), 0),
     };
   }
 

@@ -30,8 +30,8 @@ export class FaultScheduler {
     const { random, stopped, cluster } = this.#context;
     while (!stopped.aborted && this.#names.length > 0) {
       await this.#context.pause(random.between(SHORTEST_PAUSE, MAX_PAUSE_MS));
-      const most = random.pick(AT_ONCE);
-      while (this.#underWay.size >= most) await Promise.race(this.#underWay);
+      const max = random.pick(AT_ONCE);
+      while (this.#underWay.size >= max) await Promise.race(this.#underWay);
       if (stopped.aborted) break;
       this.#begin(this.#next());
       for (const node of cluster.nodes) {

@@ -24,11 +24,11 @@ export const LIMIT_CHECKS: Check[] = [
     needs: {},
     async run(context) {
       const connection = await openAcp(context, "ACP-SIZE-1");
-      const most = context.limit("acpFrameBytes");
+      const max = context.limit("acpFrameBytes");
       const call = (id: string) => ({ jsonrpc: "2.0", id, method: "session/list", params: {} });
-      connection.sendText(filled(call("largest"), most), call("largest"));
+      connection.sendText(filled(call("largest"), max), call("largest"));
       verifyMatch({ id: "largest", result: { sessions: [] } }, await connection.next("ACP-SIZE-1", 30_000), "ACP-SIZE-1");
-      connection.sendText(filled(call("larger"), most + 1), call("larger"));
+      connection.sendText(filled(call("larger"), max + 1), call("larger"));
       verifyEqual((await connection.closed("ACP-SIZE-1", 30_000)).code, 1009, "ACP-SIZE-1", "Wrong close code.");
     },
   },
@@ -38,12 +38,12 @@ export const LIMIT_CHECKS: Check[] = [
     about: "Over HTTP a message of acpFrameBytes bytes is accepted; one that is a byte larger fails with 413.",
     needs: {},
     async run(context) {
-      const most = context.limit("acpFrameBytes");
+      const max = context.limit("acpFrameBytes");
       const initialize = { jsonrpc: "2.0", id: 0, method: "initialize", params: { protocolVersion: 1 } };
       const post = (bytes: number) =>
         context.request({ method: "POST", path: "/acp", headers: { "content-type": "application/json" }, text: filled(initialize, bytes) });
-      verifyMatch({ status: 200, body: { result: { protocolVersion: 1 } } }, (await post(most)) as unknown as Json, "ACP-SIZE-1");
-      verifyMatch({ status: 413, body: { code: "MESSAGE_TOO_LARGE" } }, (await post(most + 1)) as unknown as Json, "ACP-SIZE-1");
+      verifyMatch({ status: 200, body: { result: { protocolVersion: 1 } } }, (await post(max)) as unknown as Json, "ACP-SIZE-1");
+      verifyMatch({ status: 413, body: { code: "MESSAGE_TOO_LARGE" } }, (await post(max + 1)) as unknown as Json, "ACP-SIZE-1");
     },
   },
   {
@@ -55,7 +55,7 @@ export const LIMIT_CHECKS: Check[] = [
       const connection = await openAcp(context, "ACP-RATE-1");
       const began = performance.now();
       const sessionId = await newSession(connection, "echo", "ACP-RATE-1");
-      const most = context.limit("acpSessionCallsPerWindow");
+      const max = context.limit("acpSessionCallsPerWindow");
       const prompt = (id: string) =>
         connection.send({
           jsonrpc: "2.0",
@@ -63,28 +63,28 @@ export const LIMIT_CHECKS: Check[] = [
           method: "session/prompt",
           params: { sessionId, prompt: textPrompt("x"), _meta: { whenBusy: "reject" } },
         });
-      for (let count = 2; count <= most + 1; count += 1) prompt(`p${count}`);
+      for (let count = 2; count <= max + 1; count += 1) prompt(`p${count}`);
       const answers = new Map<string, JsonObject>();
-      while (answers.size < most) {
+      while (answers.size < max) {
         const frame = await connection.next("ACP-RATE-1");
         if (frame["method"] === undefined) answers.set(String(frame["id"]), frame);
       }
       const isWithinWindow = performance.now() - began < context.limit("messageWindow");
-      for (let count = 2; count <= most; count += 1) {
+      for (let count = 2; count <= max; count += 1) {
         const code = rpcErrorCode(answers.get(`p${count}`) ?? {});
-        verify(code === null || code === "TURN_IN_PROGRESS", "ACP-RATE-1", `Call ${count} of ${most} was rejected.`, code);
+        verify(code === null || code === "TURN_IN_PROGRESS", "ACP-RATE-1", `Call ${count} of ${max} was rejected.`, code);
       }
       if (isWithinWindow) {
         const limited = {
           error: { code: -32010, data: { code: "RATE_LIMITED", retryAfterMs: { $min: 1, $max: context.limit("messageWindow") } } },
         };
-        verifyMatch(limited, answers.get(`p${most + 1}`), "ACP-RATE-1");
+        verifyMatch(limited, answers.get(`p${max + 1}`), "ACP-RATE-1");
       }
       // Other methods do not count.
       await callForResult(connection, "session/list", {}, "ACP-RATE-1");
       const other = await openAcp(context, "ACP-RATE-1");
       await newSession(other, "echo", "ACP-RATE-1");
-      const error = answers.get(`p${most + 1}`)?.["error"];
+      const error = answers.get(`p${max + 1}`)?.["error"];
       const wait = isObject(error) && isObject(error["data"]) ? Number(error["data"]["retryAfterMs"]) : 0;
       await delay(wait + 100);
       await newSession(connection, "echo", "ACP-RATE-1");
@@ -129,17 +129,17 @@ export const LIMIT_CHECKS: Check[] = [
     async run(context) {
       const rule = "ACP-CONFIG-6";
       const connection = await openAcp(context, rule);
-      const most = context.limit("configSubscriptions");
+      const max = context.limit("configSubscriptions");
       const target = (at: number) => ({ scope: "device", deviceId: `d${at}` });
       const group = 100;
-      for (let from = 0; from < most; from += group) {
+      for (let from = 0; from < max; from += group) {
         for (let at = from; at < from + group; at += 1)
           connection.send({ jsonrpc: "2.0", id: at, method: "config/subscribe", params: target(at) });
         for (let count = 0; count < group; count += 1)
           verifyMatch({ result: { subscribed: true } }, await connection.next(rule, 30_000), rule);
       }
       verifyEqual(
-        rpcErrorCode(await connection.callMethod("config/subscribe", target(most), rule)),
+        rpcErrorCode(await connection.callMethod("config/subscribe", target(max), rule)),
         "INVALID_STATE",
         rule,
         "Wrong result for a subscription above the limit.",
@@ -151,7 +151,7 @@ export const LIMIT_CHECKS: Check[] = [
         "Subscribing again to the same scope was rejected.",
       );
       await callForResult(connection, "config/unsubscribe", target(1), rule);
-      verifyMatch({ subscribed: true }, await callForResult(connection, "config/subscribe", target(most), rule), rule);
+      verifyMatch({ subscribed: true }, await callForResult(connection, "config/subscribe", target(max), rule), rule);
     },
   },
 ];

@@ -112,12 +112,12 @@ export const LIMIT_CHECKS: Check[] = [
       const tenant = String(context.servers.names["tenant"]);
       const apply = (operations: JsonObject[]) =>
         context.request({ service: "concordance", method: "POST", path: "/api/v1/batch", body: { operations } });
-      const most = context.limit("batchOperations");
+      const max = context.limit("batchOperations");
       const sets = (count: number) =>
         Array.from({ length: count }, (_, at): JsonObject => ({ op: "set", namespace: tenant, key: `few-${at}`, value: at }));
-      verifyMatch({ results: { $size: most } }, await callForResult(connection, "kv/batch", { operations: sets(most) }, RULE), RULE);
-      verifyMatch({ status: 200, body: { results: { $size: most } } }, (await apply(sets(most))) as unknown as Json, RULE);
-      const many = sets(most + 1);
+      verifyMatch({ results: { $size: max } }, await callForResult(connection, "kv/batch", { operations: sets(max) }, RULE), RULE);
+      verifyMatch({ status: 200, body: { results: { $size: max } } }, (await apply(sets(max))) as unknown as Json, RULE);
+      const many = sets(max + 1);
       verifyEqual(
         rpcErrorCode(await connection.callMethod("kv/batch", { operations: many }, RULE)),
         "INVALID_REQUEST",
@@ -153,7 +153,7 @@ export const LIMIT_CHECKS: Check[] = [
     needs: {},
     async run(context) {
       const tenant = String(context.servers.names["tenant"]);
-      const most = context.limit("frameBytes");
+      const max = context.limit("frameBytes");
       const filled = (bare: JsonObject, size: number) =>
         JSON.stringify({ ...bare, pad: "x".repeat(size - Buffer.byteLength(JSON.stringify({ ...bare, pad: "" }))) });
       const put = (size: number) =>
@@ -164,13 +164,13 @@ export const LIMIT_CHECKS: Check[] = [
           headers: { "content-type": "application/json" },
           text: filled({ value: 1 }, size),
         });
-      verifyMatch({ status: 200 }, (await put(most)) as unknown as Json, RULE);
-      verifyMatch({ status: 413, body: { error: { code: "TOO_LARGE" } } }, (await put(most + 1)) as unknown as Json, RULE);
+      verifyMatch({ status: 200 }, (await put(max)) as unknown as Json, RULE);
+      verifyMatch({ status: 413, body: { error: { code: "TOO_LARGE" } } }, (await put(max + 1)) as unknown as Json, RULE);
       const connection = await openStream(context, RULE);
       const call = { jsonrpc: "2.0", id: 1, method: "kv/get", params: { namespace: tenant, key: "k" } };
-      connection.sendText(filled(call, most), call);
+      connection.sendText(filled(call, max), call);
       verifyMatch({ id: 1, result: { value: 1, version: 1 } }, await connection.next(RULE), RULE);
-      connection.sendText(filled({ ...call, id: 2 }, most + 1), { ...call, id: 2 });
+      connection.sendText(filled({ ...call, id: 2 }, max + 1), { ...call, id: 2 });
       verifyEqual((await connection.closed(RULE)).code, 1009, RULE, "Wrong close code.");
     },
   },
@@ -182,11 +182,11 @@ export const LIMIT_CHECKS: Check[] = [
     async run(context) {
       const connection = await openStream(context, RULE);
       const tenant = String(context.servers.names["tenant"]);
-      const most = context.limit("listLimit");
-      await callAll(connection, numberedWrites(tenant, most + 1), RULE);
+      const max = context.limit("listLimit");
+      await callAll(connection, numberedWrites(tenant, max + 1), RULE);
       const page = await callForResult(connection, "kv/list", { namespace: tenant }, RULE);
-      verify(Array.isArray(page["items"]) && page["items"].length === most, RULE, "A page has the wrong number of entries.", page["items"]);
-      const wanted = Array.from({ length: most + 1 }, (_, at) => at);
+      verify(Array.isArray(page["items"]) && page["items"].length === max, RULE, "A page has the wrong number of entries.", page["items"]);
+      const wanted = Array.from({ length: max + 1 }, (_, at) => at);
       const entries = await allEntries(context, tenant, RULE);
       verifyEqual(
         entries.map(({ value }) => value),

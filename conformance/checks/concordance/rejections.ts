@@ -94,24 +94,24 @@ export const REJECTION_CHECKS: Check[] = [
       const namespace = String(context.servers.names["tenant"]);
       const { leader, followers } = await currentRoles(context);
       const connection = await openStream(context, "CC-ERROR-1", leader);
-      const most = context.limit("pendingProposals");
+      const max = context.limit("pendingProposals");
       const extra = 50;
       let rejected: string[] = [];
       await asleep(context, followers, async () => {
         const answers = await callAll(
           connection,
-          numberedWrites(namespace, most + extra),
+          numberedWrites(namespace, max + extra),
           "CC-ERROR-1",
           context.limit("proposalTimeout") + SLACK_MS,
         );
         const overloaded = answers.flatMap((answer, at) => (rpcErrorCode(answer) === "OVERLOADED" ? [at] : []));
         verifyEqual(
           overloaded,
-          Array.from({ length: extra }, (_, at) => most + at),
+          Array.from({ length: extra }, (_, at) => max + at),
           "CC-ERROR-1",
           "The rejected writes are not those above the limit.",
         );
-        verifyMatch({ error: { code: -32011 } }, answers[most], "CC-ERROR-1");
+        verifyMatch({ error: { code: -32011 } }, answers[max], "CC-ERROR-1");
         rejected = overloaded.map((at) => String(at).padStart(6, "0"));
       });
       const keys = rejected.map((key) => ({ namespace, key }));

@@ -52,11 +52,11 @@ export const WATCH_CHECKS: Check[] = [
     async run(context) {
       const tenant = String(context.servers.names["tenant"]);
       const connection = await openStream(context, "CC-WATCH-6");
-      const most = context.limit("subscriptionsPerConnection");
+      const max = context.limit("subscriptionsPerConnection");
       const subscribe = (at: number) => ({ method: "watch/subscribe", params: { namespace: `${tenant}/${at}` } });
       const answers = await callAll(
         connection,
-        Array.from({ length: most }, (_, at) => subscribe(at)),
+        Array.from({ length: max }, (_, at) => subscribe(at)),
         "CC-WATCH-6",
         30_000,
       );
@@ -67,13 +67,13 @@ export const WATCH_CHECKS: Check[] = [
         "A subscription within the limit was rejected.",
       );
       const tooMany = { error: { code: -32016, data: { code: "TOO_MANY_SUBSCRIPTIONS" } } };
-      verifyMatch(tooMany, (await callAll(connection, [subscribe(most)], "CC-WATCH-6"))[0], "CC-WATCH-6");
+      verifyMatch(tooMany, (await callAll(connection, [subscribe(max)], "CC-WATCH-6"))[0], "CC-WATCH-6");
       // Subscribing again to the same namespace does not count.
       await callForResult(connection, "watch/subscribe", subscribe(0).params, "CC-WATCH-6");
       const ended = await callForResult(connection, "watch/unsubscribe", { namespace: `${tenant}/1` }, "CC-WATCH-6");
       verifyEqual(ended["unsubscribed"], true, "CC-WATCH-6", "The subscription did not exist.");
-      await callForResult(connection, "watch/subscribe", subscribe(most).params, "CC-WATCH-6");
-      await callForResult(connection, "kv/set", { namespace: `${tenant}/${most}`, key: "k", value: 1 }, "CC-WATCH-6");
+      await callForResult(connection, "watch/subscribe", subscribe(max).params, "CC-WATCH-6");
+      await callForResult(connection, "kv/set", { namespace: `${tenant}/${max}`, key: "k", value: 1 }, "CC-WATCH-6");
       await callForResult(connection, "kv/set", { namespace: `${tenant}/2`, key: "k", value: 2 }, "CC-WATCH-6");
       await callForResult(connection, "kv/set", { namespace: `${tenant}/1`, key: "k", value: 3 }, "CC-WATCH-5");
       const received = connection.frames

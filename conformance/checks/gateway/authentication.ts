@@ -36,14 +36,14 @@ export const AUTHENTICATION_CHECKS: readonly Check[] = [
     needs: {},
     waits: true,
     async run(context) {
-      const most = context.limit("authenticationAttempts");
+      const max = context.limit("authenticationAttempts");
       const token = await context.servers.token("owner", "gateway");
       const connection = await context.open({ path: "/ws", as: null }, "WS-AUTH-8");
-      for (let attempt = 0; attempt <= most; attempt += 1) {
+      for (let attempt = 0; attempt <= max; attempt += 1) {
         verifyMatch({ type: "authenticated" }, await connection.ask({ type: "authenticate", token }, "WS-AUTH-8"), "WS-AUTH-8");
       }
       const guesser = await context.open({ path: "/ws", as: null }, "WS-AUTH-8");
-      for (let attempt = 0; attempt < most; attempt += 1) {
+      for (let attempt = 0; attempt < max; attempt += 1) {
         const answer = await guesser.ask({ type: "authenticate", token: `guess-${attempt}` }, "WS-AUTH-8");
         verifyMatch({ type: "error", code: "AUTH_FAILED" }, answer, "WS-AUTH-8");
       }

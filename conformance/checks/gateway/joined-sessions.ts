@@ -30,10 +30,10 @@ class Pace {
 
 /** Creates sessions, on as many connections as the rate limit requires. @throws RuleBroken */
 async function* create(context: CheckContext, count: number): AsyncGenerator<string> {
-  const most = context.limit("messagesPerWindow");
+  const max = context.limit("messagesPerWindow");
   let connection = await context.connect();
   for (let made = 0; made < count; made += 1) {
-    if (made > 0 && made % most === 0) {
+    if (made > 0 && made % max === 0) {
       connection.peer.close(1000);
       connection = await context.connect();
     }
@@ -50,16 +50,16 @@ export const JOINED_SESSIONS_CHECKS: readonly Check[] = [
     needs: { ownTenant: true },
     waits: true,
     async run(context) {
-      const most = context.limit("joinedSessions");
+      const max = context.limit("joinedSessions");
       const connection = await context.connect();
       const pace = new Pace(connection, context);
       const sessions: string[] = [];
-      for await (const sessionId of create(context, most + 1)) {
+      for await (const sessionId of create(context, max + 1)) {
         sessions.push(sessionId);
-        if (sessions.length > most) break;
+        if (sessions.length > max) break;
         verifyMatch({ type: "state_snapshot" }, await pace.ask({ type: "join_session", sessionId }), "WS-JOIN-7");
       }
-      const [first = "", more = ""] = [sessions[0], sessions[most]];
+      const [first = "", more = ""] = [sessions[0], sessions[max]];
       const rejection = await pace.ask({ type: "join_session", sessionId: more });
       verifyMatch({ type: "error", code: "INVALID_STATE", messageType: "join_session" }, rejection, "WS-JOIN-7");
       verifyMatch({ type: "state_snapshot" }, await pace.ask({ type: "join_session", sessionId: first }), "WS-JOIN-7");

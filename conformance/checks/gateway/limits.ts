@@ -37,10 +37,10 @@ export const LIMIT_CHECKS: readonly Check[] = [
     about: "Text that fits into an event is complete; longer text is truncated with a note.",
     needs: {},
     async run(context) {
-      const most = context.limit("eventBytes");
+      const max = context.limit("eventBytes");
       const connection = await context.connect();
       const sessionId = await createSession(connection, "scripted");
-      const fits = Math.floor(most / KIB) - 8;
+      const fits = Math.floor(max / KIB) - 8;
       for (const kib of [fits, fits + 20]) {
         await runTurn(connection, sessionId, `flood ${kib}`);
         await settled(connection, TURN_MS);
@@ -48,7 +48,7 @@ export const LIMIT_CHECKS: readonly Check[] = [
       const log = await readLog(connection, sessionId);
       for (const event of log) {
         const bytes = Buffer.byteLength(JSON.stringify(event));
-        verify(bytes <= most, "WS-LOG-6", `\`${String(event["type"])}\` exceeds the size limit.`, bytes);
+        verify(bytes <= max, "WS-LOG-6", `\`${String(event["type"])}\` exceeds the size limit.`, bytes);
       }
       const [whole = "", cut = ""] = log.filter(({ type }) => type === "turn_complete").map(({ finalText }) => String(finalText));
       verifyEqual(whole.length, fits * KIB, "WS-LOG-6", "Text that fits was truncated.");
@@ -61,10 +61,10 @@ export const LIMIT_CHECKS: readonly Check[] = [
     about: "The output of an agent is throttled, and the turn fails when it exceeds the size limit.",
     needs: {},
     async run(context) {
-      const most = context.limit("turnBytes");
+      const max = context.limit("turnBytes");
       const connection = await context.connect();
       const sessionId = await createSession(connection, "scripted");
-      const pieces = Math.ceil(most / (PIECE_KIB * KIB)) + 2;
+      const pieces = Math.ceil(max / (PIECE_KIB * KIB)) + 2;
       const turnId = await runTurn(connection, sessionId, Array.from({ length: pieces }, () => `line ${PIECE_KIB}`).join("\n"));
       const other = await context.connect("stranger");
       let isOver = false;
@@ -93,8 +93,8 @@ export const LIMIT_CHECKS: readonly Check[] = [
       const head = await connection.ask({ type: "get_events", sessionId, limit: 1 }, "WS-AGENT-1", TURN_MS);
       const [start] = head["events"] as JsonObject[];
       const took = Number(end?.["ts"]) - Number(start?.["ts"]);
-      const least = (most / context.limit("agentOutputRate")) * 1000 * RATE_SLACK;
-      verify(took > least, "WS-AGENT-1", "The agent's output was read faster than allowed.", Math.round(took));
+      const min = (max / context.limit("agentOutputRate")) * 1000 * RATE_SLACK;
+      verify(took > min, "WS-AGENT-1", "The agent's output was read faster than allowed.", Math.round(took));
     },
   },
   {
@@ -105,11 +105,11 @@ export const LIMIT_CHECKS: readonly Check[] = [
     async run(context) {
       const connection = await context.connect();
       const sessionId = await createSession(connection, "scripted");
-      const most = Math.floor(context.limit("agentLineBytes") / KIB);
+      const max = Math.floor(context.limit("agentLineBytes") / KIB);
       // The rest of the line is the message that contains the text.
       for (const [kib, end] of [
-        [most - 1, "turn_complete"],
-        [most, "turn_error"],
+        [max - 1, "turn_complete"],
+        [max, "turn_error"],
       ] as const) {
         const turnId = await runTurn(connection, sessionId, `line ${kib}`);
         await settled(connection, TURN_MS);

@@ -69,12 +69,12 @@ export const PAGING_CHECKS: readonly Check[] = [
       }
       await connection.until({ type: "session_state", status: "ready" }, "WS-STATE-1");
       const live = durableEvents(context, connection.frames, sessionId);
-      const most = context.limit("eventsPageBytes");
+      const max = context.limit("eventsPageBytes");
       const reader = await context.connect();
       const page = await reader.ask({ type: "get_events", sessionId, limit: 1000 }, "WS-EVENTS-1", TURN_MS);
       verifyMatch({ type: "events", hasMore: true, lastSeq: live.length, events: { $is: "array" } }, page, "WS-EVENTS-1");
       const events = page["events"] as JsonObject[];
-      verify(bytesOf(events) <= most + events.length, "WS-EVENTS-1", "A page of the log exceeds the size limit.", bytesOf(events));
+      verify(bytesOf(events) <= max + events.length, "WS-EVENTS-1", "A page of the log exceeds the size limit.", bytesOf(events));
       verifyEqual(await readLog(reader, sessionId), live, "WS-EVENTS-1", "The pages of the log have a gap or overlap.");
       const said: JsonObject[] = [];
       let beforeSeq: number | null = null;

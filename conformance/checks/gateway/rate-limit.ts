@@ -25,10 +25,10 @@ export const RATE_CHECKS: readonly Check[] = [
     about: "Messages up to the limit per window are processed; the next one is rejected without effect, and succeeds after `retryAfterMs`.",
     needs: {},
     async run(context) {
-      const most = context.limit("messagesPerWindow");
+      const max = context.limit("messagesPerWindow");
       const connection = await context.connect();
       const other = await context.connect();
-      verifyEqual(await burst(connection, most), most, "WS-RATE-1", "A message within the limit was rejected.");
+      verifyEqual(await burst(connection, max), max, "WS-RATE-1", "A message within the limit was rejected.");
       const rejection = await connection.ask({ type: "create_session", agentType: "echo" }, "WS-RATE-1");
       const since = performance.now();
       const retryAfter = { $min: 1, $max: context.limit("messageWindow") };
@@ -53,15 +53,15 @@ export const RATE_CHECKS: readonly Check[] = [
     async run(context) {
       const window = context.limit("messageWindow");
       const windows = context.limit("limitedWindowsBeforeClose");
-      const most = context.limit("messagesPerWindow");
+      const max = context.limit("messagesPerWindow");
       const [flood, hasty] = await Promise.all([context.connect(), context.connect()]);
       const began = performance.now();
       const deadline = began + (windows + 3) * window;
       const haste = awaitedLater(
         (async () => {
           for (let turn = 0; turn < windows / 2; turn += 1) {
-            const served = await burst(hasty, most + 1);
-            verifyEqual(served, most, "WS-RATE-1", "Wrong number of accepted messages.");
+            const served = await burst(hasty, max + 1);
+            verifyEqual(served, max, "WS-RATE-1", "Wrong number of accepted messages.");
             await delay(2 * window);
           }
         })(),

@@ -48,11 +48,11 @@ export const SLOW_READER_CHECKS: readonly Check[] = [
       await join(active, sessionId);
       const seen: JsonObject[] = [];
       const fewest = Math.floor(context.limit("sendBufferBytes") / TURN_BYTES);
-      const most = Math.ceil((context.limit("sendBufferBytes") + KERNELS_BYTES) / TURN_BYTES);
+      const max = Math.ceil((context.limit("sendBufferBytes") + KERNELS_BYTES) / TURN_BYTES);
       let wasClosedAsSlow = false;
       // The size of the socket buffers is unknown. Send slightly more in each round to find the point at which the server closes the
       // connection, so that the client can still read the close code before the server gives up sending it.
-      for (let turns = fewest; turns <= most && !wasClosedAsSlow; turns += 1) {
+      for (let turns = fewest; turns <= max && !wasClosedAsSlow; turns += 1) {
         const slow = await context.connect();
         await join(slow, sessionId, seen.length, "WS-SLOW-1");
         slow.peer.pause();

@@ -9,7 +9,7 @@ import type { Identity, Offer, OfferedAgent, User } from "./offer.ts";
 /** Time for each frame of the greeting. */
 const TIMEOUT_MS = 10_000;
 /** Maximum number of frames up to `authenticated`, and of pages of agents. */
-const MOST = 10;
+const MAX = 10;
 const UNAUTHORIZED = 401;
 const ME = "/api/v1/me";
 /** Token for a gateway without authentication, if none is given. */
@@ -95,7 +95,7 @@ async function readGreeting(url: string, token: string | undefined): Promise<Map
   const peer = await openSocket({ url: `${url}/ws`, headers: bearer(token), offer: [] });
   if ("status" in peer) return frames;
   const last = token === undefined ? "connected" : "authenticated";
-  for (let count = 0; count < MOST && !frames.has(last); count++) {
+  for (let count = 0; count < MAX && !frames.has(last); count++) {
     const incoming = await peer.next(TIMEOUT_MS);
     if (incoming?.kind !== "frame" || !isObject(incoming.frame)) break;
     frames.set(incoming.frame["type"], incoming.frame);
@@ -107,7 +107,7 @@ async function readGreeting(url: string, token: string | undefined): Promise<Map
 async function readAgents(url: string, token: string): Promise<OfferedAgent[]> {
   const agents: OfferedAgent[] = [];
   let query = "";
-  for (let page = 0; page < MOST; page++) {
+  for (let page = 0; page < MAX; page++) {
     const { body } = await get(url, `/api/v1/agents${query}`, token);
     if (!isObject(body) || !Array.isArray(body["items"])) break;
     for (const { agentType, runtime, isDefault } of body["items"].filter(isObject)) {

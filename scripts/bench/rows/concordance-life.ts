@@ -38,9 +38,9 @@ report({
 });
 process.exit(0);
 
-function figure(name: string, unit: string, most: number, of: keyof Life): Figure {
+function figure(name: string, unit: string, max: number, of: keyof Life): Figure {
   const note = etcd === null ? "etcd is not installed" : `etcd ${Math.round(etcd[of])} ${unit}`;
-  return { name, value: own[of], unit, target: { at: "most", value: most }, note };
+  return { name, value: own[of], unit, target: { at: "most", value: max }, note };
 }
 
 async function ofConcordance(folder: string): Promise<Life> {

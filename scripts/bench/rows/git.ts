@@ -56,9 +56,9 @@ async function measure(folder: string, scale: number): Promise<void> {
     const first = await median(edit, 1);
     return { first, later: await median(edit).finally(() => client.close()) };
   };
-  const add = (name: string, value: number, most: number, peer: number) => {
+  const add = (name: string, value: number, max: number, peer: number) => {
     const note = `plain git: ${peer.toFixed(0)} ms; SANDBOX=${SANDBOX}`;
-    figures.push({ name: `${name}, ${FILES * scale} files, p50`, value, unit: "ms", target: { at: "most", value: most * scale }, note });
+    figures.push({ name: `${name}, ${FILES * scale} files, p50`, value, unit: "ms", target: { at: "most", value: max * scale }, note });
   };
   try {
     const { id: repositoryId } = await call<{ id: string }>("/repositories", { kind: "folder", location: origin });

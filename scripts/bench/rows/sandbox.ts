@@ -79,9 +79,9 @@ await inTemporaryFolder(async (folder) => {
 });
 process.exit(0);
 
-function added(name: string, [without, within]: readonly [number, number], unit: string, most: number): Figure {
+function added(name: string, [without, within]: readonly [number, number], unit: string, max: number): Figure {
   const note = `${within.toFixed(2)} ${unit} with a sandbox, ${without.toFixed(2)} without`;
-  return { name, value: within - without, unit, target: { at: "most", value: most }, note };
+  return { name, value: within - without, unit, target: { at: "most", value: max }, note };
 }
 
 /** Starts one of the two gateways, and returns its measurements. */

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { MessageLimit } from "./message-limit.ts";
 
-const MOST = "0,".repeat(LIMITS.jsonValues);
+const MAX = "0,".repeat(LIMITS.jsonValues);
 
 test.for([
   ["lines", "\n"],
@@ -11,7 +11,7 @@ test.for([
   ["events", "\r\r"],
   ["document", '"\\"'],
 ] as const)("%s: commas after %j are not values of the same message", ([format, between]) => {
-  expect(() => new MessageLimit(format).check(Buffer.from(`${MOST}${between},`))).not.toThrow();
+  expect(() => new MessageLimit(format).check(Buffer.from(`${MAX}${between},`))).not.toThrow();
 });
 
 test.for([
@@ -20,5 +20,5 @@ test.for([
   ["events", '\n: "\ndata:'],
   ["document", "\n\n"],
 ] as const)("%s: a message continues after %j", ([format, between]) => {
-  expect(() => new MessageLimit(format).check(Buffer.from(`${MOST}${between},`))).toThrow("values");
+  expect(() => new MessageLimit(format).check(Buffer.from(`${MAX}${between},`))).toThrow("values");
 });

@@ -242,9 +242,9 @@ test("the gateway that takes over receives the files of the instance on Podium, 
   await former.request({ type: "run_turn", sessionId, text: "hang" }, "ack");
   await former.next("text_delta");
   const { id } = coordinator.newest;
-  let most = 0;
+  let max = 0;
   coordinator.onRequest = () => {
-    most = Math.max(most, coordinator.instances.size);
+    max = Math.max(max, coordinator.instances.size);
     // The first deletion fails, so that a gateway which does not wait for it has two instances.
     if (coordinator.requests.findIndex((request) => request.startsWith("DELETE")) === coordinator.requests.length - 1)
       coordinator.failures = 1;
@@ -255,7 +255,7 @@ test("the gateway that takes over receives the files of the instance on Podium, 
   await client.next("turn_complete");
   expect(await readFile(join(cluster.filesDir, "sessions", sessionId, "workspace", "partial.txt"), "utf8")).toBe("so far\n");
   expect(coordinator.newest.id).not.toBe(id);
-  expect(most).toBe(1);
+  expect(max).toBe(1);
   await next.request("DELETE", `/api/v1/sessions/${sessionId}`);
   await expect.poll(() => coordinator.instances.size, PATIENCE).toBe(0);
 });

@@ -28,7 +28,7 @@ export const DEV_KEY = "dev";
 const HAS_PASSWORD = /^[^/]*\/\/[^:/?#]*:[^/?#]+@|[?&]password=[^&]/;
 const SCHEMA_NAME = /^(?!pg_|identity$|information_schema$)[a-z_][a-z0-9_-]{0,62}$/;
 const SHORTEST_KEY = 32;
-const TAKEOVER_MS = { least: 1000, most: 3_600_000 };
+const TAKEOVER_MS = { min: 1000, max: 3_600_000 };
 
 /** Reads `DATABASE_URL` and the variables that go with it. Returns null if it is not set. */
 export function readCluster(
@@ -58,8 +58,8 @@ export function readCluster(
   }
   if (PEER_URL && peerPort === 0 && !devMode) problems.push("PEER_PORT: must be set together with PEER_URL, to the port that it leads to.");
   const takeoverMs = wholeNumber(valueOrDefault({ TAKEOVER_TIME }, "TAKEOVER_TIME"));
-  if (!(takeoverMs >= TAKEOVER_MS.least && takeoverMs <= TAKEOVER_MS.most)) {
-    problems.push(`TAKEOVER_TIME: must be a number of milliseconds from ${TAKEOVER_MS.least} to ${TAKEOVER_MS.most}.`);
+  if (!(takeoverMs >= TAKEOVER_MS.min && takeoverMs <= TAKEOVER_MS.max)) {
+    problems.push(`TAKEOVER_TIME: must be a number of milliseconds from ${TAKEOVER_MS.min} to ${TAKEOVER_MS.max}.`);
   }
   const peerUrl = PEER_URL ? PEER_URL.replace(/\/$/, "") : null;
   return { ...urls, filesDir: FILES_DIR, peerKey, peerHost, peerPort, peerUrl, takeoverMs };

@@ -34,10 +34,10 @@ test("a job runs once, with its input, and its statements take effect with its e
 test("jobs of a lane run one after the other, in their order, although others run beside them", async () => {
   const order: string[] = [];
   let open = 0;
-  let most = 0;
+  let max = 0;
   const { add: transact, jobs } = await openTestJobs([
     testJob(async (input) => {
-      if (input.startsWith("lane")) most = Math.max(most, ++open);
+      if (input.startsWith("lane")) max = Math.max(max, ++open);
       order.push(input);
       await new Promise((resolve) => setTimeout(resolve, 2));
       if (input.startsWith("lane")) open--;
@@ -47,7 +47,7 @@ test("jobs of a lane run one after the other, in their order, although others ru
   for (const name of names) await transact(...add(name, { lane: "a" }), ...add("other"));
   await expect.poll(async () => (await jobs()).filter(({ state }) => state === "done").length).toBe(40);
   expect(order.filter((name) => name.startsWith("lane"))).toEqual(names);
-  expect(most).toBe(1);
+  expect(max).toBe(1);
 });
 
 test("a kind of jobs can leave no record of those that are done, and its lanes continue", async () => {

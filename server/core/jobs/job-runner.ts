@@ -267,9 +267,9 @@ export class JobRunner {
   }
 
   /** Takes due jobs of a tenant: in each pool as many as there is room for, and no more than `most`. */
-  async #take(tenant: TenantJobs, most = Number.POSITIVE_INFINITY): Promise<void> {
+  async #take(tenant: TenantJobs, max = Number.POSITIVE_INFINITY): Promise<void> {
     const { storage, now } = this.#options;
-    const room = this.#pools.map(({ total, perTenant, used }, pool) => Math.min(most, total - used, perTenant - (tenant.used[pool] ?? 0)));
+    const room = this.#pools.map(({ total, perTenant, used }, pool) => Math.min(max, total - used, perTenant - (tenant.used[pool] ?? 0)));
     const owner = `${this.#id}.${++this.#takes}`;
     const time = now();
     const waiting = [...this.#definitions.values()].filter(({ waitsFor }) => waitsFor !== undefined);

@@ -24,9 +24,9 @@ export function codePointCount(text: string): number {
  *
  * @param length that of the text, if it is known
  */
-export function excerpt(text: string, most: number, length = codePointCount(text)): string {
-  if (length <= most) return text;
-  const kept = most - gapMark(length).length;
+export function excerpt(text: string, max: number, length = codePointCount(text)): string {
+  if (length <= max) return text;
+  const kept = max - gapMark(length).length;
   if (kept < 2) return SHORT_GAP_MARK;
   const tail = Math.floor(kept / 2);
   const head = kept - tail;

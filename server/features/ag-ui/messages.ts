@@ -133,8 +133,8 @@ export function runPrompt({ messages, tools = [], context = [], state }: AgUiRun
   const path = `/messages/${messages.length - 1}/content`;
   const parts: unknown[] = Array.isArray(last.content) ? last.content : [{ type: "text", text: last.content }];
   const text = parts.map((part) => partText(part, path)).join("\n\n");
-  const most = SCALARS.Prompt.maxLength;
-  if (text === "" || text.length > 2 * most || [...text].length > most) throw invalidField(path, `must have 1 to ${most} characters`);
+  const max = SCALARS.Prompt.maxLength;
+  if (text === "" || text.length > 2 * max || [...text].length > max) throw invalidField(path, `must have 1 to ${max} characters`);
   const fits = last.id.length <= SCALARS.ClientTurnId.maxLength;
   return { text, clientTurnId: fits ? last.id : createHash("sha256").update(last.id).digest("hex") };
 }

@@ -93,13 +93,13 @@ export class AutomationStore {
 }
 
 /** Returns the statements that add an automation. The first one fails if the tenant has `most` automations. */
-export function insertAutomation(automation: StoredAutomation, most: number, by: Actor): Statement[] {
+export function insertAutomation(automation: StoredAutomation, max: number, by: Actor): Statement[] {
   const { id, definition, state, anchor, createdBy, createdAt, updatedAt } = automation;
   const { names, placeholders, values } = toSql(CHANGEABLE, automation);
   const sql = `INSERT INTO automations (${names}, id, has_events, created_by, created_at, updated_at)
     SELECT ${placeholders}, ?, ?, ?, ?, ? WHERE (SELECT count(*) FROM automations) < ?`;
   return [
-    { sql, params: [...values, id, hasEvents(definition), createdBy, createdAt, updatedAt, most], expectChanges: 1 },
+    { sql, params: [...values, id, hasEvents(definition), createdBy, createdAt, updatedAt, max], expectChanges: 1 },
     journalEntry(by, { ...automationEntry(id, "automation.created"), before: null, after: auditedState(automation) }),
     ...plan(automation, state === "active" ? nextSlot(timetableOf(automation), anchor) : null),
   ];

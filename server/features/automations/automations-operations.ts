@@ -36,7 +36,7 @@ import { checkDefinition, checkHosts, checkTriggers, type DefinitionChecks, type
 import { endPause } from "./limits/limit-store.ts";
 import { fitsOwnSession, statedPolicy } from "./policy.ts";
 import { toAutomation, toRun } from "./present-automation.ts";
-import { addRun, asAdded, cancelRun, expectRuns, mostOpenRuns, type RunStore, runsAhead } from "./run-store.ts";
+import { addRun, asAdded, cancelRun, expectRuns, maxOpenRuns, type RunStore, runsAhead } from "./run-store.ts";
 import { nextSlot, nextSlots, type Timetable } from "./triggers/schedule.ts";
 import { type SealedWebhooks, webhookPath } from "./triggers/webhook-secrets.ts";
 
@@ -147,7 +147,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
       requireOwn(automation, call.membership);
       const open = await runs.open(call.membership.tenantId, { automationId });
       const ignoresPause = automation.state === "paused";
-      const isSkipped = runsAhead(open, ignoresPause) >= mostOpenRuns(automation.definition);
+      const isSkipped = runsAhead(open, ignoresPause) >= maxOpenRuns(automation.definition);
       const added = { id, cause: "user", plannedAt: now(), ignoresPause } as const;
       const statements = addRun(automation, added, added.plannedAt, call.actor);
       const run = asAdded(automation, added, isSkipped);

@@ -122,7 +122,7 @@ const PRUNE = `
     AND number <= (SELECT number FROM automation_runs WHERE automation_id = ? ORDER BY number DESC LIMIT 1 OFFSET ${KEPT_RUNS})`;
 
 /** Returns the number of open runs at which a new one is skipped. */
-export function mostOpenRuns({ overlap }: Definition, waits = false): number {
+export function maxOpenRuns({ overlap }: Definition, waits = false): number {
   return overlap === "skip" && !waits ? 1 : OPEN_RUNS;
 }
 
@@ -141,11 +141,11 @@ export function addRun(automation: StoredAutomation, run: NewRun, now: number, b
   const { id: retryOf = null, retries = 0, notBefore = null } = repeats ?? {};
   const ignoresPause = run.ignoresPause ? 1 : 0;
   // An automatic repetition takes the place of its run, whatever else waits.
-  const most = retries > 0 ? Number.MAX_SAFE_INTEGER : mostOpenRuns(definition, waits);
+  const max = retries > 0 ? Number.MAX_SAFE_INTEGER : maxOpenRuns(definition, waits);
   const params = [
     ...[ignoresPause, retryOf, retries, notBefore, notBefore === null ? null : "overload"],
     ...[id, cause, plannedAt, JSON.stringify(definition), JSON.stringify(input), delivery, JSON.stringify(ancestors), now],
-    ...[isMissed ? 1 : 0, ignoresPause, most, automationId],
+    ...[isMissed ? 1 : 0, ignoresPause, max, automationId],
   ];
   return [
     { sql: ADD, params },

@@ -22,7 +22,7 @@ const PLACEHOLDER = /\{\{\s*([A-Za-z][\w-]*(?:\.[\w-]+)*)\s*\}\}/g;
  *
  * @param most length of the result in code points. To keep it, the longest data is shortened and marked, but never the template's own text.
  */
-export async function renderTemplate(template: string, data: TemplateData, most: number = SCALARS.Prompt.maxLength): Promise<string> {
+export async function renderTemplate(template: string, data: TemplateData, max: number = SCALARS.Prompt.maxLength): Promise<string> {
   const insertions = new Map<string, Insertion>();
   for (const [, field = ""] of template.matchAll(PLACEHOLDER)) {
     if (!Object.hasOwn(data, field.replace(/\..*/, ""))) continue;
@@ -32,7 +32,7 @@ export async function renderTemplate(template: string, data: TemplateData, most:
     insertions.set(field, { ...insertion, count: insertion.count + 1 });
   }
   const instructions = template.replace(PLACEHOLDER, (placeholder, field: string) => (insertions.has(field) ? "" : placeholder));
-  const share = shareOf([...insertions.values()], most - codePointCount(instructions));
+  const share = shareOf([...insertions.values()], max - codePointCount(instructions));
   const texts = new Map([...insertions].map(([field, { text, length }]) => [field, excerpt(text, share, length)]));
   return template.replace(PLACEHOLDER, (placeholder, field: string) => texts.get(field) ?? placeholder);
 }

@@ -36,10 +36,10 @@ export function patchOperations(
   namespace: string,
   patch: Readonly<Record<string, unknown>>,
   at: string,
-  most: number,
+  max: number,
 ): Exclude<Operation, { op: "check" }>[] {
   const entries = Object.entries(patch);
-  if (entries.length > most) throw invalidField(at, `must have at most ${most} keys`);
+  if (entries.length > max) throw invalidField(at, `must have at most ${max} keys`);
   return entries.map(([key, value]) => {
     if (key.length < minLength || Buffer.byteLength(key) > maxBytes || !KEY.test(key)) {
       throw invalidField(

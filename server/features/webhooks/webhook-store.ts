@@ -100,7 +100,7 @@ export class WebhookStore {
    * @param most maximum number of webhooks of the tenant
    * @throws StorageError `condition` if the tenant has that many
    */
-  async insert(tenantId: string, webhook: NewWebhookRow, secret: string, most: number, actor: Actor): Promise<void> {
+  async insert(tenantId: string, webhook: NewWebhookRow, secret: string, max: number, actor: Actor): Promise<void> {
     const { id, createdBy, createdAt } = webhook;
     const { names, placeholders, values } = toSql(SETTINGS, webhook);
     const sealed = await this.#seal(tenantId, id, [secret]);
@@ -109,7 +109,7 @@ export class WebhookStore {
     const statement = {
       sql: `INSERT INTO webhooks (${names}, id, secrets, after_sequence, created_by, created_at)
             SELECT ${placeholders}, ?, ?, ${LAST_SEQUENCE}, ?, ? WHERE (SELECT count(*) FROM webhooks) < ?`,
-      params: [...values, id, sealed, createdBy, createdAt, most],
+      params: [...values, id, sealed, createdBy, createdAt, max],
       expectChanges: 1,
     };
     const entry = journalEntry(actor, { ...webhookEntry(id, "webhook.created"), before: null, after: auditedState(webhook) });

@@ -78,8 +78,8 @@ export class ResumableUploads {
   async create(call: Call, size: number, metadata: UploadMetadata, also: (upload: ResumableUpload) => Statement[]) {
     const { tenantId, userId } = call.membership;
     const { name, mimeType, fingerprint, purpose } = metadata;
-    const most = purpose === "import" ? LIMITS.importUploadBytes : LIMITS.uploadBytes;
-    if (size > most) throw new GatewayError("FILE_TOO_LARGE", `The file "${name}" exceeds the maximum size of ${most} bytes.`);
+    const max = purpose === "import" ? LIMITS.importUploadBytes : LIMITS.uploadBytes;
+    if (size > max) throw new GatewayError("FILE_TOO_LARGE", `The file "${name}" exceeds the maximum size of ${max} bytes.`);
     const commit = await this.#uploads.quota.admit(tenantId, size);
     const now = this.#now();
     const row: UploadRow = {
@@ -243,8 +243,8 @@ function uploadKey(tenantId: string, uploadId: string): string {
 }
 
 /** Reads bytes that the gateway has already. @throws GatewayError FILE_TOO_LARGE if there are more than `most` */
-async function discard(bytes: AsyncIterable<Uint8Array>, most: number, size: number): Promise<void> {
-  let room = most;
+async function discard(bytes: AsyncIterable<Uint8Array>, max: number, size: number): Promise<void> {
+  let room = max;
   for await (const { length } of bytes) {
     room -= length;
     if (room < 0) throw uploadTooLong(size);

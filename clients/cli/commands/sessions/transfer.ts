@@ -20,7 +20,7 @@ import { withImportFile } from "./log-archive.ts";
 
 const PAGE = { limit: 200 };
 /** Shortest and longest time between two requests for the progress, in ms. */
-const POLL_MS = { first: 50, most: 1000 };
+const POLL_MS = { first: 50, max: 1000 };
 /** Time for which the gateway may be unreachable, in ms. Its jobs continue after a restart. */
 const TIMEOUT_MS = 120_000;
 
@@ -110,7 +110,7 @@ async function follow<View extends Export | Import>(rest: RestClient, begun: Vie
   try {
     let view: View = begun;
     let readAt = performance.now();
-    for (let delay = POLL_MS.first; isOpen(view); delay = Math.min(POLL_MS.most, delay * 1.2)) {
+    for (let delay = POLL_MS.first; isOpen(view); delay = Math.min(POLL_MS.max, delay * 1.2)) {
       const state = view.error === undefined ? (view.message ?? "Waiting") : `Waiting for another attempt: ${view.error}`;
       showProgress(`${String(Math.floor(view.progress * 100)).padStart(3)}%  ${harmless(state)}`);
       await setTimeout(delay);

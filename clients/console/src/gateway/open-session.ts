@@ -50,7 +50,7 @@ export class OpenSession {
   #joined: JoinedSession | null = null;
   #isClosed = false;
   #queue: ViewEvent[] = [];
-  #mostEvents = MAX_EVENTS;
+  #maxEvents = MAX_EVENTS;
   /** ID of a turn whose first items were dropped; null if there was none. */
   #shortened: string | null = null;
   /** Whether new events wait until earlier ones are loaded. */
@@ -91,7 +91,7 @@ export class OpenSession {
       const view = prepend(isShortened ? withoutFirstTurn(this.#view.value) : this.#view.value, events);
       if (isShortened) this.#shortened = null;
       // Turns with little to see may all be on the screen. They would be loaded again at once.
-      this.#mostEvents = view.lastSeq - view.firstSeq + MAX_EVENTS;
+      this.#maxEvents = view.lastSeq - view.firstSeq + MAX_EVENTS;
       this.#earlier.value = { start, requests };
       this.#view.value = view;
     } catch (error) {
@@ -179,8 +179,8 @@ export class OpenSession {
 
   /** Returns a view without what happened long ago. Otherwise a page that stays open needs more and more memory. */
   #bounded(view: SessionView): SessionView {
-    const isLong = view.lastSeq - view.firstSeq > this.#mostEvents;
-    if (isLong) this.#mostEvents = MAX_EVENTS;
+    const isLong = view.lastSeq - view.firstSeq > this.#maxEvents;
+    if (isLong) this.#maxEvents = MAX_EVENTS;
     const latest = isLong ? keepLatest(view, KEPT_EVENTS) : view;
     const shorter = withoutFirstItems(latest);
     if (shorter !== latest) {

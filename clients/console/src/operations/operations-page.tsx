@@ -114,10 +114,10 @@ interface ChartProps {
 
 /** A number with a line for its recent values. */
 function Chart({ name, course: { current, points }, period: { from, to }, format }: ChartProps): JSX.Element {
-  const most = Math.max(1, ...points.map(({ value }) => value));
+  const max = Math.max(1, ...points.map(({ value }) => value));
   const places = points.map(({ at, value }) => {
     const x = ((at - from) / (to - from)) * CHART_WIDTH;
-    const y = CHART_HEIGHT - CHART_MARGIN - (value / most) * (CHART_HEIGHT - 2 * CHART_MARGIN);
+    const y = CHART_HEIGHT - CHART_MARGIN - (value / max) * (CHART_HEIGHT - 2 * CHART_MARGIN);
     return `${x.toFixed(1)},${y.toFixed(1)}`;
   });
   const [first = "", last = ""] = [places[0], places.at(-1)];
@@ -129,7 +129,7 @@ function Chart({ name, course: { current, points }, period: { from, to }, format
         viewBox={`0 0 ${CHART_WIDTH} ${CHART_HEIGHT}`}
         preserveAspectRatio="none"
         role="img"
-        aria-label={`${name}, ${format(most)} at most`}
+        aria-label={`${name}, ${format(max)} at most`}
       >
         {places.length > 1 && (
           <>

@@ -140,11 +140,11 @@ function Details({ repository, onIssue, onBack, onClose }: DetailsProps): JSX.El
 }
 
 /** Returns the first items of a list. */
-async function first<Item>(items: AsyncIterable<Item>, most: number): Promise<readonly Item[]> {
+async function first<Item>(items: AsyncIterable<Item>, max: number): Promise<readonly Item[]> {
   const found: Item[] = [];
   for await (const item of items) {
     found.push(item);
-    if (found.length === most) break;
+    if (found.length === max) break;
   }
   return found;
 }

@@ -18,7 +18,7 @@ export function DayChart({ days, isCharged }: DayChartProps): JSX.Element {
   const isByCredits = isCharged && days.some(({ credits }) => credits !== "0");
   const amountOf = (item: UsageItem) => (isByCredits ? Number(item.credits) : totalTokens(item));
   const values = days.map(amountOf);
-  const most = Math.max(...values);
+  const max = Math.max(...values);
   const total = values.reduce((sum, value) => sum + value, 0);
   const name = isByCredits ? "Credits by day" : "Tokens by day";
   const [first, last] = [days[0]?.key, days.at(-1)?.key];
@@ -31,10 +31,10 @@ export function DayChart({ days, isCharged }: DayChartProps): JSX.Element {
         viewBox={`0 0 ${days.length} ${HEIGHT}`}
         preserveAspectRatio="none"
         role="img"
-        aria-label={`${name}: ${number(total)} in total, at most ${number(most)} on one day. The table below has all days.`}
+        aria-label={`${name}: ${number(total)} in total, at most ${number(max)} on one day. The table below has all days.`}
       >
         {days.map((item, index) => {
-          const height = most === 0 ? 0 : (amountOf(item) / most) * HEIGHT;
+          const height = max === 0 ? 0 : (amountOf(item) / max) * HEIGHT;
           return (
             <rect key={item.key} x={index + (1 - FILLED) / 2} width={FILLED} y={HEIGHT - height} height={height}>
               <title>{`${item.key}: ${number(amountOf(item))}`}</title>

@@ -7,13 +7,13 @@ const MARGIN_MS = 1000;
 
 /** Keeps a connection below the gateway's rate limit, so that no message is rejected. */
 export class Pacer {
-  readonly #most: number;
+  readonly #max: number;
   /** Times of the last messages, the oldest first. */
   readonly #times: number[] = [];
 
   /** @param most maximum number of messages within the gateway's window */
-  constructor(most: number = LIMITS.messagesPerWindow) {
-    this.#most = most;
+  constructor(max: number = LIMITS.messagesPerWindow) {
+    this.#max = max;
   }
 
   /**
@@ -24,7 +24,7 @@ export class Pacer {
    */
   admit(now: number): number {
     const [oldest] = this.#times;
-    if (oldest !== undefined && this.#times.length >= this.#most) {
+    if (oldest !== undefined && this.#times.length >= this.#max) {
       const wait = oldest + LIMITS.messageWindow + MARGIN_MS - now;
       if (wait > 0) return wait;
       this.#times.shift();

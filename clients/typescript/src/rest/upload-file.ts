@@ -39,7 +39,7 @@ const MIB = 1024 * 1024;
 /** Size above which an upload is resumable. One whose progress is shown is resumable above the size of its first part. */
 const FORM_BYTES = 16 * MIB;
 /** Sizes of parts. They double or halve until one takes about `PART_MS`. */
-const PART_BYTES = { first: MIB, least: MIB / 4, most: 16 * MIB };
+const PART_BYTES = { first: MIB, min: MIB / 4, max: 16 * MIB };
 const PART_MS = 1000;
 /** Longest delay between attempts, in ms. */
 const RETRY_MS = 5000;
@@ -93,7 +93,7 @@ async function sendParts(rest: RestResources, delays: Backoff, source: UploadSou
     try {
       await rest.uploads.append({ uploadId, uploadOffset: offset, body }, request);
       const isFast = performance.now() - sentAt < PART_MS;
-      partBytes = isFast ? Math.min(PART_BYTES.most, partBytes * 2) : Math.max(PART_BYTES.least, partBytes / 2);
+      partBytes = isFast ? Math.min(PART_BYTES.max, partBytes * 2) : Math.max(PART_BYTES.min, partBytes / 2);
     } catch (error) {
       if (!isTemporary(error) || performance.now() - progressAt > patienceMs) throw error;
       await pause(Math.max(askedDelay(error), Math.min(RETRY_MS, backoff(failures++, delays, Math.random()))), signal);

@@ -29,15 +29,15 @@ function keptSuffix(text: string): string {
 
 /** Returns the length of the longest suffix of `before` that is a prefix of `after`, by the Knuth-Morris-Pratt algorithm. */
 function overlap(before: string, after: string): number {
-  const most = Math.min(before.length, after.length);
-  const borders = new Uint32Array(most);
+  const max = Math.min(before.length, after.length);
+  const borders = new Uint32Array(max);
   const next = (length: number, unit: number): number => {
     let matched = length;
-    while (matched > 0 && (matched === most || after.charCodeAt(matched) !== unit)) matched = borders[matched - 1] ?? 0;
+    while (matched > 0 && (matched === max || after.charCodeAt(matched) !== unit)) matched = borders[matched - 1] ?? 0;
     return after.charCodeAt(matched) === unit ? matched + 1 : 0;
   };
-  for (let at = 1; at < most; at++) borders[at] = next(borders[at - 1] ?? 0, after.charCodeAt(at));
+  for (let at = 1; at < max; at++) borders[at] = next(borders[at - 1] ?? 0, after.charCodeAt(at));
   let matched = 0;
-  for (let at = before.length - most; at < before.length; at++) matched = next(matched, before.charCodeAt(at));
+  for (let at = before.length - max; at < before.length; at++) matched = next(matched, before.charCodeAt(at));
   return matched;
 }

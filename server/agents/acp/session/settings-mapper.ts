@@ -118,7 +118,7 @@ function idField(fields: Fields, name: string): string | undefined {
 /** Converts the items of a list. Skips invalid and duplicate items, and stops at the maximum number or size. */
 function convertList<Item>(
   list: unknown,
-  most: number,
+  max: number,
   itemOf: (fields: Fields) => Item | undefined,
   nameOf: (item: Item) => string,
 ): Item[] {
@@ -128,7 +128,7 @@ function convertList<Item>(
     const item = itemOf(fields);
     if (item === undefined || found.has(nameOf(item))) continue;
     bytes += jsonBytes(item) + 1;
-    if (found.size === most || bytes > LIST_BYTES) break;
+    if (found.size === max || bytes > LIST_BYTES) break;
     found.set(nameOf(item), item);
   }
   return [...found.values()];

@@ -142,7 +142,7 @@ export function reaches(amount: Space, threshold: Space): boolean {
 
 /** Returns the most active process, unless its activity is sudden: it may merely have reaped a command that has finished. */
 function steadilyActive(before: ReadonlyMap<number, number> | undefined, after: ReadonlyMap<number, number>): number | null {
-  const [pid, amount] = [...after].reduce((most, entry) => (entry[1] > most[1] ? entry : most));
+  const [pid, amount] = [...after].reduce((max, entry) => (entry[1] > max[1] ? entry : max));
   return (before?.get(pid) ?? 0) * SUDDEN_FACTOR >= amount ? pid : null;
 }
 

@@ -13,9 +13,9 @@ export async function postBody(tenantId: string, answer: string, poster: Poster)
   const whole = answer.length <= room ? await markdownWithoutMentions(tenantId, answer) : answer;
   if (whole.length <= room) return start + whole;
   // Cutting can turn code into a mention, so it comes first, and leaves room for changing all of them.
-  const most = room - SHORTENED.length;
-  const added = Math.max(0, withoutMentions(answer.slice(0, most)).length - most);
-  return start + SHORTENED + (await markdownWithoutMentions(tenantId, shortened(answer, most - added)));
+  const max = room - SHORTENED.length;
+  const added = Math.max(0, withoutMentions(answer.slice(0, max)).length - max);
+  return start + SHORTENED + (await markdownWithoutMentions(tenantId, shortened(answer, max - added)));
 }
 
 /** Splits an answer into the title of a pull request, without mentions, and the rest. Pure. */

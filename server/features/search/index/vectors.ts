@@ -51,7 +51,7 @@ export function product(one: ArrayLike<number>, other: ArrayLike<number>): numbe
 export function quantize(vector: Vector): { bits: Buffer; bytes: Buffer } {
   const bits = Buffer.alloc(Math.ceil(vector.length / 64) * 8);
   const bytes = Buffer.alloc(vector.length);
-  const largest = vector.reduce((most, value) => Math.max(most, Math.abs(value)), Number.MIN_VALUE);
+  const largest = vector.reduce((max, value) => Math.max(max, Math.abs(value)), Number.MIN_VALUE);
   for (const [at, value] of vector.entries()) {
     if (value > 0) bits.writeUInt8(bits.readUInt8(at >> 3) | (1 << (at & 7)), at >> 3);
     bytes.writeInt8(Math.round((value / largest) * 127), at);

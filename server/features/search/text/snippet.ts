@@ -86,11 +86,11 @@ function marksOf(text: string, needles: readonly Needle[]): Mark[] {
 }
 
 /** Returns the offsets of a needle in a folded word. */
-function offsetsOf({ folded }: Word, getParts: () => readonly string[], { text, place }: Needle, most: number): number[] {
+function offsetsOf({ folded }: Word, getParts: () => readonly string[], { text, place }: Needle, max: number): number[] {
   if (!folded.includes(text)) return [];
   const offsets: number[] = [];
   if (place === "anywhere") {
-    for (let at = folded.indexOf(text); at >= 0 && offsets.length < most; at = folded.indexOf(text, at + text.length)) offsets.push(at);
+    for (let at = folded.indexOf(text); at >= 0 && offsets.length < max; at = folded.indexOf(text, at + text.length)) offsets.push(at);
     return offsets;
   }
   const fits = (part: string) => (place === "whole" ? part === text : part.startsWith(text));

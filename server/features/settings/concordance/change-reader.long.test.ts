@@ -29,10 +29,10 @@ function readerOf(...addresses: string[]): ChangeReader {
 
 test("four reads are under way at a time, and the others come in their turn", async () => {
   const open: (() => void)[] = [];
-  let most = 0;
+  let max = 0;
   const address = await node((respond) => {
     open.push(() => respond(200, { changes: [], revision: 9 }));
-    most = Math.max(most, open.length);
+    max = Math.max(max, open.length);
   });
   const reader = readerOf(address);
   const done: number[] = [];
@@ -43,7 +43,7 @@ test("four reads are under way at a time, and the others come in their turn", as
     await until("one is done", () => done.length === 11 - left);
   }
   await Promise.all(reads);
-  expect(most).toBe(4);
+  expect(max).toBe(4);
   expect(done.slice(4).toSorted()).toEqual([4, 5, 6, 7, 8, 9]);
 });
 

@@ -71,7 +71,7 @@ function rateLimit(requestClass: string): KnownSetting<number | null> {
   return { key: `rateLimits.${requestClass}`, ...wholeNumber(1, 999_999_999), byDefault: null };
 }
 
-function wholeNumber(least: number, most: number): Pick<KnownSetting<number>, "form" | "isValid"> & { readonly least: number } {
-  const isValid = (value: unknown) => typeof value === "number" && Number.isInteger(value) && value >= least && value <= most;
-  return { least, form: `a whole number from ${least} to ${most}`, isValid };
+function wholeNumber(min: number, max: number): Pick<KnownSetting<number>, "form" | "isValid"> & { readonly min: number } {
+  const isValid = (value: unknown) => typeof value === "number" && Number.isInteger(value) && value >= min && value <= max;
+  return { min, form: `a whole number from ${min} to ${max}`, isValid };
 }

@@ -30,11 +30,11 @@ export function defaultVisibilities(store: Pick<ConfigStore, "tenant" | "mayHave
  *
  * @param most largest quota that the operator allows; null if there is no such limit
  */
-export function fileQuotas(store: Pick<ConfigStore, "tenant" | "mayHaveEntries">, most: number | null) {
+export function fileQuotas(store: Pick<ConfigStore, "tenant" | "mayHaveEntries">, max: number | null) {
   const read = async (tenantId: string): Promise<number> =>
     (await store.mayHaveEntries()) ? readSetting(await store.tenant(tenantId), tenantId, FILE_QUOTA) : FILE_QUOTA.byDefault;
   const quotaOf = lastKnown(read, FILE_QUOTA.byDefault);
-  return async (tenantId: string): Promise<number> => Math.min(await quotaOf(tenantId), most ?? Number.POSITIVE_INFINITY);
+  return async (tenantId: string): Promise<number> => Math.min(await quotaOf(tenantId), max ?? Number.POSITIVE_INFINITY);
 }
 
 /**

@@ -80,11 +80,11 @@ export class ApiKeyStore {
    * @throws StorageError `condition` if the owner has that many
    * @throws GatewayError FORBIDDEN if the owner was removed from the tenant
    */
-  async insert(tenantId: string, key: Omit<StoredKey, "number">, most: number, actor: Actor): Promise<void> {
+  async insert(tenantId: string, key: Omit<StoredKey, "number">, max: number, actor: Actor): Promise<void> {
     const { names, placeholders, values } = toSql(COLUMNS, key);
     const statement = {
       sql: `INSERT INTO api_keys (${names}) SELECT ${placeholders} WHERE (SELECT count(*) FROM api_keys WHERE created_by = ?) < ?`,
-      params: [...values, key.createdBy, most],
+      params: [...values, key.createdBy, max],
       expectChanges: 1,
     };
     const entry = journalEntry(actor, { ...keyEntry(key.id, "api_key.created"), before: null, after: auditedState(key) });

@@ -166,12 +166,12 @@ describe("messages", () => {
     const headers = { "acp-connection-id": client.connectionId };
     const message = Buffer.from(rpc({ method: "_padding" }));
     const padded = (bytes: number) => Buffer.concat([message, Buffer.alloc(bytes - message.length, " ")]);
-    const most = LIMITS.unauthenticatedFrameBytes;
-    expect((await client.fetch("POST", { body: padded(most), headers })).status).toBe(202);
-    expect(await problem(await client.fetch("POST", { body: padded(most + 1), headers }))).toMatchObject({ status: 413 });
+    const max = LIMITS.unauthenticatedFrameBytes;
+    expect((await client.fetch("POST", { body: padded(max), headers })).status).toBe(202);
+    expect(await problem(await client.fetch("POST", { body: padded(max + 1), headers }))).toMatchObject({ status: 413 });
     const chunked = await fetch(`${gateway.url}/acp`, {
       method: "POST",
-      body: new Blob([padded(most + 1)]).stream(),
+      body: new Blob([padded(max + 1)]).stream(),
       duplex: "half",
       headers: { ...headers, "content-type": "application/json" },
     } as RequestInit);
@@ -179,7 +179,7 @@ describe("messages", () => {
     const main = await client.stream();
     await client.send({ id: 1, method: "authenticate", params: { methodId: "token", _meta: { token: "acme~ada" } } });
     await answerTo(main, 1);
-    expect((await client.fetch("POST", { body: padded(most + 1), headers })).status).toBe(202);
+    expect((await client.fetch("POST", { body: padded(max + 1), headers })).status).toBe(202);
   });
 });
 

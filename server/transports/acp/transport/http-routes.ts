@@ -45,10 +45,10 @@ export function addAcp(app: FastifyInstance, { binding, reject, metrics }: AcpRo
       if (request.method === "POST" && !isJson(request)) return rejectAs(415, "Send a message as application/json.", request, reply);
     });
     acp.addHook("preParsing", async (request, _reply, payload) => {
-      const most = await binding.bodyLimit(request.headers, callerOf(request));
-      if (most === LIMITS.acpFrameBytes) return payload;
-      if (Number(request.headers["content-length"]) > most) throw tooLarge(most);
-      return limited(payload as Readable, most);
+      const max = await binding.bodyLimit(request.headers, callerOf(request));
+      if (max === LIMITS.acpFrameBytes) return payload;
+      if (Number(request.headers["content-length"]) > max) throw tooLarge(max);
+      return limited(payload as Readable, max);
     });
     acp.addHook("onResponse", async (request, { statusCode, elapsedTime }) => {
       metrics.recordRequest({ operation: `Acp.${request.method.toLowerCase()}`, status: statusCode, durationMs: elapsedTime });
@@ -104,20 +104,20 @@ function translate(error: FastifyError): FastifyError | GatewayError {
   return tooLarge(LIMITS.acpFrameBytes);
 }
 
-function tooLarge(most: number): GatewayError {
-  return new GatewayError("MESSAGE_TOO_LARGE", `Message exceeds the maximum size of ${most} bytes.`);
+function tooLarge(max: number): GatewayError {
+  return new GatewayError("MESSAGE_TOO_LARGE", `Message exceeds the maximum size of ${max} bytes.`);
 }
 
 /** Passes a body on. Fails if it exceeds the maximum size. */
-function limited(payload: Readable, most: number): Readable {
+function limited(payload: Readable, max: number): Readable {
   let bytes = 0;
   const counter = new Transform({
     transform(chunk: Buffer, _encoding, done) {
       bytes += chunk.length;
-      if (bytes <= most) return done(null, chunk);
+      if (bytes <= max) return done(null, chunk);
       // Read and discard the rest, so that the client can receive the response.
       payload.unpipe(counter).resume();
-      done(tooLarge(most));
+      done(tooLarge(max));
     },
   });
   return payload.pipe(counter);

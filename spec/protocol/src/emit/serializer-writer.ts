@@ -315,26 +315,26 @@ export class SerializerWriter {
   }
 
   #careFor(schema: JsonSchema, seen: ReadonlySet<string> = new Set()): Care {
-    const most = (parts: readonly JsonSchema[]) => Math.max(0, ...parts.map((part) => this.#careFor(part, seen))) as Care;
+    const max = (parts: readonly JsonSchema[]) => Math.max(0, ...parts.map((part) => this.#careFor(part, seen))) as Care;
     if (schema["x-json-text"]) return 2;
     if (schema.$ref !== undefined) {
       const name = referencedName(schema.$ref);
       return seen.has(name) ? 0 : this.#careFor(this.#schema(name), new Set([...seen, name]));
     }
     if ("const" in schema || schema.enum !== undefined) return 0;
-    if (schema.anyOf) return most(schema.anyOf);
+    if (schema.anyOf) return max(schema.anyOf);
     switch (schema.type) {
       case "string":
       case "boolean":
       case "null":
         return 0;
       case "array":
-        return most(schema.prefixItems ?? [schema.items ?? {}]);
+        return max(schema.prefixItems ?? [schema.items ?? {}]);
       case "object":
         if (schema.properties !== undefined || typeof schema.additionalProperties === "boolean") {
           return schema.properties === undefined && schema.additionalProperties === true ? this.#careFor({}) : 2;
         }
-        return schema.additionalProperties === undefined ? 2 : most([schema.additionalProperties]);
+        return schema.additionalProperties === undefined ? 2 : max([schema.additionalProperties]);
       default:
         if (isAny(schema)) return this.#options.trustsValues === true ? 0 : 1;
         return isLong(schema) ? 2 : 1;

@@ -120,8 +120,8 @@ export function addStoreKeywords(ajv: Ajv, unicode = false): void {
       error: { message: ({ schemaCode }) => str`must not be larger than ${schemaCode} bytes` },
       code: (context) => {
         const { data, schema, schemaCode } = context;
-        const most = Math.floor(Number(schema) / 3);
-        context.fail(_`${data}.length > ${most} && ${imported(context, "utf8Bytes")}(${data}) > ${schemaCode}`);
+        const max = Math.floor(Number(schema) / 3);
+        context.fail(_`${data}.length > ${max} && ${imported(context, "utf8Bytes")}(${data}) > ${schemaCode}`);
       },
     });
   ajv.removeKeyword("pattern").addKeyword({
