@@ -24,8 +24,8 @@ export async function startGateway(): Promise<{ gateway: string; concordance: st
 export async function startNode(name: string, begin: readonly string[]): Promise<string> {
   const args = ["--node-id", name, "--listen", "127.0.0.1:0", "--data-dir", await temporaryFolder(), "--log-level", "warn"];
   // Timeouts long enough that a busy machine does not cause elections.
-  const patience = ["--election-ms", "1500", "--heartbeat-ms", "100"];
-  return started([join(ROOT, "concordance/serve.js"), ...args, ...patience, ...begin], {}, /listens on (http:\/\/\S+)/);
+  const timeouts = ["--election-ms", "1500", "--heartbeat-ms", "100"];
+  return started([join(ROOT, "concordance/serve.js"), ...args, ...timeouts, ...begin], {}, /listens on (http:\/\/\S+)/);
 }
 
 /** Takes the function that kills a process. */

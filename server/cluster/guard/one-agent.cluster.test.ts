@@ -23,7 +23,7 @@ const AGENTS = {
   demoted: TICKING,
   scripted: { ...TICKING, args: [SCRIPTED] },
 };
-const PATIENCE = { interval: 50 };
+const POLLING = { interval: 50 };
 const EXIT_FENCED = 75;
 
 /** A session whose agent works. */
@@ -105,7 +105,7 @@ async function ticksOf({ filesDir }: TestCluster, sessionId: string): Promise<{ 
 /** Waits until a number of processes have written, and returns their IDs. */
 async function writers(cluster: TestCluster, sessionId: string, count: number): Promise<number[]> {
   const read = async () => [...new Set((await ticksOf(cluster, sessionId)).map(({ pid }) => pid))];
-  await expect.poll(read, PATIENCE).toHaveLength(count);
+  await expect.poll(read, POLLING).toHaveLength(count);
   return read();
 }
 
@@ -132,7 +132,7 @@ async function startVictim(takeoverMs: number): Promise<Victim> {
 async function continueOn(next: ClusterGateway, sessionId: string, text: string): Promise<TestClient> {
   // Silence counts only while the next gateway sends steady heartbeats itself, which a busy machine would delay.
   const others = () => next.cluster.membership.refresh().then(() => next.cluster.others);
-  await expect.poll(others, PATIENCE).toEqual([]);
+  await expect.poll(others, POLLING).toEqual([]);
   const client = await next.connect();
   await client.join(sessionId);
   await client.request({ type: "run_turn", sessionId, text }, "ack");
@@ -257,5 +257,5 @@ test("the gateway that takes over receives the files of the instance on Podium, 
   expect(coordinator.newest.id).not.toBe(id);
   expect(max).toBe(1);
   await next.request("DELETE", `/api/v1/sessions/${sessionId}`);
-  await expect.poll(() => coordinator.instances.size, PATIENCE).toBe(0);
+  await expect.poll(() => coordinator.instances.size, POLLING).toBe(0);
 });

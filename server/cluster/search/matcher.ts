@@ -2,10 +2,10 @@ import type { SqlValue } from "../../core/storage/requests.ts";
 import type { Meaning, QueryRequest } from "../../features/search/index/calls.ts";
 import { type DocumentFilter, filterExpression, type StoredDocument } from "../../features/search/index/document.ts";
 import {
-  EXAMINED_BEGINNINGS,
+  EXAMINED_PREFIXES,
   EXAMINED_WORDS,
   LAST_CHARACTER,
-  MAX_BEGINNING,
+  MAX_PREFIX,
   MAX_CONTAINING,
   type Matcher,
   SESSION_PATH_LENGTH,
@@ -33,8 +33,8 @@ const CHECK = `
   SELECT id FROM tenant_search_documents
   WHERE id = ANY ($1) AND time + 0 >= $2 AND time + 0 < $3 AND left(subject, ${SESSION_PATH_LENGTH}) <> ALL ($4)`;
 const BEGINNING = `
-  SELECT term FROM (SELECT term, uses FROM tenant_search_vocabulary WHERE term BETWEEN $1 AND $2 ORDER BY term LIMIT ${EXAMINED_BEGINNINGS}) AS words
-  WHERE length(term) <= $3 ORDER BY uses DESC, term LIMIT ${MAX_BEGINNING}`;
+  SELECT term FROM (SELECT term, uses FROM tenant_search_vocabulary WHERE term BETWEEN $1 AND $2 ORDER BY term LIMIT ${EXAMINED_PREFIXES}) AS words
+  WHERE length(term) <= $3 ORDER BY uses DESC, term LIMIT ${MAX_PREFIX}`;
 const CONTAINING = "SELECT term, uses FROM tenant_search_vocabulary WHERE id = ANY ($1) AND strpos(term, $2) > 0 ORDER BY id LIMIT $3";
 
 /** Searches a snapshot of a tenant's index. Returns null if there is no index yet. */
@@ -100,7 +100,7 @@ class PostgresMatcher implements Matcher {
       .map(({ term }) => term);
   }
 
-  async beginning(prefix: string, maxLength: number): Promise<string[]> {
+  async prefix(prefix: string, maxLength: number): Promise<string[]> {
     return (await this.#query<{ term: string }>(BEGINNING, [prefix, prefix + LAST_CHARACTER, maxLength])).map(({ term }) => term);
   }
 

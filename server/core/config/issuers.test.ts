@@ -57,8 +57,8 @@ test.each<[string, Env, string]>([
   ["an issuer without a name", { AUTH_URL: `${BOUND.AUTH_URL},https://other.example` }, "AUTH_URL: must have a name"],
   ["an issuer that is named twice", { AUTH_URL: `${BOUND.AUTH_URL},acme=https://other.example` }, "AUTH_URL: must not use the name acme."],
   ["an issuer that is there twice", { AUTH_URL: `${FIRST},acme=${FIRST}/` }, "AUTH_URL: must name each issuer only once."],
-])("%s is the only problem, and names its setting", (_name, changed, beginning) => {
-  expect(problemsOf({ ...BOUND, ...changed })).toEqual([expect.stringMatching(new RegExp(`^${beginning.replace(/[.*]/g, "\\$&")}`))]);
+])("%s is the only problem, and names its setting", (_name, changed, prefix) => {
+  expect(problemsOf({ ...BOUND, ...changed })).toEqual([expect.stringMatching(new RegExp(`^${prefix.replace(/[.*]/g, "\\$&")}`))]);
 });
 
 test("a single issuer needs no tenants, and may have a comma in its path", () => {

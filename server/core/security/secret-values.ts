@@ -4,9 +4,9 @@ const REDACTED = "[redacted]";
 /** Default minimum length of a value that is removed. Shorter ones occur in ordinary text. */
 const MIN_LENGTH = 8;
 /** Minimum length of a beginning of a value that is treated as one. Shorter ones occur in ordinary text, and reveal nothing. */
-const MIN_BEGINNING = 4;
+const MIN_PREFIX = 4;
 /** Length from which the beginning of a value is secret in any case. */
-const LONG_BEGINNING = 8;
+const LONG_PREFIX = 8;
 
 /** Removes known secrets from texts and JSON values. Finds them as they are, line by line, and as JSON and URLs contain them. */
 export class SecretValues {
@@ -85,14 +85,14 @@ class SecretStream {
     const text = this.#passed + this.#held + piece;
     const from = this.#passed.length;
     const { clean, end } = this.#withoutSecrets(text, from);
-    const beginning = this.#beginningAt(text, end);
-    const tail = text.slice(beginning);
-    const isHeld = mayHold && tail.length >= MIN_BEGINNING;
-    const until = isHeld ? Math.max(beginning, from) : text.length;
-    this.#passed = text.slice(beginning, until);
+    const prefix = this.#prefixAt(text, end);
+    const tail = text.slice(prefix);
+    const isHeld = mayHold && tail.length >= MIN_PREFIX;
+    const until = isHeld ? Math.max(prefix, from) : text.length;
+    this.#passed = text.slice(prefix, until);
     this.#held = text.slice(until);
     if (isHeld || !this.#reveals(tail)) return clean + text.slice(Math.max(end, from), until);
-    return clean + text.slice(Math.max(end, from), beginning) + (from === text.length ? "" : REDACTED);
+    return clean + text.slice(Math.max(end, from), prefix) + (from === text.length ? "" : REDACTED);
   }
 
   /**
@@ -118,7 +118,7 @@ class SecretStream {
   }
 
   /** Returns the start of the longest beginning of a secret at the end of a text; its length if there is none. */
-  #beginningAt(text: string, from: number): number {
+  #prefixAt(text: string, from: number): number {
     let first = text.length;
     for (const form of this.#forms) {
       const [initial = ""] = form;
@@ -130,10 +130,10 @@ class SecretStream {
   }
 
   /** Whether the beginning of a secret is long enough to be secret itself. */
-  #reveals(beginning: string): boolean {
-    if (beginning.length < MIN_BEGINNING) return false;
+  #reveals(prefix: string): boolean {
+    if (prefix.length < MIN_PREFIX) return false;
     return this.#forms.some(
-      (form) => form.startsWith(beginning) && (beginning.length >= LONG_BEGINNING || beginning.length * 2 >= form.length),
+      (form) => form.startsWith(prefix) && (prefix.length >= LONG_PREFIX || prefix.length * 2 >= form.length),
     );
   }
 }

@@ -31,9 +31,9 @@ export function excerpt(text: string, max: number, length = codePointCount(text)
   const tail = Math.floor(kept / 2);
   const head = kept - tail;
   // A code point has at most two units, so the rest need not be split.
-  const beginning = [...text.slice(0, 2 * head)].slice(0, head).join("");
+  const prefix = [...text.slice(0, 2 * head)].slice(0, head).join("");
   const end = [...text.slice(-2 * tail)].slice(-tail).join("");
-  return beginning + gapMark(length - kept) + end;
+  return prefix + gapMark(length - kept) + end;
 }
 
 function gapMark(omitted: number): string {

@@ -63,7 +63,7 @@ export class EndpointClient {
       const message = await this.#send(url, headers, body, AbortSignal.any([signal, limit]));
       const { statusCode: status = 0 } = message;
       const answer = result({ status, error: faultOf(status), retryAt: retryTime(message.headers["retry-after"], now()) });
-      return { ...answer, response: await beginningOf(message) };
+      return { ...answer, response: await bodyPrefix(message) };
     } catch (error) {
       signal.throwIfAborted();
       return result({
@@ -88,7 +88,7 @@ export class EndpointClient {
 }
 
 /** Reads the beginning of a body, and closes the connection: some endpoints never end their answer. */
-async function beginningOf(message: IncomingMessage): Promise<string> {
+async function bodyPrefix(message: IncomingMessage): Promise<string> {
   const chunks: Buffer[] = [];
   let size = 0;
   const timer = setTimeout(() => message.destroy(), BODY_MS);

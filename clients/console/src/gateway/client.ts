@@ -5,7 +5,7 @@ import { signInAgain, token } from "./sign-in/token.ts";
 
 const OPTIONS = { url: ROOT.href, ...(SIGN_IN === null ? {} : { token }) };
 /** Time after which a lost connection is shown, in ms. Most are replaced sooner. */
-const PATIENCE_MS = 1000;
+const TIMEOUT_MS = 1000;
 
 export const client = new DiminuendoClient(OPTIONS);
 export { OPTIONS as connectionOptions };
@@ -45,7 +45,7 @@ client.on("state", (change) => {
   } else if (connection.value === "open") {
     patience ??= setTimeout(() => {
       connection.value = "lost";
-    }, PATIENCE_MS);
+    }, TIMEOUT_MS);
   }
 });
 

@@ -2,7 +2,7 @@ import { outgoingFetch } from "../../../../packages/network/fetch.ts";
 import type { EmbeddingConfig } from "../../../core/config/embedding.ts";
 import { isRecord } from "../../../core/util/objects.ts";
 import { EMBEDDING_MS, type Vector } from "../index/vectors.ts";
-import { beginningOf } from "../text/words.ts";
+import { textPrefix } from "../text/words.ts";
 
 /** A failed request that its texts may have caused. */
 interface Rejection {
@@ -46,7 +46,7 @@ export class EmbeddingEndpoint {
     const [text = ""] = texts;
     const isLong = text.length > SHORT_LENGTH;
     const retried = isLong && answer.isTooLarge ? null : await this.#retry(text, signal);
-    return retried ?? (isLong ? this.embed([beginningOf(text, Math.ceil(text.length / 2))], signal) : [null]);
+    return retried ?? (isLong ? this.embed([textPrefix(text, Math.ceil(text.length / 2))], signal) : [null]);
   }
 
   /** Returns null only if the text fails twice in a row while the endpoint works before and after, because outages have the same statuses. */

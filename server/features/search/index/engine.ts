@@ -14,8 +14,8 @@ export const FORMAT = INDEX_VERSION * 10_000 + Math.round(Number.parseFloat(proc
 export const MAX_CONTAINING = 24;
 export const EXAMINED_WORDS = 1000;
 /** Number of words with a prefix that are stemmed: the most frequent among the first that are examined. */
-export const MAX_BEGINNING = 300;
-export const EXAMINED_BEGINNINGS = 5000;
+export const MAX_PREFIX = 300;
+export const EXAMINED_PREFIXES = 5000;
 /** Sorts after every character of a term. */
 export const LAST_CHARACTER = "\u{10ffff}";
 /** Length of the path of a session, with which the subject of an entry about one of its keys also begins. */
@@ -49,7 +49,7 @@ export interface Matcher {
   /** Returns words that contain a text after their first character, regardless of the filter. See `MAX_CONTAINING`. */
   containing(text: string): Awaitable<string[]>;
   /** Returns words that begin with a text, regardless of the filter. See `MAX_BEGINNING`. */
-  beginning(prefix: string, maxLength: number): Awaitable<string[]>;
+  prefix(prefix: string, maxLength: number): Awaitable<string[]>;
   /** Returns the IDs of the documents with a similar meaning, the nearest first. */
   similar(meaning: Meaning, limit: number): Awaitable<number[]>;
   /** Reads columns of documents, in the order of their IDs in the list. */

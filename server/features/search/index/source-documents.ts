@@ -1,5 +1,5 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import { beginningOf } from "../text/words.ts";
+import { textPrefix } from "../text/words.ts";
 import { columnValues, type Document, type StoredDocument } from "./document.ts";
 import type { DocumentWriter, RunSql } from "./engine.ts";
 
@@ -62,6 +62,6 @@ function storable(document: Document): Document {
     audience: audience.toWellFormed(),
     userId: userId?.toWellFormed() ?? null,
     title: title.toWellFormed(),
-    text: beginningOf(text, LIMITS.searchTextLength).toWellFormed(),
+    text: textPrefix(text, LIMITS.searchTextLength).toWellFormed(),
   };
 }

@@ -3,10 +3,10 @@ import { yieldIfBusy } from "../../../core/util/time-slice.ts";
 import type { Meaning } from "../index/calls.ts";
 import { type DocumentFilter, filterExpression, type StoredDocument } from "../index/document.ts";
 import {
-  EXAMINED_BEGINNINGS,
+  EXAMINED_PREFIXES,
   EXAMINED_WORDS,
   LAST_CHARACTER,
-  MAX_BEGINNING,
+  MAX_PREFIX,
   MAX_CONTAINING,
   type Matcher,
   SESSION_PATH_LENGTH,
@@ -18,8 +18,8 @@ import { findNearest } from "./vectors.ts";
 import { wordTableOf, wordTablesOf } from "./word-tables.ts";
 
 const BEGINNING = `
-  SELECT term FROM (SELECT term, uses FROM vocabulary WHERE term BETWEEN ? AND ? ORDER BY term LIMIT ${EXAMINED_BEGINNINGS}) AS words
-  WHERE length(term) <= ? ORDER BY uses DESC, term LIMIT ${MAX_BEGINNING}`;
+  SELECT term FROM (SELECT term, uses FROM vocabulary WHERE term BETWEEN ? AND ? ORDER BY term LIMIT ${EXAMINED_PREFIXES}) AS words
+  WHERE length(term) <= ? ORDER BY uses DESC, term LIMIT ${MAX_PREFIX}`;
 const CONTAINING = `
   SELECT term FROM (SELECT rowid AS id FROM grams WHERE grams MATCH ? LIMIT ${EXAMINED_WORDS}) JOIN vocabulary USING (id)
   WHERE instr(term, ?) > 1 ORDER BY uses DESC, id LIMIT ${MAX_CONTAINING}`;
@@ -77,7 +77,7 @@ export class SqliteMatcher implements Matcher {
     return this.#index.statement(CONTAINING).pluck().all(`"${text}"`, text) as string[];
   }
 
-  beginning(prefix: string, maxLength: number): string[] {
+  prefix(prefix: string, maxLength: number): string[] {
     return this.#index
       .statement(BEGINNING)
       .pluck()

@@ -1,6 +1,6 @@
 import type { MarkedText } from "../../../../generated/gateway/types.ts";
 import type { Needle } from "./query.ts";
-import { beginningOf, foldWord, nameParts, type Word, wordsOf } from "./words.ts";
+import { textPrefix, foldWord, nameParts, type Word, wordsOf } from "./words.ts";
 
 interface Range {
   readonly start: number;
@@ -31,7 +31,7 @@ export function snippetOf(whole: string, needles: readonly Needle[]): MarkedText
   const marks = marksOf(text, needles);
   const best = mostVariedStart(marks);
   const start = best <= LEAD ? 0 : wordStartAfter(text, best - LEAD, best);
-  const end = start + beginningOf(text.slice(start), LENGTH).length;
+  const end = start + textPrefix(text.slice(start), LENGTH).length;
   const pieces = piecesOf(text, marks, start, end);
   if (start > 0) pieces.unshift({ text: "…", marked: false });
   if (end < text.length) pieces.push({ text: "…", marked: false });
@@ -56,7 +56,7 @@ function mostVariedStart(marks: readonly Mark[]): number {
 /** Returns the start of the first word in a range, or of the first character if the range has no space. */
 function wordStartAfter(text: string, from: number, to: number): number {
   const space = text.indexOf(" ", from - 1);
-  return space >= 0 && space < to ? space + 1 : beginningOf(text, from).length;
+  return space >= 0 && space < to ? space + 1 : textPrefix(text, from).length;
 }
 
 /** Returns the matches, ordered by their start. */

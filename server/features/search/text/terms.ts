@@ -1,4 +1,4 @@
-import { beginningOf, languageNameOf, nameParts, type Word, wordsOf } from "./words.ts";
+import { textPrefix, languageNameOf, nameParts, type Word, wordsOf } from "./words.ts";
 
 /** The entries of the index for a text. */
 export interface Terms {
@@ -45,7 +45,7 @@ export function termsOf(text: string): Terms {
 
 /** Returns the term of a folded word. Pure. */
 export function termOf(folded: string): string {
-  return beginningOf(folded, MAX_TERM_LENGTH);
+  return textPrefix(folded, MAX_TERM_LENGTH);
 }
 
 /** Returns each character of a word together with the next one, so that words of any length are found without a dictionary. Pure. */

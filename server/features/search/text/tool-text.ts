@@ -3,7 +3,7 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ToolCallUpdate, ToolKind } from "../../../../generated/gateway/types.ts";
 import { PATCHED_FILE } from "../../../core/util/patched-file.ts";
 import { digestOf, linesOf } from "./output-digest.ts";
-import { beginningOf } from "./words.ts";
+import { textPrefix } from "./words.ts";
 
 /** The last reported state of a tool call. */
 export interface ToolState extends Pick<ToolCallUpdate, "title" | "kind" | "input" | "locations" | "content" | "output"> {
@@ -71,5 +71,5 @@ function withoutRepeated(texts: readonly string[]): string {
     const isRepeated = joined.length < LIMITS.searchOutputLength && /[\s/]/.test(text) && `${joined} `.includes(` ${text} `);
     if (!isRepeated && text !== "") joined += ` ${text}`;
   }
-  return beginningOf(joined, LIMITS.searchTextLength);
+  return textPrefix(joined, LIMITS.searchTextLength);
 }

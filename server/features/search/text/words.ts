@@ -81,7 +81,7 @@ export function languageNameOf({ folded, start }: Word, text: string): string | 
 }
 
 /** Returns the beginning of a text, without splitting a surrogate pair. Pure. */
-export function beginningOf(text: string, length: number): string {
+export function textPrefix(text: string, length: number): string {
   if (text.length <= length) return text;
   return text.slice(0, (text.codePointAt(length - 1) ?? 0) > 0xffff ? length - 1 : length);
 }
