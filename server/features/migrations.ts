@@ -20,7 +20,7 @@ import { COMPARISON_TABLES } from "./comparisons/comparisons-migration.ts";
 import { PERSONAL_CREDENTIAL_TABLES } from "./credentials/personal-migration.ts";
 import { TRANSFER_TABLES } from "./import-export/transfers-migration.ts";
 import { NOTIFICATION_TABLES } from "./notifications/notifications-migration.ts";
-import { SESSION_PUSHES_TABLE } from "./repositories/origins/session-pushes-migration.ts";
+import { SESSION_PUSHES_TABLE } from "./repositories/remotes/session-pushes-migration.ts";
 import { REPOSITORY_TABLES } from "./repositories/repositories-migration.ts";
 import { ROOM_AGENT_TABLES } from "./rooms/agents/room-agents-migration.ts";
 import { TENANT_TABLES } from "./tenants/tenants-migration.ts";

@@ -7,7 +7,7 @@ import { checkSettingFields } from "../../core/request/known-fields.ts";
 import type { Person } from "../../core/request/membership.ts";
 import { found } from "../../core/request/resource.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
-import type { RepositoryStore } from "../repositories/origins/repository-store.ts";
+import type { RepositoryStore } from "../repositories/remotes/repository-store.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import { commandOrHint } from "./present-comparison.ts";
 import type { TestSettings } from "./stored-comparison.ts";

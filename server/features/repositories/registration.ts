@@ -6,8 +6,8 @@ import { truncate } from "../../core/security/error-message.ts";
 import { permittedHost } from "../../core/security/restricted-fetch.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { checkRepositoryFolder } from "./folders/folder-check.ts";
-import { serverLocation, withoutEnding } from "./origins/git-address.ts";
-import type { RepositorySettings, RepositoryStore } from "./origins/repository-store.ts";
+import { serverLocation, withoutEnding } from "./remotes/git-address.ts";
+import type { RepositorySettings, RepositoryStore } from "./remotes/repository-store.ts";
 
 /** The registered repositories, for other modules. */
 export interface RepositoryRegistry {

@@ -6,11 +6,11 @@ import type { Credentials } from "../credentials/credentials.ts";
 import type { Integrations } from "../integrations/integrations-module.ts";
 import { createClones } from "./clones/create-clones.ts";
 import type { WorkspaceFiller } from "./clones/workspace-filler.ts";
-import { baseOrigins } from "./deliveries/base-origins.ts";
+import { baseRemotes } from "./deliveries/base-remotes.ts";
 import { CommitsOperations } from "./deliveries/commits-operations.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { FoldersOperations } from "./folders/folders-operations.ts";
-import { createOriginParts } from "./origins/origin-parts.ts";
+import { createRemoteParts } from "./remotes/remote-parts.ts";
 import { pullRequestParts } from "./pull-requests/pull-requests-parts.ts";
 import { unpushedCommits } from "./pull-requests/push/folder-remote.ts";
 import type { ProposalParts } from "./pull-requests/unattended-proposals.ts";
@@ -28,13 +28,13 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const { parts, integrations } = needs;
   const credentials = needs.credentials.store;
   const { config, now } = context;
-  const { store, folders, origins, branches, remotes, mirrors, removal } = createOriginParts(context, parts, integrations, credentials);
-  const changes = createChanges(context, parts.git, baseOrigins(origins, mirrors, config.devMode ? unpushedCommits : null));
-  const pullRequests = pullRequestParts(context, parts, { github: integrations.github, origins, remotes, branches });
-  const commits = new CommitsOperations(context, parts, origins);
+  const { store, folders, remotes, branches, gitAccess, mirrors, removal } = createRemoteParts(context, parts, integrations, credentials);
+  const changes = createChanges(context, parts.git, baseRemotes(remotes, mirrors, config.devMode ? unpushedCommits : null));
+  const pullRequests = pullRequestParts(context, parts, { github: integrations.github, remotes, gitAccess, branches });
+  const commits = new CommitsOperations(context, parts, remotes);
   const registration = new Registration(folders, config.integrationNetworks);
 
-  const clones = createClones(context, parts, { origins, mirrors, remotes, github: integrations.github });
+  const clones = createClones(context, parts, { remotes, mirrors, gitAccess, github: integrations.github });
 
   return {
     folders,
@@ -43,7 +43,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     registry: { store, registration },
     proposalParts: { owners: parts.owners, diffs: changes.diffs, commits, pullRequests: pullRequests.service },
     operations: {
-      repositories: new RepositoriesOperations({ store, registration, origins, mirrors, removal, credentials, now }),
+      repositories: new RepositoriesOperations({ store, registration, remotes, mirrors, removal, credentials, now }),
       folders: new FoldersOperations(folders),
       sessionChanges: changes.operations,
       sessionCommits: commits,
@@ -56,14 +56,14 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     },
     async stop() {
       await clones.stop();
-      await remotes.close();
+      await gitAccess.close();
       await Promise.all([changes.stop(), mirrors.close()]);
     },
     tenantsToStart: clones.tenantsToStart,
     startTenant: clones.startTenant,
     async closeTenant(tenantId) {
       await clones.closeTenant(tenantId);
-      await mirrors.stop((origin) => origin.tenantId === tenantId);
+      await mirrors.stop((remote) => remote.tenantId === tenantId);
     },
   } satisfies Module & {
     folders: FolderAccess;

@@ -18,20 +18,20 @@ import { MAX_NAMED_PATHS } from "../../sessions/changes/store-queries.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import type { Credentials } from "../credentials/credentials.ts";
 import { listUncommitted } from "./folders/folder-git.ts";
-import { isSameRepository } from "./origins/git-address.ts";
-import { branchesOf } from "./origins/mirror-git.ts";
-import type { MirrorRemoval } from "./origins/mirror-removal.ts";
-import type { MirrorStatus, Mirrors } from "./origins/mirrors.ts";
-import type { Origin } from "./origins/origin.ts";
-import { committedPaths, workingPaths } from "./origins/origin-paths.ts";
-import type { Origins } from "./origins/origins.ts";
-import type { RepositoryFields, RepositoryStore } from "./origins/repository-store.ts";
+import { isSameRepository } from "./remotes/git-address.ts";
+import { branchesOf } from "./remotes/mirror-git.ts";
+import type { MirrorRemoval } from "./remotes/mirror-removal.ts";
+import type { MirrorStatus, Mirrors } from "./remotes/mirrors.ts";
+import type { Remote } from "./remotes/remote.ts";
+import { committedPaths, workingPaths } from "./remotes/remote-paths.ts";
+import type { Remotes } from "./remotes/remotes.ts";
+import type { RepositoryFields, RepositoryStore } from "./remotes/repository-store.ts";
 import { checkSettings, defaultName, presentCloneSettings, type Registration, storedCloneSettings } from "./registration.ts";
 
 export interface RepositoriesOptions extends Pick<ModuleContext, "now"> {
   readonly store: RepositoryStore;
   readonly registration: Registration;
-  readonly origins: Origins;
+  readonly remotes: Remotes;
   readonly mirrors: Mirrors;
   readonly removal: Pick<MirrorRemoval, "removeUnused">;
   readonly credentials: Pick<Credentials, "find">;
@@ -52,13 +52,13 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
   }
 
   async list(request: rest.RepositoriesListInput, { membership: { tenantId } }: Call) {
-    const { store, origins } = this.#options;
+    const { store, remotes } = this.#options;
     const page = await pageNewestFirst(request, (before, limit) => store.list(tenantId, before, limit));
-    return listed(page, async (repository) => toView(repository, await this.#statusOf(origins.of(tenantId, repository))));
+    return listed(page, async (repository) => toView(repository, await this.#statusOf(remotes.of(tenantId, repository))));
   }
 
   async create({ body }: rest.RepositoriesCreateInput, call: Call) {
-    const { store, registration, origins, now } = this.#options;
+    const { store, registration, remotes, now } = this.#options;
     const { tenantId, userId: createdBy } = call.membership;
     const { kind, credential = null } = body;
     const location = await registration.locationOf(tenantId, body);
@@ -75,7 +75,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
       }
       await store.insert(tenantId, repository, call.actor, call.keepAnswer(answer));
     });
-    this.#mirrorInBackground(origins.of(tenantId, repository));
+    this.#mirrorInBackground(remotes.of(tenantId, repository));
     return answer;
   }
 
@@ -84,7 +84,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
   }
 
   update({ repositoryId, body, ...preconditions }: rest.RepositoriesUpdateInput, call: Call) {
-    const { store, registration, origins, mirrors } = this.#options;
+    const { store, registration, remotes, mirrors } = this.#options;
     const { tenantId } = call.membership;
     return retryOnConflict(async () => {
       const old = await this.#find(repositoryId, call);
@@ -99,12 +99,12 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
       const repository = { ...old, ...settings, version: old.version + 1 };
       if (isMoved) expectUnregistered(repository, await store.all(tenantId));
       await store.update(tenantId, old, settings, call.actor);
-      const origin = origins.of(tenantId, repository);
+      const remote = remotes.of(tenantId, repository);
       if (isMoved) {
         // The mirror stays, because sessions borrow its objects. Waiting lets the answer have the state of the new location.
         const stopped = mirrors.stop((other) => other.id === old.id && other.location !== location);
-        await waitAtMost(Promise.allSettled([stopped, mirrors.refresh(origin)]), WAIT_MS);
-      } else if (body.credential !== undefined && old.kind !== "folder") this.#mirrorInBackground(origin);
+        await waitAtMost(Promise.allSettled([stopped, mirrors.refresh(remote)]), WAIT_MS);
+      } else if (body.credential !== undefined && old.kind !== "folder") this.#mirrorInBackground(remote);
       return this.#respondWith(repository, call);
     });
   }
@@ -123,31 +123,31 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
   }
 
   async branches({ repositoryId, ...page }: rest.RepositoriesBranchesInput, { membership: { tenantId } }: Call) {
-    const { origins, mirrors } = this.#options;
-    const origin = await origins.ofRepository(tenantId, repositoryId);
+    const { remotes, mirrors } = this.#options;
+    const remote = await remotes.ofRepository(tenantId, repositoryId);
     // While the server cannot be reached, the mirror has the branches, and the repository's `message` the reason.
-    await waitAtMost(mirrors.refresh(origin, { maxAgeMs: origin.kind === "folder" ? 0 : FRESH_MS }).catch(ignore), WAIT_MS);
-    await this.#expectMirror(origin);
+    await waitAtMost(mirrors.refresh(remote, { maxAgeMs: remote.kind === "folder" ? 0 : FRESH_MS }).catch(ignore), WAIT_MS);
+    await this.#expectMirror(remote);
     return listed(
-      pageByKey(page, await branchesOf(origin.mirror), ({ name }) => name),
+      pageByKey(page, await branchesOf(remote.mirror), ({ name }) => name),
       (branch) => branch,
     );
   }
 
   async findFiles({ repositoryId, query, ref, includeUncommitted }: rest.RepositoriesFindFilesInput, { membership }: Call) {
-    const origin = await this.#options.origins.ofRepository(membership.tenantId, repositoryId);
-    if (includeUncommitted && (origin.kind !== "folder" || ref !== undefined)) {
+    const remote = await this.#options.remotes.ofRepository(membership.tenantId, repositoryId);
+    if (includeUncommitted && (remote.kind !== "folder" || ref !== undefined)) {
       throw invalidField("/includeUncommitted", "requires a folder, and no ref");
     }
-    if (origin.kind !== "folder") await this.#expectMirror(origin);
-    const key = JSON.stringify([origin.mirror, origin.location, ref, includeUncommitted]);
-    const list = () => reportingGitErrors(() => (includeUncommitted ? workingPaths(origin) : committedPaths(origin, ref)));
+    if (remote.kind !== "folder") await this.#expectMirror(remote);
+    const key = JSON.stringify([remote.mirror, remote.location, ref, includeUncommitted]);
+    const list = () => reportingGitErrors(() => (includeUncommitted ? workingPaths(remote) : committedPaths(remote, ref)));
     return { status: 200, body: await this.#paths.find(key, query, list) } as const;
   }
 
   /** @throws GatewayError INVALID_STATE */
-  async #expectMirror(origin: Origin): Promise<void> {
-    const { state, message = "Try again later." } = await this.#options.mirrors.status(origin);
+  async #expectMirror(remote: Remote): Promise<void> {
+    const { state, message = "Try again later." } = await this.#options.mirrors.status(remote);
     if (state !== "ready") throw new GatewayError("INVALID_STATE", `The repository is not mirrored yet. ${message}`);
   }
 
@@ -156,7 +156,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
   }
 
   /** @throws GatewayError INVALID_MESSAGE, FORBIDDEN, NOT_FOUND */
-  async #check(kind: Origin["kind"], body: RepositoryPatch, { membership }: Call): Promise<void> {
+  async #check(kind: Remote["kind"], body: RepositoryPatch, { membership }: Call): Promise<void> {
     const { credential = null } = body;
     checkSettings(kind, body);
     if (credential === null) return;
@@ -168,37 +168,37 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
   }
 
   async #respondWith(repository: RepositoryFields, { membership }: Call) {
-    const origin = this.#options.origins.of(membership.tenantId, repository);
-    const status = await (origin.kind === "folder" ? this.#statusOfFolder(origin) : this.#statusOf(origin));
+    const remote = this.#options.remotes.of(membership.tenantId, repository);
+    const status = await (remote.kind === "folder" ? this.#statusOfFolder(remote) : this.#statusOf(remote));
     return versioned(etagVersion(repository, status), toView(repository, status));
   }
 
   /** Returns the state of a folder as it is now, rather than at the last refresh. */
-  async #statusOfFolder(origin: Origin): Promise<MirrorStatus & Pick<Repository, "uncommittedFiles" | "uncommittedPaths">> {
-    const { origins, mirrors } = this.#options;
+  async #statusOfFolder(remote: Remote): Promise<MirrorStatus & Pick<Repository, "uncommittedFiles" | "uncommittedPaths">> {
+    const { remotes, mirrors } = this.#options;
     try {
-      await origins.checked(origin);
+      await remotes.checked(remote);
     } catch (error) {
       if (error instanceof GatewayError || error instanceof GitError) return { state: "failed", message: error.message };
       throw error;
     }
-    const isMirrored = (await mirrors.defaultBranch(origin)) !== null;
+    const isMirrored = (await mirrors.defaultBranch(remote)) !== null;
     const [paths] = await Promise.all([
-      listUncommitted(origin.location, AbortSignal.timeout(WAIT_MS)).catch(() => null),
-      isMirrored && waitAtMost(mirrors.refresh(origin).catch(ignore), WAIT_MS),
+      listUncommitted(remote.location, AbortSignal.timeout(WAIT_MS)).catch(() => null),
+      isMirrored && waitAtMost(mirrors.refresh(remote).catch(ignore), WAIT_MS),
     ]);
     const uncommitted = paths && { uncommittedFiles: paths.length, uncommittedPaths: paths.slice(0, MAX_NAMED_PATHS) };
-    return { ...(await this.#statusOf(origin)), ...uncommitted };
+    return { ...(await this.#statusOf(remote)), ...uncommitted };
   }
 
   /** Also continues a mirror that a restart has interrupted, or waits for the gateway that creates it. */
-  async #statusOf(origin: Origin): Promise<MirrorStatus> {
-    const { origins, mirrors } = this.#options;
-    const status = await mirrors.status(origin);
-    const isGone = origin.kind === "folder" && (await lstat(origin.location).catch(() => null)) === null;
+  async #statusOf(remote: Remote): Promise<MirrorStatus> {
+    const { remotes, mirrors } = this.#options;
+    const status = await mirrors.status(remote);
+    const isGone = remote.kind === "folder" && (await lstat(remote.location).catch(() => null)) === null;
     if (status.state !== "mirroring" && !isGone) return status;
     try {
-      mirrors.ready(await origins.checked(origin)).catch(ignore);
+      mirrors.ready(await remotes.checked(remote)).catch(ignore);
       return status;
     } catch (error) {
       if (error instanceof GatewayError || error instanceof GitError) return { state: "failed", message: error.message };
@@ -207,8 +207,8 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
   }
 
   /** A failure becomes the repository's `message`. */
-  #mirrorInBackground(origin: Origin): void {
-    this.#options.mirrors.refresh(origin).catch(ignore);
+  #mirrorInBackground(remote: Remote): void {
+    this.#options.mirrors.refresh(remote).catch(ignore);
   }
 }
 

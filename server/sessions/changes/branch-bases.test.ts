@@ -10,7 +10,7 @@ test("a review waits for a slow fetch exactly if the session has commits that th
   await git(folder, "clone", "-q", "--bare", ".", mirror);
   const [old, advanced] = [await git(folder, "rev-parse", "HEAD"), await commitFiles(folder, { colleague: "" })];
   let refresh = (): Promise<unknown> => new Promise(() => undefined);
-  const bases = new BranchBases({ layout: { mirror: () => mirror }, origins: { refresh: () => refresh() }, shortWaitMs: 0 } as never);
+  const bases = new BranchBases({ layout: { mirror: () => mirror }, remotes: { refresh: () => refresh() }, shortWaitMs: 0 } as never);
   const find = (head: string) =>
     bases.fetchAndFind(
       "acme",

@@ -14,7 +14,7 @@ import type { CheckpointHistory } from "./checkpoint-history.ts";
 import { mergeBase, resolveRevisions } from "./store-queries.ts";
 
 /** Access to the folders and servers that sessions were cloned from. */
-export interface BaseOrigins {
+export interface BaseRemotes {
   /** Updates the mirror of a session, and creates it if necessary. @throws GitError, GatewayError */
   refresh(tenantId: string, record: SessionRecord): Promise<void>;
   /** Returns `core.hooksPath` of the session's folder, relative to it; null if there is none. */
@@ -39,7 +39,7 @@ export interface BranchBase {
 
 export interface BranchBasesOptions extends Pick<ModuleContext, "log"> {
   readonly layout: Layout;
-  readonly origins: BaseOrigins;
+  readonly remotes: BaseRemotes;
   readonly history: CheckpointHistory;
   /** By default `SHORT_WAIT_MS`. */
   readonly shortWaitMs?: number;
@@ -111,7 +111,7 @@ export class BranchBases {
   /** Returns why the update of a mirror has failed; null if it has succeeded. */
   async #update(tenantId: string, record: SessionRecord): Promise<string | null> {
     try {
-      await this.#options.origins.refresh(tenantId, record);
+      await this.#options.remotes.refresh(tenantId, record);
       return null;
     } catch (error) {
       if (error instanceof GitError || error instanceof GatewayError) return error.message;
@@ -132,7 +132,7 @@ export class BranchBases {
   }
 
   /**
-   * Whether a checkpoint has commits that the mirror's base lacks. The origin's base may have them, because the agent has merged it, or
+   * Whether a checkpoint has commits that the mirror's base lacks. The remote's base may have them, because the agent has merged it, or
    * the user has merged the work. Without such commits, the merge base stays the same however far the base has advanced.
    */
   async #isAhead(tenantId: string, session: CheckpointedSession, stored: Stored): Promise<boolean> {

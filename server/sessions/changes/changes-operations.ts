@@ -10,7 +10,7 @@ import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
 import type { Git } from "../git/git.ts";
 import type { SessionCall } from "../session-call.ts";
-import type { BaseOrigins } from "./branch-bases.ts";
+import type { BaseRemotes } from "./branch-bases.ts";
 import type { ChangeTracker } from "./change-tracker.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
 import { type Diff, type Diffs, noRepository, reportingGitErrors } from "./diffs.ts";
@@ -30,7 +30,7 @@ export interface ChangesOperationsOptions {
   readonly diffs: Diffs;
   readonly history: CheckpointHistory;
   readonly tracker: ChangeTracker;
-  readonly origins: Pick<BaseOrigins, "hooksPath">;
+  readonly remotes: Pick<BaseRemotes, "hooksPath">;
 }
 
 /** Scope, checkpoint, tree `from`, commit `since` or nothing, and the number of files on earlier pages. */
@@ -61,7 +61,7 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
     const review = async () => {
       const [diff, hooksPath] = await Promise.all([
         position === null ? this.#compare(scope, turnId, call) : this.#resume(position, call),
-        this.#options.origins.hooksPath(tenantId, session.record),
+        this.#options.remotes.hooksPath(tenantId, session.record),
       ]);
       const { store, from, checkpoint, since, unpushed } = diff;
       const { id, tree, head, branch, skipped } = checkpoint;

@@ -1,19 +1,19 @@
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { SessionGit } from "../session-git.ts";
-import { type BaseOrigins, BranchBases } from "./branch-bases.ts";
+import { type BaseRemotes, BranchBases } from "./branch-bases.ts";
 import { ChangeTracker } from "./change-tracker.ts";
 import { ChangesOperations } from "./changes-operations.ts";
 import { CheckpointHistory } from "./checkpoint-history.ts";
 import { Diffs } from "./diffs.ts";
 
 /** Creates the endpoints for reviews, and lets `Session.changes` follow the checkpoints until `stop` is called. */
-export function createChanges({ storage, log }: Pick<ModuleContext, "storage" | "log">, git: SessionGit, origins: BaseOrigins) {
+export function createChanges({ storage, log }: Pick<ModuleContext, "storage" | "log">, git: SessionGit, remotes: BaseRemotes) {
   const { checkpoints } = git;
   const history = new CheckpointHistory(storage);
-  const bases = new BranchBases({ layout: storage.layout, origins, history, log });
+  const bases = new BranchBases({ layout: storage.layout, remotes, history, log });
   const tracker = new ChangeTracker({ git, bases, log });
   checkpoints.onTaken((tenantId, session, checkpoint) => tracker.follow(tenantId, session, checkpoint));
-  const diffs = new Diffs({ checkpoints, history, bases, origins });
-  const operations = new ChangesOperations({ checkpoints, diffs, history, tracker, origins });
+  const diffs = new Diffs({ checkpoints, history, bases, remotes });
+  const operations = new ChangesOperations({ checkpoints, diffs, history, tracker, remotes });
   return { operations, diffs, stop: () => tracker.stop() };
 }

@@ -6,7 +6,7 @@ import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
 import { GitError } from "../git/git.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
-import type { BaseOrigins, BranchBases } from "./branch-bases.ts";
+import type { BaseRemotes, BranchBases } from "./branch-bases.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
 import { findPersonalFiles, type PersonalFiles } from "./personal-files.ts";
 import { commitsBetween, MAX_NAMED_PATHS, mergeBase, treeOf } from "./store-queries.ts";
@@ -29,7 +29,7 @@ export interface DiffsOptions {
   readonly checkpoints: Checkpoints;
   readonly history: CheckpointHistory;
   readonly bases: BranchBases;
-  readonly origins: Pick<BaseOrigins, "unpushed">;
+  readonly remotes: Pick<BaseRemotes, "unpushed">;
 }
 
 /** Chooses the trees that each scope of a review compares. All methods throw a GatewayError INVALID_STATE if there is no repository. */
@@ -47,7 +47,7 @@ export class Diffs {
     const { store, checkpoint, warnings } = await reading;
     const diff = { store, from: await treeOf(store.git, commit), checkpoint, since: tip, warnings: [...warnings, warning] };
     if (commit === null) return diff;
-    const found = await this.#options.origins.unpushed(tenantId, session.record, store.path, commit).catch(returnGitError);
+    const found = await this.#options.remotes.unpushed(tenantId, session.record, store.path, commit).catch(returnGitError);
     if (found === null) return diff;
     if (found instanceof GitError) {
       return { ...diff, warnings: [...diff.warnings, `A push may also publish commits of the folder. ${found.message}`] };

@@ -17,7 +17,7 @@ import type { Broadcaster, Subscriber } from "../../../sessions/log/broadcaster.
 import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
 import { stopTurn } from "../../../sessions/runtime/stop-turns.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
-import { readFailedPush } from "../../repositories/origins/session-pushes.ts";
+import { readFailedPush } from "../../repositories/remotes/session-pushes.ts";
 import { answerRequests, type RequestPolicy } from "../../turn-calls/request-policy.ts";
 import { type AgentTurnResult, turnOutcome } from "./turn-outcome.ts";
 

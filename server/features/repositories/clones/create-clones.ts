@@ -2,7 +2,7 @@ import type { Module, ModuleContext } from "../../../core/modules/module.ts";
 import { isResponsible } from "../../../core/util/gateways.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import { tenantsUsingRepository } from "../../../sessions/session-store.ts";
-import { readOnlyGit } from "../origins/proxy/push-guard.ts";
+import { readOnlyGit } from "../remotes/proxy/push-guard.ts";
 import { CloneQueue } from "./clone-queue.ts";
 import { SessionClones, type SessionClonesOptions } from "./session-clones.ts";
 import { SetupCommands } from "./setup-commands.ts";
@@ -12,7 +12,7 @@ import { WorkspaceFiller } from "./workspace-filler.ts";
 export function createClones(
   { storage, gateways, config, log }: ModuleContext,
   { directory, owners, provisions, catalogues, git }: SessionParts,
-  given: Pick<SessionClonesOptions, "origins" | "mirrors" | "remotes" | "github">,
+  given: Pick<SessionClonesOptions, "remotes" | "mirrors" | "gitAccess" | "github">,
 ) {
   const [{ layout }, isDevelopment] = [storage, config.devMode];
   const filler = new WorkspaceFiller({ ...given, storage, sandboxes: git.sandboxes, isDevelopment });

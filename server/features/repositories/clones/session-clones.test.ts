@@ -11,10 +11,10 @@ import { GitError } from "../../../sessions/git/git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { insertSession } from "../../../sessions/session-store.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import type { Origin } from "../origins/origin.ts";
+import type { Remote } from "../remotes/remote.ts";
 import { createClones } from "./create-clones.ts";
 import { SessionClones } from "./session-clones.ts";
-import { atGithub, originOf, recordOf, SOURCE } from "./testing/clone-records.ts";
+import { atGithub, remoteOf, recordOf, SOURCE } from "./testing/clone-records.ts";
 
 const ACCESS = { environment: { A: "1" }, secrets: ["secret"], gitProxy: { port: 1, file: "proxy" } };
 const CLONING = { source: { ...SOURCE, state: "cloning" } } as const;
@@ -23,11 +23,11 @@ async function startService(given: object = {}) {
   const layout = new Layout(await temporaryFolder());
   const queue = { run: vi.fn(async (_tenantId: string, _id: string): Promise<string | null> => null), end: vi.fn(), close: vi.fn() };
   const setups = { run: vi.fn(async (..._given: unknown[]) => "Report"), end: vi.fn(), running: ["a"] };
-  const origins = { ofSession: vi.fn(async (): Promise<Origin | null> => originOf("site")), ofRepository: vi.fn() };
-  const forSession = vi.fn(async (_origin: Origin, _session: { id: string }) => ({ url: "url", ...ACCESS }));
-  const remotes = { forSession, end: vi.fn(), serves: (_tenantId: string, id: string) => id !== "unserved" };
-  const clones = new SessionClones({ storage: { layout }, queue, setups, origins, remotes, log: testLog(), ...given } as never);
-  return { clones, layout, queue, setups, origins, remotes };
+  const remotes = { ofSession: vi.fn(async (): Promise<Remote | null> => remoteOf("site")), ofRepository: vi.fn() };
+  const forSession = vi.fn(async (_origin: Remote, _session: { id: string }) => ({ url: "url", ...ACCESS }));
+  const gitAccess = { forSession, end: vi.fn(), serves: (_tenantId: string, id: string) => id !== "unserved" };
+  const clones = new SessionClones({ storage: { layout }, queue, setups, remotes, gitAccess, log: testLog(), ...given } as never);
+  return { clones, layout, queue, setups, remotes, gitAccess };
 }
 
 function starting(fields: Partial<SessionRecord> = {}, signal = new AbortController().signal): StartingSession {
@@ -48,14 +48,14 @@ test("an agent waits for the clone, and does not start if that fails or is late"
 });
 
 test("an agent starts without an origin that is gone, and failures of git reach the client", async () => {
-  const { clones, origins } = await startService();
-  origins.ofSession.mockResolvedValueOnce(null).mockRejectedValueOnce(new GatewayError("NOT_FOUND", "Gone."));
+  const { clones, remotes } = await startService();
+  remotes.ofSession.mockResolvedValueOnce(null).mockRejectedValueOnce(new GatewayError("NOT_FOUND", "Gone."));
   expect([await clones.provide(starting()), await clones.provide(starting())]).toEqual([{}, {}]);
-  origins.ofSession.mockRejectedValue(new Error("Broken."));
+  remotes.ofSession.mockRejectedValue(new Error("Broken."));
   await expect(clones.provide(starting())).rejects.toThrow("Broken.");
-  origins.ofRepository.mockRejectedValue(new GitError("Damaged."));
+  remotes.ofRepository.mockRejectedValue(new GitError("Damaged."));
   await expect(clones.findSource("acme", SOURCE, "work")).rejects.toMatchObject({ code: "INVALID_STATE", message: "Damaged." });
-  origins.ofRepository.mockResolvedValue(originOf(await temporaryFolder()));
+  remotes.ofRepository.mockResolvedValue(remoteOf(await temporaryFolder()));
   vi.spyOn(AbortSignal, "timeout").mockReturnValue(AbortSignal.abort());
   const late = { code: "INVALID_STATE", message: "Reading the uncommitted files took too long." };
   await expect(clones.keepUncommitted("acme", "a", SOURCE)).rejects.toMatchObject(late);
@@ -83,10 +83,10 @@ test("a sandbox can only read the objects of the mirror, and a terminal runs no 
 });
 
 test("the end of a session or of the gateway stops clones and set-up commands", async () => {
-  const { clones, queue, setups, remotes } = await startService();
+  const { clones, queue, setups, gitAccess } = await startService();
   await clones.end("b");
   await clones.close();
-  expect([queue.end, setups.end, remotes.end, queue.close].map(({ mock }) => mock.calls)).toEqual([[["b"]], [["b"], ["a"]], [["b"]], [[]]]);
+  expect([queue.end, setups.end, gitAccess.end, queue.close].map(({ mock }) => mock.calls)).toEqual([[["b"]], [["b"], ["a"]], [["b"]], [[]]]);
 });
 
 test("after a restart, unfinished clones continue on their owner, and running agents get their access back", async () => {
@@ -102,7 +102,7 @@ test("after a restart, unfinished clones continue on their owner, and running ag
   const alone = await startService({ storage });
   await alone.clones.resume("acme");
   expect(alone.queue.run.mock.calls.map(String).sort()).toEqual(["acme,folder", "acme,github"]);
-  expect(alone.remotes.forSession.mock.calls.map(([, { id }]) => id)).toEqual(["running"]);
+  expect(alone.gitAccess.forSession.mock.calls.map(([, { id }]) => id)).toEqual(["running"]);
 
   const continueOnOwner = vi.fn(async (_session: { sessionId: string }) => undefined);
   const { clones, queue } = await startService({ storage, continueOnOwner });

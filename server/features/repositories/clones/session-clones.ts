@@ -16,19 +16,19 @@ import type { SessionRepositories } from "../../../sessions/session-repositories
 import { sessionsUsingRepository } from "../../../sessions/session-store.ts";
 import { findRepository } from "../../integrations/github/find-repository.ts";
 import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
-import type { Mirrors } from "../origins/mirrors.ts";
-import type { Remote } from "../origins/origin.ts";
-import type { Origins } from "../origins/origins.ts";
-import type { Remotes } from "../origins/remotes.ts";
+import type { Mirrors } from "../remotes/mirrors.ts";
+import type { RemoteAccess } from "../remotes/remote.ts";
+import type { Remotes } from "../remotes/remotes.ts";
+import type { GitAccess } from "../remotes/git-access.ts";
 import { type CloneQueue, needsClone } from "./clone-queue.ts";
 import type { SetupCommands } from "./setup-commands.ts";
 import { findSource } from "./source-finder.ts";
 import { storeUncommitted } from "./uncommitted.ts";
 
 export interface SessionClonesOptions extends Pick<ModuleContext, "storage" | "log"> {
-  readonly origins: Origins;
-  readonly mirrors: Mirrors;
   readonly remotes: Remotes;
+  readonly mirrors: Mirrors;
+  readonly gitAccess: GitAccess;
   readonly queue: CloneQueue;
   readonly setups: SetupCommands;
   readonly github: Pick<GithubIntegration, "ask">;
@@ -41,7 +41,7 @@ const INCLUDED_FILES =
   "The repository began with the user's own uncommitted changes, some of which may be staged. Unless the user asks for it, keep them out " +
   "of commits: name your files, as in `git commit -- PATH`, and do not use `git add -A` or `git commit -a`.";
 
-/** Gives sessions their clones, and their agents access to the origin. */
+/** Gives sessions their clones, and their agents access to the remote. */
 export class SessionClones implements SessionRepositories {
   readonly #options: SessionClonesOptions;
 
@@ -58,8 +58,8 @@ export class SessionClones implements SessionRepositories {
   }
 
   async keepUncommitted(tenantId: string, sessionId: string, { repositoryId }: SessionSource): Promise<void> {
-    const { origins, storage } = this.#options;
-    const { location } = await origins.ofRepository(tenantId, repositoryId);
+    const { remotes, storage } = this.#options;
+    const { location } = await remotes.ofRepository(tenantId, repositoryId);
     const late = AbortSignal.timeout(LIMITS.checkpointTimeout);
     await storeUncommitted(location, storage.layout.uncommitted(sessionId), late).catch((error: unknown) =>
       asInvalidState(late.aborted ? new GitError("Reading the uncommitted files took too long.") : error),
@@ -75,9 +75,9 @@ export class SessionClones implements SessionRepositories {
   }
 
   async end(sessionId: string): Promise<void> {
-    const { queue, setups, remotes } = this.#options;
+    const { queue, setups, gitAccess } = this.#options;
     await Promise.all([queue.end(sessionId), setups.end(sessionId)]);
-    remotes.end(sessionId);
+    gitAccess.end(sessionId);
   }
 
   /** Clones the repository of a session of this gateway, if that has begun and not ended. */
@@ -87,17 +87,17 @@ export class SessionClones implements SessionRepositories {
 
   /** Continues the clones that an earlier process has begun, and the access of agents that have outlived it. Never rejects. */
   async resume(tenantId: string): Promise<void> {
-    const { storage, remotes, continueOnOwner, log } = this.#options;
+    const { storage, gitAccess, continueOnOwner, log } = this.#options;
     const warn = (error: unknown) => log.warn({ tenantId, error }, "continuing with repositories failed");
     for (const session of (await sessionsUsingRepository(storage, tenantId, LIVE_SESSION_STATUS).catch(warn)) ?? []) {
       if ((session.source ?? session.repository)?.state !== "cloning") {
-        if (remotes.serves(tenantId, session.id)) await this.#access(tenantId, session).catch(warn);
+        if (gitAccess.serves(tenantId, session.id)) await this.#access(tenantId, session).catch(warn);
       } else if (continueOnOwner === undefined) this.begin(tenantId, session.id);
       else continueOnOwner({ tenantId, sessionId: session.id }).catch(warn);
     }
   }
 
-  /** Gives an agent that starts access to the origin of its session, once the clone is in the workspace. */
+  /** Gives an agent that starts access to the remote of its session, once the clone is in the workspace. */
   async provide({ tenantId, session, signal }: StartingSession): Promise<Partial<AgentProvisions>> {
     const { queue, storage } = this.#options;
     if (await needsClone(storage.layout, session)) {
@@ -105,8 +105,8 @@ export class SessionClones implements SessionRepositories {
       const failure = await untilAborted(queue.run(tenantId, session.id), signal, late);
       if (failure !== null) throw unavailable(failure);
     }
-    const remote = await this.#access(tenantId, session);
-    return remote === null ? {} : { environment: remote.environment, secrets: remote.secrets, gitProxy: remote.gitProxy };
+    const access = await this.#access(tenantId, session);
+    return access === null ? {} : { environment: access.environment, secrets: access.secrets, gitProxy: access.gitProxy };
   }
 
   /** Mounts the mirror, and runs the set-up command. Follows all other sources, because the command needs the home and the credentials. */
@@ -135,12 +135,12 @@ export class SessionClones implements SessionRepositories {
     return { ...home, path, mounts: [...(home?.mounts ?? []), mount] };
   }
 
-  /** Returns null if the origin is no longer available. Agents can work without it. */
-  async #access(tenantId: string, session: Pick<SessionRecord, "id" | "source" | "repository" | "restrictions">): Promise<Remote | null> {
-    const { origins, remotes } = this.#options;
+  /** Returns null if the remote is no longer available. Agents can work without it. */
+  async #access(tenantId: string, session: Pick<SessionRecord, "id" | "source" | "repository" | "restrictions">): Promise<RemoteAccess | null> {
+    const { remotes, gitAccess } = this.#options;
     try {
-      const origin = await origins.ofSession(tenantId, session);
-      return origin && (await remotes.forSession(origin, session));
+      const remote = await remotes.ofSession(tenantId, session);
+      return remote && (await gitAccess.forSession(remote, session));
     } catch (error) {
       if (error instanceof GatewayError) return null;
       throw error;

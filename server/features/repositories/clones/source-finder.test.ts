@@ -6,16 +6,16 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import { createRepository } from "../../../test/fixtures/git-repository.ts";
 import { sh } from "../deliveries/testing/test-review.ts";
-import type { Origin } from "../origins/origin.ts";
+import type { Remote } from "../remotes/remote.ts";
 import { findSource, isGitReference } from "./source-finder.ts";
-import { originOf, SOURCE } from "./testing/clone-records.ts";
+import { remoteOf, SOURCE } from "./testing/clone-records.ts";
 
-function finderOf(origin: Origin) {
+function finderOf(remote: Remote) {
   const defaultBranch = vi.fn(async (): Promise<string | null> => "trunk");
-  const remote = { url: origin.location, environment: { GIT_ALLOW_PROTOCOL: "file" } };
-  const forGateway = vi.fn((_origin: Origin, work: (given: object) => Promise<unknown>) => work(remote));
-  const ofRepository = vi.fn(async () => origin);
-  const options = { origins: { ofRepository }, mirrors: { defaultBranch }, remotes: { forGateway } } as never;
+  const access = { url: remote.location, environment: { GIT_ALLOW_PROTOCOL: "file" } };
+  const forGateway = vi.fn((_origin: Remote, work: (given: object) => Promise<unknown>) => work(access));
+  const ofRepository = vi.fn(async () => remote);
+  const options = { remotes: { ofRepository }, mirrors: { defaultBranch }, gitAccess: { forGateway } } as never;
   const find = (given: Partial<SourceReference> = {}) => findSource(options, "acme", { repositoryId: "site", ...given }, "work");
   /** Returns the ref that is found, or the code and the message of the error. */
   const refOf = (given: Partial<SourceReference> = {}) =>
@@ -28,7 +28,7 @@ function finderOf(origin: Origin) {
 
 test("a session on a folder begins with the branch that is checked out, else with the default one", async () => {
   const folder = await createRepository();
-  const { find, refOf, defaultBranch, ofRepository } = finderOf(originOf(folder));
+  const { find, refOf, defaultBranch, ofRepository } = finderOf(remoteOf(folder));
   expect(await find()).toEqual({ ...SOURCE, state: "cloning" });
   expect(await find({ ref: "main", includeUncommitted: true })).toEqual({ ...SOURCE, state: "cloning", includeUncommitted: true });
   await sh(folder, "git rev-parse HEAD > commit; mv commit .git/HEAD");
@@ -45,7 +45,7 @@ test("a session on a folder begins with the branch that is checked out, else wit
 test("a ref of a server is found in the mirror or by its full name, and is accepted if the server does not answer", async () => {
   const server = await createRepository();
   await sh(server, "git tag v1; git branch x/refs/heads/part; cp -R .git ../mirror; mv ../mirror/refs/tags/v1 ../mirror/refs/tags/old");
-  const { refOf, forGateway } = finderOf(originOf(server, { kind: "git", mirror: join(server, "../mirror") }));
+  const { refOf, forGateway } = finderOf(remoteOf(server, { kind: "git", mirror: join(server, "../mirror") }));
   expect(await Promise.all([refOf(), ...["old", "v1", "part"].map((ref) => refOf({ ref }))])).toEqual([
     "main",
     "old",

@@ -5,16 +5,16 @@ import type { SessionSource, SourceReference } from "../../../../generated/gatew
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { Git, GitError } from "../../../sessions/git/git.ts";
 import { folderGit } from "../folders/folder-git.ts";
-import type { Mirrors } from "../origins/mirrors.ts";
-import type { Origin } from "../origins/origin.ts";
-import type { Origins } from "../origins/origins.ts";
-import type { Remotes } from "../origins/remotes.ts";
+import type { Mirrors } from "../remotes/mirrors.ts";
+import type { Remote } from "../remotes/remote.ts";
+import type { Remotes } from "../remotes/remotes.ts";
+import type { GitAccess } from "../remotes/git-access.ts";
 import { textOrNull } from "./git-data.ts";
 
 export interface SourceFinderOptions {
-  readonly origins: Pick<Origins, "ofRepository">;
+  readonly remotes: Pick<Remotes, "ofRepository">;
   readonly mirrors: Pick<Mirrors, "defaultBranch">;
-  readonly remotes: Pick<Remotes, "forGateway">;
+  readonly gitAccess: Pick<GitAccess, "forGateway">;
 }
 
 /** Stands for the default branch of a server that has not answered yet. The clone replaces it. */
@@ -34,17 +34,17 @@ export async function findSource(
   { repositoryId, ref: wanted, includeUncommitted = false }: SourceReference,
   branch: string,
 ): Promise<SessionSource> {
-  const origin = await options.origins.ofRepository(tenantId, repositoryId).catch((error: unknown) => {
+  const remote = await options.remotes.ofRepository(tenantId, repositoryId).catch((error: unknown) => {
     if (!(error instanceof GatewayError) || error.code !== "NOT_FOUND") throw error;
     throw new GatewayError("NOT_FOUND", error.message, {
       details: [{ path: "/source/repositoryId", message: "must be a registered repository" }],
     });
   });
-  const { kind, name } = origin;
+  const { kind, name } = remote;
   if (includeUncommitted && kind !== "folder") {
     throw invalidField("/source/includeUncommitted", "requires a folder", "Only a folder has uncommitted files.");
   }
-  const ref = await (kind === "folder" ? refOfFolder(options, origin, wanted, includeUncommitted) : refOfServer(options, origin, wanted));
+  const ref = await (kind === "folder" ? refOfFolder(options, remote, wanted, includeUncommitted) : refOfServer(options, remote, wanted));
   if (ref === null) {
     const details = [{ path: "/source/ref", message: "must be a branch or tag of the repository" }];
     throw new GatewayError("NOT_FOUND", `${name} has no branch or tag ${wanted}.`, { details });
@@ -63,14 +63,14 @@ export function isGitReference(name: string): boolean {
 /** Returns null if the folder has no such ref. */
 async function refOfFolder(
   { mirrors }: SourceFinderOptions,
-  origin: Origin,
+  remote: Remote,
   wanted: string | undefined,
   includeUncommitted: boolean,
 ): Promise<string | null> {
-  const git = folderGit(origin.location);
+  const git = folderGit(remote.location);
   const checkedOut = (await textOrNull(git, ["symbolic-ref", "--quiet", "HEAD"]))?.replace("refs/heads/", "");
   if (wanted === undefined || wanted === checkedOut) {
-    const ref = checkedOut ?? (await mirrors.defaultBranch(origin));
+    const ref = checkedOut ?? (await mirrors.defaultBranch(remote));
     if (ref === null) throw invalidField("/source/ref", "is required", "No branch is checked out in the folder. Name a branch or tag.");
     return ref;
   }
@@ -81,14 +81,14 @@ async function refOfFolder(
 }
 
 /** Returns null if the server has no such ref. If it does not answer, the clone reports that. */
-async function refOfServer({ remotes }: SourceFinderOptions, origin: Origin, wanted: string | undefined): Promise<string | null> {
+async function refOfServer({ gitAccess }: SourceFinderOptions, remote: Remote, wanted: string | undefined): Promise<string | null> {
   // The default branch is not taken from the mirror: the server may have another one by now.
-  const isMirrored = wanted !== undefined && existsSync(join(origin.mirror, "objects"));
-  if (isMirrored && (await hasRef(Git.outside(origin.mirror, { GIT_DIR: "." }), wanted))) return wanted;
+  const isMirrored = wanted !== undefined && existsSync(join(remote.mirror, "objects"));
+  if (isMirrored && (await hasRef(Git.outside(remote.mirror, { GIT_DIR: "." }), wanted))) return wanted;
   const signal = AbortSignal.timeout(LIST_MS);
   const names = wanted === undefined ? ["HEAD"] : fullNames(wanted);
-  const listed = await remotes
-    .forGateway(origin, ({ url, environment }) =>
+  const listed = await gitAccess
+    .forGateway(remote, ({ url, environment }) =>
       textOrNull(Git.outside("/", environment), ["ls-remote", "--symref", "--", url, ...names], signal),
     )
     .catch((error: unknown) => {

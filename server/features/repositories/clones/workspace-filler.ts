@@ -13,11 +13,11 @@ import { sessionBase } from "../../../sessions/git/session-base.ts";
 import type { CleanCheckout } from "../../../sessions/git/take-checkpoint.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { type Author, folderAuthor } from "../folders/user-git.ts";
-import { limitedDownload } from "../origins/download.ts";
-import type { Mirrors } from "../origins/mirrors.ts";
-import type { Origin, Remote } from "../origins/origin.ts";
-import type { Origins } from "../origins/origins.ts";
-import type { Remotes } from "../origins/remotes.ts";
+import { limitedDownload } from "../remotes/download.ts";
+import type { Mirrors } from "../remotes/mirrors.ts";
+import type { Remote, RemoteAccess } from "../remotes/remote.ts";
+import type { Remotes } from "../remotes/remotes.ts";
+import type { GitAccess } from "../remotes/git-access.ts";
 import type { CloneTarget } from "./clone.ts";
 import { cloneMirror, moveClone } from "./clone.ts";
 import { borrowObjects, borrows, isUnconfigured, refsOf, writeConfig, writeRefs } from "./clone-config.ts";
@@ -30,9 +30,9 @@ import { addSubmodules } from "./submodules.ts";
 import { readUncommitted } from "./uncommitted.ts";
 
 export interface WorkspaceFillerOptions extends Pick<ModuleContext, "storage"> {
-  readonly origins: Pick<Origins, "ofSession">;
+  readonly remotes: Pick<Remotes, "ofSession">;
   readonly mirrors: Pick<Mirrors, "refresh" | "defaultBranch">;
-  readonly remotes: Pick<Remotes, "forSession" | "forGateway">;
+  readonly gitAccess: Pick<GitAccess, "forSession" | "forGateway">;
   readonly sandboxes: Pick<GitSandboxes, "use" | "reuse">;
   /** Whether the gateway's user is the one who creates sessions. */
   readonly isDevelopment: boolean;
@@ -71,29 +71,29 @@ export class WorkspaceFiller {
     signal: AbortSignal,
     onProgress: (percent: number) => void,
   ): Promise<FilledWorkspace> {
-    const { storage, origins, mirrors, remotes, sandboxes } = this.#options;
+    const { storage, remotes, mirrors, gitAccess, sandboxes } = this.#options;
     const { layout } = storage;
     const base = sessionBase(layout, tenantId, session);
     if (base === null) throw new Error("The session has no repository.");
     const isRestored = (await statWorkspaceEntry(layout.workspace(session.id), ".git"))?.isDirectory() === true;
     const notes: string[] = [];
-    const origin = await origins.ofSession(tenantId, session).catch((error: unknown) => {
+    const remote = await remotes.ofSession(tenantId, session).catch((error: unknown) => {
       if (!isRestored || !(error instanceof GatewayError)) throw error;
       notes.push(error.message);
       return null;
     });
     let { ref } = base;
-    if (origin !== null && !isRestored) {
-      await mirrors.refresh(origin, { signal, onProgress: (percent) => onProgress(Math.floor(percent * MIRROR_SHARE)) });
-      if (ref === UNKNOWN_REF) ref = (await mirrors.defaultBranch(origin)) ?? "main";
+    if (remote !== null && !isRestored) {
+      await mirrors.refresh(remote, { signal, onProgress: (percent) => onProgress(Math.floor(percent * MIRROR_SHARE)) });
+      if (ref === UNKNOWN_REF) ref = (await mirrors.defaultBranch(remote)) ?? "main";
     }
-    const [remote, author] = await Promise.all([
-      origin && this.#options.remotes.forSession(origin, session),
-      this.#authorOf(tenantId, session, origin),
+    const [access, author] = await Promise.all([
+      remote && this.#options.gitAccess.forSession(remote, session),
+      this.#authorOf(tenantId, session, remote),
     ]);
-    const folder = origin?.kind === "folder" ? origin.location : null;
+    const folder = remote?.kind === "folder" ? remote.location : null;
     const localSettings = this.#options.isDevelopment ? COPIED_SETTINGS : [];
-    const settings = { author, url: remote?.url ?? null, ref };
+    const settings = { author, url: access?.url ?? null, ref };
     const limits = { maxBytes: LIMITS.cloneBytes, timeoutMs: LIMITS.cloneTimeout, signal };
     const url = folder === null ? settings.url : null;
     const uncommitted = isRestored ? null : await readUncommitted(layout.uncommitted(session.id));
@@ -101,9 +101,9 @@ export class WorkspaceFiller {
 
     // The sandbox that has restored a new repository is still open.
     const isNew = isRestored && (await isUnconfigured(layout.workspace(session.id)));
-    const inSandbox = (gitProxy: Remote["gitProxy"] | undefined, work: (place: GitPlace) => Promise<CleanCheckout | undefined>) =>
+    const inSandbox = (gitProxy: RemoteAccess["gitProxy"] | undefined, work: (place: GitPlace) => Promise<CleanCheckout | undefined>) =>
       isNew && gitProxy === undefined ? sandboxes.reuse(tenantId, session, work) : sandboxes.use(tenantId, session, { gitProxy }, work);
-    const fillWith = ({ environment = {}, secrets = [], gitProxy }: Partial<Remote>) =>
+    const fillWith = ({ environment = {}, secrets = [], gitProxy }: Partial<RemoteAccess>) =>
       inSandbox(gitProxy, async ({ sandbox, workspace, scratch, mirror }) => {
         const root = isRestored ? workspace : join(scratch, "clone");
         const hidden = new SecretValues(secrets);
@@ -116,9 +116,9 @@ export class WorkspaceFiller {
           if (folder !== null && !isRestored && this.#options.isDevelopment) await copyIgnoreRules(folder, root);
           if (!isRestored) await prependExclusions(root, [Buffer.from(LOCAL_SETTINGS.map((path) => `**/${path}\n`).join(""))]);
           notes.push(...hidden.removeFrom([...(await addLargeFiles(place)), ...(await addSubmodules(place, author))]));
-          if (folder !== null) notes.push(...(await copyFiles(folder, origin?.copyFiles ?? [], root, limited, localSettings)));
+          if (folder !== null) notes.push(...(await copyFiles(folder, remote?.copyFiles ?? [], root, limited, localSettings)));
           if (folder !== null) await copyHooksPath(folder, root);
-          if (folder !== null && !isRestored && !origin?.setupCommand) notes.push(...(await missingHooks(folder, root)));
+          if (folder !== null && !isRestored && !remote?.setupCommand) notes.push(...(await missingHooks(folder, root)));
         });
         if (isRestored) return undefined;
         // Nothing may change the folder between its check and its move.
@@ -128,14 +128,14 @@ export class WorkspaceFiller {
         const isWhole = await moveClone(root, workspace);
         return isWhole && uncommitted === null && head !== null ? { head, branch } : undefined;
       });
-    const checkout = await (origin === null || folder !== null ? fillWith({}) : remotes.forGateway(origin, fillWith));
-    if (origin?.setupCommand) await planSetup(layout, session.id, origin.setupCommand);
+    const checkout = await (remote === null || folder !== null ? fillWith({}) : gitAccess.forGateway(remote, fillWith));
+    if (remote?.setupCommand) await planSetup(layout, session.id, remote.setupCommand);
     return { ref, notes, checkout };
   }
 
-  async #authorOf(tenantId: string, { createdBy }: SessionRecord, origin: Origin | null): Promise<Author> {
+  async #authorOf(tenantId: string, { createdBy }: SessionRecord, remote: Remote | null): Promise<Author> {
     const { storage, isDevelopment } = this.#options;
-    const own = isDevelopment && origin?.kind === "folder" ? await folderAuthor(origin.location) : null;
+    const own = isDevelopment && remote?.kind === "folder" ? await folderAuthor(remote.location) : null;
     if (own !== null) return own;
     const address = (await readMember(storage, tenantId, createdBy))?.email || createdBy;
     return { name: address, email: address };

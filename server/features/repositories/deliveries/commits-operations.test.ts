@@ -3,8 +3,8 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { createRepository, git } from "../../../test/fixtures/git-repository.ts";
-import { originOf, recordOf, SOURCE } from "../clones/testing/clone-records.ts";
-import { baseOrigins } from "./base-origins.ts";
+import { remoteOf, recordOf, SOURCE } from "../clones/testing/clone-records.ts";
+import { baseRemotes } from "./base-remotes.ts";
 import { CommitDelivery } from "./commit-delivery.ts";
 import { CommitsOperations } from "./commits-operations.ts";
 import { Committer } from "./committer.ts";
@@ -13,7 +13,7 @@ import { sh } from "./testing/test-review.ts";
 const COMMIT = "1".repeat(40);
 
 function startOperations(folder: string, { devMode = true, email = "ada@acme.example" } = {}, fields: Partial<SessionRecord> = {}) {
-  const ofSession = vi.fn(async () => originOf(folder));
+  const ofSession = vi.fn(async () => remoteOf(folder));
   const context = { storage: {}, config: { devMode }, gateways: { queue: vi.fn() } } as never;
   const operations = new CommitsOperations(context, { git: {} } as never, { ofSession });
   const session = {
@@ -84,10 +84,10 @@ test("the author is the caller, except in development mode for a folder that has
 test("a review refreshes the mirror at once, and finds hooks only in a folder or a project", async () => {
   const folder = await createRepository();
   await git(folder, "config", "core.hooksPath", "hooks");
-  const [ofSession, refresh] = [vi.fn().mockResolvedValueOnce(null).mockResolvedValue(originOf(folder)), vi.fn()];
-  const bases = baseOrigins({ ofSession }, { refresh }, null);
+  const [ofSession, refresh] = [vi.fn().mockResolvedValueOnce(null).mockResolvedValue(remoteOf(folder)), vi.fn()];
+  const bases = baseRemotes({ ofSession }, { refresh }, null);
   for (let times = 0; times < 2; times++) await bases.refresh("acme", recordOf("a"));
-  expect(refresh.mock.calls).toEqual([[originOf(folder), { maxAgeMs: 0 }]]);
+  expect(refresh.mock.calls).toEqual([[remoteOf(folder), { maxAgeMs: 0 }]]);
   expect(await bases.hooksPath("acme", recordOf("a", { source: { ...SOURCE, kind: "git" } }))).toBeNull();
   expect(await bases.hooksPath("acme", recordOf("a", { source: null, inPlaceFolder: folder }))).toBe("hooks");
   ofSession.mockRejectedValue(new GatewayError("NOT_FOUND", "Gone."));

@@ -8,7 +8,7 @@ import { expectCloned, reportingGitErrors } from "../../../sessions/changes/diff
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import { type Author, folderAuthor } from "../folders/user-git.ts";
-import type { Origins } from "../origins/origins.ts";
+import type { Remotes } from "../remotes/remotes.ts";
 import { CommitDelivery } from "./commit-delivery.ts";
 import { Committer } from "./committer.ts";
 
@@ -16,17 +16,17 @@ import { Committer } from "./committer.ts";
 export class CommitsOperations implements rest.SessionCommitsOperations<SessionCall> {
   readonly #committer: Committer;
   readonly #delivery: CommitDelivery;
-  readonly #origins: Pick<Origins, "ofSession">;
+  readonly #remotes: Pick<Remotes, "ofSession">;
   readonly #devMode: boolean;
 
   constructor(
     { storage, config, gateways }: Pick<ModuleContext, "storage" | "config" | "gateways">,
     parts: SessionParts,
-    origins: Pick<Origins, "ofSession">,
+    remotes: Pick<Remotes, "ofSession">,
   ) {
     this.#committer = new Committer(parts, new CheckpointHistory(storage));
     this.#delivery = new CommitDelivery(storage, parts.git.checkpoints, gateways.queue("deliveries"));
-    this.#origins = origins;
+    this.#remotes = remotes;
     this.#devMode = config.devMode;
   }
 
@@ -67,7 +67,7 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
   /** Returns null unless the session began with a folder. @throws GatewayError if the tenant may no longer use it */
   async #folderOf({ membership, session: { record } }: SessionCall): Promise<string | null> {
     if (record.source?.kind !== "folder") return null;
-    return (await this.#origins.ofSession(membership.tenantId, record))?.location ?? null;
+    return (await this.#remotes.ofSession(membership.tenantId, record))?.location ?? null;
   }
 
   /** In development mode, the caller is the person whose folder it is. */

@@ -1,9 +1,9 @@
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
-import type { Origins } from "../origins/origins.ts";
-import type { Remotes } from "../origins/remotes.ts";
-import type { SessionBranches } from "../origins/session-branches.ts";
+import type { Remotes } from "../remotes/remotes.ts";
+import type { GitAccess } from "../remotes/git-access.ts";
+import type { SessionBranches } from "../remotes/session-branches.ts";
 import { CheckoutsOperations } from "./checkouts-operations.ts";
 import { CodeHosts } from "./hosts/code-hosts.ts";
 import { watchJob } from "./pull-request-watch.ts";
@@ -13,8 +13,8 @@ import { Pusher } from "./push/pusher.ts";
 
 interface Needs {
   readonly github: GithubIntegration;
-  readonly origins: Origins;
   readonly remotes: Remotes;
+  readonly gitAccess: GitAccess;
   readonly branches: SessionBranches;
 }
 
@@ -22,19 +22,19 @@ interface Needs {
 export function pullRequestParts(
   { storage, config, now, log }: ModuleContext,
   { git, directory, owners, records }: SessionParts,
-  { github, origins, remotes, branches }: Needs,
+  { github, remotes, gitAccess, branches }: Needs,
 ) {
-  const hosts = new CodeHosts({ github, origins, remotes, networks: config.integrationNetworks });
+  const hosts = new CodeHosts({ github, remotes, gitAccess, networks: config.integrationNetworks });
   const pusher = new Pusher({
     layout: storage.layout,
     checkpoints: git.checkpoints,
     sandboxes: git.sandboxes,
-    remotes,
+    gitAccess,
     github,
     branches,
     log,
   });
-  const pullRequests = new PullRequests({ storage, git, origins, hosts, pusher, devMode: config.devMode, now });
+  const pullRequests = new PullRequests({ storage, git, remotes, hosts, pusher, devMode: config.devMode, now });
   directory.keepWhile((sessionId) => pullRequests.isBusy(sessionId));
   const refresh = owners.define("session.pull_request", (session, { tenantId }) => pullRequests.refresh(tenantId, session));
   return {

@@ -50,12 +50,12 @@ function prepared(fields: object = {}, open: HostedPullRequest[] = [], root = "/
     checks: async () => [],
   } satisfies CodeHost;
   const push = vi.fn(async (_request: PushRequest): Promise<Pushed> => ({ branch: "own", previous: OLD }));
-  const world = { now: 0, origin: { tenantId: "acme", kind: "gitea" } as object | null };
+  const world = { now: 0, remote: { tenantId: "acme", kind: "gitea" } as object | null };
   const storage = { layout: new Layout(root), transact: async (_database: unknown, given: Statement[]) => statements.push(...given) };
   const service = new PullRequests({
     storage: stub(storage),
     git: { setFields: async (_tenantId, _sessionId, changed) => void Object.assign(record, changed) },
-    origins: stub({ ofSession: async () => world.origin }),
+    remotes: stub({ ofSession: async () => world.remote }),
     hosts: stub({ of: async () => host }),
     pusher: stub({ push }),
     devMode: false,
@@ -71,8 +71,8 @@ test.each([
   ["is archived", { archived: true }, "SESSION_ARCHIVED"],
   ["is being cloned", { source: { state: "cloning" } }, "still being cloned"],
   ["works in place", { inPlaceFolder: "/project" }, "Push from there"],
-  ["has no origin", { origin: null }, "without a repository"],
-  ["has a folder outside of development mode", { origin: { kind: "folder" } }, "only in development mode"],
+  ["has no origin", { remote: null }, "without a repository"],
+  ["has a folder outside of development mode", { remote: { kind: "folder" } }, "only in development mode"],
   ["is deleted", { deletion: {} }, "SESSION_NOT_FOUND"],
 ])("a session that %s pushes nothing", async (_name, state, reason) => {
   const { service, session, world, call, push } = prepared(state);

@@ -12,8 +12,8 @@ import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.t
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionGit } from "../../../sessions/session-git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
-import type { Origin } from "../origins/origin.ts";
-import type { Origins } from "../origins/origins.ts";
+import type { Remote } from "../remotes/remote.ts";
+import type { Remotes } from "../remotes/remotes.ts";
 import type { CodeHost, HostedPullRequest, PullRequestFields } from "./hosts/code-host.ts";
 import type { CodeHosts } from "./hosts/code-hosts.ts";
 import { watch } from "./pull-request-watch.ts";
@@ -26,7 +26,7 @@ const MAX_RECENT_PUSHES = 1000;
 
 export interface PullRequestsOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly git: Pick<SessionGit, "setFields">;
-  readonly origins: Pick<Origins, "ofSession">;
+  readonly remotes: Pick<Remotes, "ofSession">;
   readonly hosts: CodeHosts;
   readonly pusher: Pusher;
   readonly devMode: boolean;
@@ -57,8 +57,8 @@ export class PullRequests {
   push(request: NewPush, call: SessionCall): Promise<PushReceipt> {
     const { session } = call;
     return this.#alone(session, async () => {
-      const origin = await this.#writableOrigin(call);
-      const branch = await this.#push(request, origin, call, { preferred: await this.#preferredBranch(session.record) });
+      const remote = await this.#writableRemote(call);
+      const branch = await this.#push(request, remote, call, { preferred: await this.#preferredBranch(session.record) });
       return { commit: request.commit, branch };
     }).finally(() => session.log.whenPersisted());
   }
@@ -72,13 +72,13 @@ export class PullRequests {
     const { session, membership } = call;
     const { record } = session;
     return this.#alone(session, async () => {
-      const origin = await this.#writableOrigin(call);
-      const host = await this.#hostOf(origin, record);
+      const remote = await this.#writableRemote(call);
+      const host = await this.#hostOf(remote, record);
       const known = record.pullRequest;
       const ref = (record.source ?? record.repository)?.ref ?? "";
       const base = proposal.base ?? (known?.state === "open" && checkedOut === undefined ? known.base : ref);
       const preferred = checkedOut === undefined ? await this.#preferredBranch(record) : checkedOut.branch;
-      const head = await this.#push(proposal, origin, call, { preferred, base });
+      const head = await this.#push(proposal, remote, call, { preferred, base });
 
       const open = await host.openFor(head);
       const others = checkedOut !== undefined && proposal.base !== undefined ? [] : open;
@@ -114,7 +114,7 @@ export class PullRequests {
 
   /** Reads a pull request from its host, on any gateway. */
   async read(tenantId: string, record: SessionRecord, known: SessionPullRequest): Promise<SessionPullRequest> {
-    const host = await this.#hostOf(await this.#originOf(tenantId, record), record);
+    const host = await this.#hostOf(await this.#remoteOf(tenantId, record), record);
     const replaced = this.#replaced.use(record.id);
     return readCurrentState(host, known, replaced !== undefined && replaced.until > this.#options.now() ? replaced.commit : undefined);
   }
@@ -127,11 +127,11 @@ export class PullRequests {
   }
 
   /** Pushes, and reports that. Returns the branch. */
-  async #push({ commit, replaces }: NewPush, origin: Origin, call: SessionCall, target: { preferred: string | null; base?: string }) {
+  async #push({ commit, replaces }: NewPush, remote: Remote, call: SessionCall, target: { preferred: string | null; base?: string }) {
     const { pusher, now } = this.#options;
     const { session, membership } = call;
     const signal = call.isAutomatic ? new AbortController().signal : call.http.closed;
-    const request = { commit, ...(replaces !== undefined && { replaces }), ...target, session, origin, signal };
+    const request = { commit, ...(replaces !== undefined && { replaces }), ...target, session, remote, signal };
     const { branch, previous } = await pusher.push(request);
     if (session.deletion !== null) throw sessionNotFound(session.record.id);
     const isProposal = target.base !== undefined;
@@ -141,8 +141,8 @@ export class PullRequests {
     const known = session.record.pullRequest;
     if (known?.state !== "open" || known.head !== branch || previous === commit) return branch;
     if (previous !== undefined) this.#replaced.set(session.record.id, { commit: previous, until: now() + LAG_MS });
-    if (!isProposal) await this.#store(origin.tenantId, session, { ...known, commit, checks: [] });
-    await this.#watch(origin.tenantId, session.record, true);
+    if (!isProposal) await this.#store(remote.tenantId, session, { ...known, commit, checks: [] });
+    await this.#watch(remote.tenantId, session.record, true);
     return branch;
   }
 
@@ -165,31 +165,31 @@ export class PullRequests {
     await storage.transact({ kind: "registry", tenantId }, watch({ sessionId, number: pullRequest.number }, isPushed, now()));
   }
 
-  #writableOrigin({ session, membership }: SessionCall): Promise<Origin> {
+  #writableRemote({ session, membership }: SessionCall): Promise<Remote> {
     if (session.deletion !== null) throw sessionNotFound(session.record.id);
     if (session.record.archived) throw sessionArchived();
     expectCloned(session);
     session.log.assertNotStalled();
-    return this.#originOf(membership.tenantId, session.record);
+    return this.#remoteOf(membership.tenantId, session.record);
   }
 
-  async #originOf(tenantId: string, record: SessionRecord): Promise<Origin> {
+  async #remoteOf(tenantId: string, record: SessionRecord): Promise<Remote> {
     if (record.inPlaceFolder !== null) throw new GatewayError("INVALID_STATE", "The session works in your folder. Push from there.");
-    const origin = await this.#options.origins.ofSession(tenantId, record);
-    if (origin === null) throw new GatewayError("INVALID_STATE", "The session began without a repository. Download the patch instead.");
-    if (origin.kind === "folder" && !this.#options.devMode) {
+    const remote = await this.#options.remotes.ofSession(tenantId, record);
+    if (remote === null) throw new GatewayError("INVALID_STATE", "The session began without a repository. Download the patch instead.");
+    if (remote.kind === "folder" && !this.#options.devMode) {
       const advice = "Bring the commit into the folder as a branch, and push it from there.";
       throw new GatewayError("INVALID_STATE", `The gateway uses the remote of a folder only in development mode. ${advice}`);
     }
-    return origin;
+    return remote;
   }
 
-  async #hostOf(origin: Origin, { source }: SessionRecord): Promise<CodeHost> {
+  async #hostOf(remote: Remote, { source }: SessionRecord): Promise<CodeHost> {
     const { hosts } = this.#options;
-    if (origin.kind !== "folder") return hosts.of(origin);
-    const folder = origin.location;
+    if (remote.kind !== "folder") return hosts.of(remote);
+    const folder = remote.location;
     return hosts.ofRemote(
-      origin.tenantId,
+      remote.tenantId,
       await reportingGitErrors(async () => expandedUrl(folder, await folderRemoteUrl(folder, source?.ref ?? ""))),
     );
   }

@@ -2,7 +2,7 @@ import { onTestFinished } from "vitest";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import type { SessionSource } from "../../../../../generated/gateway/types.ts";
 import { newRecord, type SessionRecord } from "../../../../sessions/session-record.ts";
-import type { Origin } from "../../origins/origin.ts";
+import type { Remote } from "../../remotes/remote.ts";
 
 export const SOURCE: SessionSource = {
   repositoryId: "site",
@@ -25,7 +25,7 @@ export function atGithub(state: SessionSource["state"]): Pick<SessionRecord, "so
   return { source: null, repository: { owner: "acme", name: "site", ref: "main", state } };
 }
 
-export function originOf(location: string, fields: Partial<Origin> = {}): Origin {
+export function remoteOf(location: string, fields: Partial<Remote> = {}): Remote {
   const names = { tenantId: "acme", id: "site", name: "Site", mirror: `${location}-mirror` };
   return { ...names, kind: "folder", location, credential: null, setupCommand: null, copyFiles: [], ...fields };
 }

@@ -6,13 +6,13 @@ import { OUTSIDE } from "../../../../sessions/git/git.ts";
 import { sessionBase } from "../../../../sessions/git/session-base.ts";
 import type { SessionRecord } from "../../../../sessions/session-record.ts";
 import { sh } from "../../deliveries/testing/test-review.ts";
-import type { Origin } from "../../origins/origin.ts";
+import type { Remote } from "../../remotes/remote.ts";
 import { WorkspaceFiller } from "../workspace-filler.ts";
-import { atGithub, originOf, recordOf } from "./clone-records.ts";
+import { atGithub, remoteOf, recordOf } from "./clone-records.ts";
 
 /** Clones a folder for sessions without a gateway. The mirror is a copy that is never refreshed, and its default branch is `trunk`. */
-export async function startFiller(folder: string, given: { isMounted?: boolean; isDevelopment?: boolean; origin?: Partial<Origin> } = {}) {
-  const { isMounted = true, isDevelopment = false, origin = {} } = given;
+export async function startFiller(folder: string, given: { isMounted?: boolean; isDevelopment?: boolean; remote?: Partial<Remote> } = {}) {
+  const { isMounted = true, isDevelopment = false, remote = {} } = given;
   const layout = new Layout(join(folder, "../data"));
   const mirrorOf = (record: SessionRecord) => sessionBase(layout, "acme", record)?.mirror ?? "";
   await mkdir(layout.mirrors("acme"), { recursive: true });
@@ -23,15 +23,15 @@ export async function startFiller(folder: string, given: { isMounted?: boolean; 
     const scratch = await mkdtemp(join(layout.session(record.id), "git-"));
     return work({ sandbox: { ...OUTSIDE, close: async () => undefined }, workspace, scratch, mirror: isMounted ? mirrorOf(record) : null });
   };
-  const ofSession = vi.fn(async () => originOf(folder, origin));
+  const ofSession = vi.fn(async () => remoteOf(folder, remote));
   const filler = new WorkspaceFiller({
     storage: { layout, query: async () => [{ email: "ada@acme.example" }] },
-    origins: { ofSession },
+    remotes: { ofSession },
     mirrors: {
-      refresh: async (_origin: Origin, { onProgress }: { onProgress: (percent: number) => void }) => onProgress(55),
+      refresh: async (_origin: Remote, { onProgress }: { onProgress: (percent: number) => void }) => onProgress(55),
       defaultBranch: async () => "trunk",
     },
-    remotes: { forSession: async () => ({ url: folder }) },
+    gitAccess: { forSession: async () => ({ url: folder }) },
     sandboxes: { use, reuse: (tenantId: string, record: SessionRecord, work: never) => use(tenantId, record, {}, work) },
     isDevelopment,
   } as never);

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import { outcomeOf, stub } from "../../../../core/request/testing/access-checks.ts";
 import { GitServer } from "../../../../test/fixtures/git-repository.ts";
-import type { Origin } from "../../origins/origin.ts";
+import type { Remote } from "../../remotes/remote.ts";
 import { GITEA_DRAFT, GITLAB_DRAFT, joinTitle, splitTitle, toCheck } from "./code-host.ts";
 import { CodeHosts, githubApiOf, type KnownServer, serverOfRemote, splitLocation } from "./code-hosts.ts";
 import { GiteaHost } from "./gitea-host.ts";
@@ -120,34 +120,34 @@ test("a list ends with its last, an empty or its twentieth page", async () => {
 
 test("a host gets the token of its own repository, and the integration serves only its own server", async () => {
   const server = await answering(() => [404, {}]);
-  const origin = (kind: string, name: string, credential: string | null, root = server.url): Origin =>
+  const remote = (kind: string, name: string, credential: string | null, root = server.url): Remote =>
     stub({ tenantId: "acme", kind, location: `${root}/acme/${name}.git`, credential });
   const ask = vi.fn((..._given: unknown[]) => Promise.reject(new GatewayError("NOT_FOUND", "By the integration.")));
   const apiUrl = vi.fn(async () => `${server.url}/api/v3`);
-  const registered = [origin("git", "new", "plain"), origin("gitea", "new", null), origin("gitea", "shop", "one")];
+  const registered = [remote("git", "new", "plain"), remote("gitea", "new", null), remote("gitea", "shop", "one")];
   const hosts = new CodeHosts({
     github: stub({ ask, apiUrl }),
-    origins: { list: async () => registered },
-    remotes: { token: async ({ credential }) => credential },
+    remotes: { list: async () => registered },
+    gitAccess: { token: async ({ credential }) => credential },
     networks: ["127.0.0.1"],
   });
-  const read = (given: Origin | string) =>
+  const read = (given: Remote | string) =>
     outcomeOf(async () => (await (typeof given === "string" ? hosts.ofRemote("acme", given) : hosts.of(given))).read(1));
-  const sent = async (given: Origin | string) => {
+  const sent = async (given: Remote | string) => {
     await read(given);
     return server.arrived.splice(0).map(({ path, authorization }) => `${path} ${authorization}`);
   };
   const pull = "/api/v1/repos/acme/shop/pulls/1";
-  expect(await sent(origin("gitea", "shop", "one"))).toEqual([`${pull} token one`]);
-  expect(await sent(origin("gitea", "shop", "ada:pw"))).toEqual([`${pull} Basic ${btoa("ada:pw")}`]);
-  expect(await sent(origin("gitlab", "shop", "ada:pw"))).toEqual(["/api/v4/projects/acme%2Fshop Bearer pw"]);
-  expect(await hosts.of(origin("gitea", "shop", "one"))).toBe(await hosts.of(origin("gitea", "shop", "one")));
-  expect(await read(origin("git", "shop", "one"))).toContain("has no pull requests");
-  for (const without of [origin("gitea", "shop", null), origin("github", "shop", null, `${server.url}/other`)]) {
+  expect(await sent(remote("gitea", "shop", "one"))).toEqual([`${pull} token one`]);
+  expect(await sent(remote("gitea", "shop", "ada:pw"))).toEqual([`${pull} Basic ${btoa("ada:pw")}`]);
+  expect(await sent(remote("gitlab", "shop", "ada:pw"))).toEqual(["/api/v4/projects/acme%2Fshop Bearer pw"]);
+  expect(await hosts.of(remote("gitea", "shop", "one"))).toBe(await hosts.of(remote("gitea", "shop", "one")));
+  expect(await read(remote("git", "shop", "one"))).toContain("has no pull requests");
+  for (const without of [remote("gitea", "shop", null), remote("github", "shop", null, `${server.url}/other`)]) {
     expect(await read(without)).toMatch(/^INTEGRATION_NOT_CONNECTED/);
   }
-  for (const given of [origin("github", "shop", null), `${server.url}/acme/new`]) expect(await read(given)).toContain("By the integration");
-  await read({ ...origin("github", "shop", null), tenantId: "globex" });
+  for (const given of [remote("github", "shop", null), `${server.url}/acme/new`]) expect(await read(given)).toContain("By the integration");
+  await read({ ...remote("github", "shop", null), tenantId: "globex" });
   expect(ask.mock.calls.map((call) => call.slice(0, 2))).toEqual([
     ["acme", { owner: "acme", name: "shop" }],
     ["acme", { owner: "acme", name: "new" }],

@@ -3,8 +3,8 @@ import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import { BoundedMap } from "../../../../core/util/bounded-map.ts";
 import { GithubClient } from "../../../integrations/github/github-client.ts";
 import type { GithubIntegration } from "../../../integrations/github/github-integration.ts";
-import { gitHostOf, repositoryAt } from "../../origins/git-address.ts";
-import type { Origin } from "../../origins/origin.ts";
+import { gitHostOf, repositoryAt } from "../../remotes/git-address.ts";
+import type { Remote } from "../../remotes/remote.ts";
 import type { CodeHost } from "./code-host.ts";
 import { type AskGithub, GithubHost } from "./github-host.ts";
 import { HostApi } from "./host-api.ts";
@@ -17,14 +17,14 @@ const SCP_LIKE = /^(?:[^@/]+@)?([^:/]+):(?!\/\/)(.+)$/;
 
 export interface CodeHostsOptions {
   readonly github: Pick<GithubIntegration, "ask" | "askQuietly" | "apiUrl">;
-  readonly origins: { list(tenantId: string): Promise<Origin[]> };
-  readonly remotes: { token(origin: Origin): Promise<string | null> };
+  readonly remotes: { list(tenantId: string): Promise<Remote[]> };
+  readonly gitAccess: { token(remote: Remote): Promise<string | null> };
   /** Private networks in which hosts may be. */
   readonly networks: readonly string[];
 }
 
 /** A repository at a server, with the token for it. */
-interface Access extends Pick<Origin, "tenantId" | "kind" | "location"> {
+interface Access extends Pick<Remote, "tenantId" | "kind" | "location"> {
   /** A token, or `USER:PASSWORD`; null for the tenant's GitHub integration. */
   readonly secret: string | null;
 }
@@ -39,30 +39,30 @@ export class CodeHosts {
   }
 
   /** Returns the host of a repository that is not a folder. */
-  async of(origin: Origin): Promise<CodeHost> {
-    if (!KINDS.includes(origin.kind)) {
+  async of(remote: Remote): Promise<CodeHost> {
+    if (!KINDS.includes(remote.kind)) {
       const advice = [
         "Push the commit, and open the pull request at the server.",
         "For later sessions, remove the repository and add it again with the kind github, gitlab or gitea (option --kind).",
       ].join(" ");
-      throw new GatewayError("INVALID_STATE", `A repository of the kind ${origin.kind} has no pull requests. ${advice}`);
+      throw new GatewayError("INVALID_STATE", `A repository of the kind ${remote.kind} has no pull requests. ${advice}`);
     }
-    const secret = origin.credential === null ? null : await this.#options.remotes.token(origin);
-    if (secret !== null) return this.#open({ ...origin, secret });
-    const integration = origin.kind === "github" ? await this.#integration(origin.tenantId) : null;
-    if (integration !== null && splitLocation(integration.location).root === splitLocation(origin.location).root) {
-      return this.#open({ ...integration, location: origin.location });
+    const secret = remote.credential === null ? null : await this.#options.gitAccess.token(remote);
+    if (secret !== null) return this.#open({ ...remote, secret });
+    const integration = remote.kind === "github" ? await this.#integration(remote.tenantId) : null;
+    if (integration !== null && splitLocation(integration.location).root === splitLocation(remote.location).root) {
+      return this.#open({ ...integration, location: remote.location });
     }
-    const advice = origin.kind === "github" ? "Connect GitHub, or give the repository a credential." : "Give the repository a credential.";
+    const advice = remote.kind === "github" ? "Connect GitHub, or give the repository a credential." : "Give the repository a credential.";
     throw new GatewayError("INTEGRATION_NOT_CONNECTED", `Pull requests need a token. ${advice}`);
   }
 
   /** Returns the host of a folder's remote, if that is at the tenant's GitHub or at the server of a registered repository. */
   async ofRemote(tenantId: string, remote: string): Promise<CodeHost> {
-    const registered = (await this.#options.origins.list(tenantId)).filter((each) => KINDS.includes(each.kind) && each.credential !== null);
+    const registered = (await this.#options.remotes.list(tenantId)).filter((each) => KINDS.includes(each.kind) && each.credential !== null);
     const integration = await this.#integration(tenantId);
     const same = serverOfRemote(remote, registered);
-    const isRegistered = registered.some((origin) => origin === same);
+    const isRegistered = registered.some((remote) => remote === same);
     const atGithub = isRegistered || integration === null ? null : serverOfRemote(remote, [integration]);
     if (atGithub !== null) return this.#open(atGithub);
     if (same !== null) return this.of(same);
@@ -122,7 +122,7 @@ export class CodeHosts {
 }
 
 /** A server with pull requests that the tenant has a token for, named by one of its repositories. */
-export type KnownServer = Pick<Origin, "kind" | "location">;
+export type KnownServer = Pick<Remote, "kind" | "location">;
 
 /** Returns the path of a repository's URL without `.git` and without slashes at its ends. */
 function repositoryPath(url: URL): string {

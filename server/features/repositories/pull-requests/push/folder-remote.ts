@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { networkVariables } from "../../../../../packages/network/variables.ts";
 import { minimalEnvironment } from "../../../../agents/process/process-environment.ts";
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
-import type { BaseOrigins } from "../../../../sessions/changes/branch-bases.ts";
+import type { BaseRemotes } from "../../../../sessions/changes/branch-bases.ts";
 import { configVariables, Git, NO_HOOKS, OUTSIDE } from "../../../../sessions/git/git.ts";
 import type { PushRemote } from "./remote-branches.ts";
 
@@ -41,7 +41,7 @@ export async function folderRemoteUrl(folder: string, branch: string): Promise<s
 }
 
 /** Implements `BaseOrigins.unpushed` by the remote-tracking branches of a folder. @throws GitError */
-export async function unpushedCommits(folder: string, branch: string, store: string, commit: string): ReturnType<BaseOrigins["unpushed"]> {
+export async function unpushedCommits(folder: string, branch: string, store: string, commit: string): ReturnType<BaseRemotes["unpushed"]> {
   const remote = await pushRemoteOf(folder, branch);
   if (remote === null) return null;
   const { git } = folderRemote(folder, remote.url, store);

@@ -16,13 +16,13 @@ const pointer = (text: string) => `version https://git-lfs.github.com/spec/v1\no
 
 /** Returns the parts of a push from a folder. A function stands for the git that would reach the server. */
 function pushFrom(folder: string, commit: string, main: string, answer: (args: string[], scratch: string) => Promise<object>) {
-  const remote = { url: URL_OF_SHOP, gitIn: (scratch: string) => ({ run: (args: string[]) => answer(args, scratch) }) };
+  const access = { url: URL_OF_SHOP, gitIn: (scratch: string) => ({ run: (args: string[]) => answer(args, scratch) }) };
   const push = {
     ...{ store: { path: join(folder, ".git"), git: Git.outside(folder) }, mirror: join(folder, "../mirror"), commit, branch: "own" },
     branches: new Map(Object.entries({ unknown: "1".repeat(40), main })),
     ...{ folders: [join(folder, "web"), folder], scratch: join(folder, "../scratch"), signal: new AbortController().signal },
   };
-  return [stub(remote), stub(push)] as [never, never];
+  return [stub(access), stub(push)] as [never, never];
 }
 
 test("Git LFS gets the content of the pointers that a push adds, and its failure names neither proxy nor path", async () => {

@@ -7,7 +7,7 @@ import { Layout } from "../../../../core/storage/data-folder/layout.ts";
 import { Git, OUTSIDE } from "../../../../sessions/git/git.ts";
 import { temporaryFolder } from "../../../../test/fixtures/temporary-folder.ts";
 import { sh } from "../../deliveries/testing/test-review.ts";
-import { mayPushTo, SessionBranches } from "../../origins/session-branches.ts";
+import { mayPushTo, SessionBranches } from "../../remotes/session-branches.ts";
 import { folderRemoteUrl } from "./folder-remote.ts";
 import { Pusher } from "./pusher.ts";
 import { divergedBranch, type PushRemote, pushBranch, remoteBranches } from "./remote-branches.ts";
@@ -32,7 +32,7 @@ async function prepared() {
     layout,
     branches,
     checkpoints: stub({ storeOf: async () => ({ path: join(workspace, ".git"), git: Git.outside(workspace) }), take: () => keep(third) }),
-    remotes: { forGateway: (_origin, work) => work({ url, environment: { GIT_ALLOW_PROTOCOL: "file" }, secrets: [] }) },
+    gitAccess: { forGateway: (_origin, work) => work({ url, environment: { GIT_ALLOW_PROTOCOL: "file" }, secrets: [] }) },
     sandboxes: { use: (_tenantId, _session, _given, work) => work(stub({ sandbox: OUTSIDE, workspace })) },
     github: stub({ ask: async () => ({ default_branch: "main" }) }),
     log: createLogger("silent"),
@@ -46,7 +46,7 @@ async function prepared() {
   return {
     ...{ first, second, third, url, branches },
     push: (request: object) =>
-      pusher.push(stub({ session, origin: { tenantId: "acme", kind: "github" }, preferred: null, signal, ...request })),
+      pusher.push(stub({ session, remote: { tenantId: "acme", kind: "github" }, preferred: null, signal, ...request })),
     atServer: (branch: string) => refIn(url, `heads/${branch}`),
     tracked: (branch: string) => refIn(join(workspace, ".git"), `remotes/origin/${branch}`),
   };
@@ -121,10 +121,10 @@ test.each([
 
 test("the answer of a server tells lost commits from other failures, whose reason does not name the proxy", async () => {
   const run = vi.fn();
-  const remote: PushRemote = stub({ url: "url", git: { run } });
+  const access: PushRemote = stub({ url: "url", git: { run } });
   const answered = (summary: string, ...lines: string[]) => {
     run.mockResolvedValue({ exitCode: 1, output: Buffer.from(`To url\n!\ta:b\t${summary}\nDone\n`), lines });
-    return pushBranch(remote, { commit: "a", branch: "own", lease: "" }, signal);
+    return pushBranch(access, { commit: "a", branch: "own", lease: "" }, signal);
   };
   for (const cause of ["non-fast-forward", "fetch first", "stale info"]) expect(await answered(`[rejected] (${cause})`)).toBe(false);
   expect(run.mock.lastCall?.[0]).toEqual(expect.arrayContaining(["--force-with-lease=refs/heads/own:", "--no-follow-tags", "--no-verify"]));
@@ -134,7 +134,7 @@ test("the answer of a server tells lost commits from other failures, whose reaso
   });
   await expect(answered("", "fatal: The requested URL returned error: 403")).rejects.toThrow("may lack write access");
   run.mockResolvedValue({ exitCode: 0, output: Buffer.from(`${"1".repeat(40)}\trefs/heads/a/b\n${"2".repeat(40)}\trefs/tags/v1\n`) });
-  expect([...(await remoteBranches(remote, signal))]).toEqual([["a/b", "1".repeat(40)]]);
+  expect([...(await remoteBranches(access, signal))]).toEqual([["a/b", "1".repeat(40)]]);
   expect(divergedBranch("own", undefined)).toMatchObject({ code: "CONFLICT", message: expect.stringContaining("was deleted") });
 });
 

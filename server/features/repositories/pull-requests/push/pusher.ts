@@ -10,9 +10,9 @@ import type { Checkpoints } from "../../../../sessions/git/checkpoints.ts";
 import { configVariables, Git, GitError, NO_HOOKS } from "../../../../sessions/git/git.ts";
 import type { GitPlace, GitSandboxes } from "../../../../sessions/git/git-sandboxes.ts";
 import type { SessionRuntime } from "../../../../sessions/runtime/session-runtime.ts";
-import type { Origin } from "../../origins/origin.ts";
-import type { Remotes } from "../../origins/remotes.ts";
-import { type BranchSources, mayPushTo, ownBranchOf } from "../../origins/session-branches.ts";
+import type { Remote } from "../../remotes/remote.ts";
+import type { GitAccess } from "../../remotes/git-access.ts";
+import { type BranchSources, mayPushTo, ownBranchOf } from "../../remotes/session-branches.ts";
 import { folderRemote, folderRemoteUrl } from "./folder-remote.ts";
 import { pushLfsContent } from "./lfs-push.ts";
 import { divergedBranch, type PushRemote, pushBranch, remoteBranches } from "./remote-branches.ts";
@@ -24,13 +24,13 @@ const PUSH_MS = 3 * LIMITS.cloneTimeout;
 export interface PusherOptions extends BranchSources, Pick<ModuleContext, "log"> {
   readonly layout: Layout;
   readonly checkpoints: Pick<Checkpoints, "storeOf" | "take">;
-  readonly remotes: Pick<Remotes, "forGateway">;
+  readonly gitAccess: Pick<GitAccess, "forGateway">;
   readonly sandboxes: Pick<GitSandboxes, "use">;
 }
 
 export interface PushRequest extends NewPush {
   readonly session: SessionRuntime;
-  readonly origin: Origin;
+  readonly remote: Remote;
   /** For a session with `repository`: the branch to use if the session may push to it. */
   readonly preferred: string | null;
   /** Branch that a pull request will be for. It must exist, and lack the commit. */
@@ -47,7 +47,7 @@ export interface Pushed {
 /** A push that has reached its server. */
 interface Attempt extends PushRequest {
   readonly store: CheckpointStore;
-  readonly remote: PushRemote;
+  readonly access: PushRemote;
   readonly branches: ReadonlyMap<string, string>;
 }
 
@@ -65,8 +65,8 @@ export class Pusher {
     const signal = AbortSignal.any([request.signal, limit]);
     try {
       const store = await this.#storeWith({ ...request, signal });
-      const pushed = await this.#withRemote(request, store, async (remote) =>
-        this.#push({ ...request, signal, store, remote, branches: await remoteBranches(remote, signal) }),
+      const pushed = await this.#withRemote(request, store, async (access) =>
+        this.#push({ ...request, signal, store, access, branches: await remoteBranches(access, signal) }),
       );
       await this.#track(request, pushed);
       return pushed;
@@ -77,7 +77,7 @@ export class Pusher {
   }
 
   /** Shows the agent what the server has. For a folder, `origin` is the folder itself, which a push does not change. Never rejects. */
-  async #track({ session, origin: { tenantId, kind }, commit }: PushRequest, { branch, previous }: Pushed): Promise<void> {
+  async #track({ session, remote: { tenantId, kind }, commit }: PushRequest, { branch, previous }: Pushed): Promise<void> {
     if (kind === "folder" || previous === commit || session.deletion !== null) return;
     const { sandboxes, log } = this.#options;
     await sandboxes
@@ -86,7 +86,7 @@ export class Pusher {
   }
 
   /** Returns the session's store, once it has the commit. */
-  async #storeWith({ session, origin: { tenantId }, commit, signal }: PushRequest): Promise<CheckpointStore> {
+  async #storeWith({ session, remote: { tenantId }, commit, signal }: PushRequest): Promise<CheckpointStore> {
     const { checkpoints } = this.#options;
     const store = await checkpoints.storeOf(tenantId, session.record);
     if (await isSessionCommit(store, commit)) return store;
@@ -98,23 +98,23 @@ export class Pusher {
     });
   }
 
-  async #withRemote({ origin, session }: PushRequest, store: CheckpointStore, work: (remote: PushRemote) => Promise<Pushed>) {
-    if (origin.kind === "folder") {
-      return work(folderRemote(origin.location, await folderRemoteUrl(origin.location, session.record.source?.ref ?? ""), store.path));
+  async #withRemote({ remote, session }: PushRequest, store: CheckpointStore, work: (access: PushRemote) => Promise<Pushed>) {
+    if (remote.kind === "folder") {
+      return work(folderRemote(remote.location, await folderRemoteUrl(remote.location, session.record.source?.ref ?? ""), store.path));
     }
-    return this.#options.remotes.forGateway(origin, ({ url, environment }) =>
+    return this.#options.gitAccess.forGateway(remote, ({ url, environment }) =>
       work({ url, git: store.git.with(environment), gitIn: (folder) => Git.outside(folder, environment) }),
     );
   }
 
   async #push(attempt: Attempt): Promise<Pushed> {
-    const { session, origin, preferred, base, branches } = attempt;
+    const { session, remote, preferred, base, branches } = attempt;
     const own = ownBranchOf(session.record);
     if (base === own) throw invalidField("/base", "must not be the branch of the session");
     if (base !== undefined) await checkBase(attempt, base);
     if (preferred !== null && ![own, base, session.record.repository?.ref].includes(preferred)) {
       const exists = branches.has(preferred);
-      if (await mayPushTo(this.#options, origin.tenantId, session.record, { name: preferred, isNew: !exists })) {
+      if (await mayPushTo(this.#options, remote.tenantId, session.record, { name: preferred, isNew: !exists })) {
         if (exists) return this.#update(attempt, preferred);
         if (await this.#create(attempt, preferred)) return { branch: preferred, previous: undefined };
       }
@@ -124,9 +124,9 @@ export class Pusher {
 
   /** Returns false if somebody else was faster, or the server does not permit the name. */
   async #create(attempt: Attempt, branch: string): Promise<boolean> {
-    const { remote, commit, signal, session } = attempt;
+    const { access, commit, signal, session } = attempt;
     await this.#prepare(attempt, branch);
-    const isCreated = await pushBranch(remote, { commit, branch, lease: "" }, signal).catch((error: unknown) => {
+    const isCreated = await pushBranch(access, { commit, branch, lease: "" }, signal).catch((error: unknown) => {
       if (error instanceof GitError) return false;
       throw error;
     });
@@ -135,22 +135,22 @@ export class Pusher {
   }
 
   async #update(attempt: Attempt, branch: string): Promise<Pushed> {
-    const { remote, commit, replaces, signal } = attempt;
+    const { access, commit, replaces, signal } = attempt;
     const previous = attempt.branches.get(branch);
     if (previous === commit) return { branch, previous };
     await this.#prepare(attempt, branch);
     const lease = replaces !== undefined && replaces === previous ? { lease: replaces } : {};
-    if (await pushBranch(remote, { commit, branch, ...lease }, signal)) return { branch, previous };
-    throw divergedBranch(branch, (await remoteBranches(remote, signal)).get(branch));
+    if (await pushBranch(access, { commit, branch, ...lease }, signal)) return { branch, previous };
+    throw divergedBranch(branch, (await remoteBranches(access, signal)).get(branch));
   }
 
   /** Makes sure that the server has what the commit refers to. */
-  async #prepare({ remote, store, commit, branches, session, origin, signal }: Attempt, branch: string): Promise<void> {
+  async #prepare({ access, store, commit, branches, session, remote, signal }: Attempt, branch: string): Promise<void> {
     const { layout } = this.#options;
-    const folders = [resolve(layout.workspace(session.record.id)), ...(origin.kind === "folder" ? [origin.location] : [])];
+    const folders = [resolve(layout.workspace(session.record.id)), ...(remote.kind === "folder" ? [remote.location] : [])];
     const scratch = resolve(layout.session(session.record.id), "lfs-push");
-    if (origin.kind !== "folder") await checkSubmodules(remote, { store, commit, branches, scratch, signal });
-    return pushLfsContent(remote, { store, mirror: origin.mirror, commit, branch, branches, folders, scratch, signal });
+    if (remote.kind !== "folder") await checkSubmodules(access, { store, commit, branches, scratch, signal });
+    return pushLfsContent(access, { store, mirror: remote.mirror, commit, branch, branches, folders, scratch, signal });
   }
 }
 

@@ -3,7 +3,7 @@ import { removeTree } from "../../../../core/storage/data-folder/remove-tree.ts"
 import { resolveRevisions } from "../../../../sessions/changes/store-queries.ts";
 import { SUBMODULE } from "../../../../sessions/changes/tree-diff.ts";
 import { Git, GitError } from "../../../../sessions/git/git.ts";
-import { urlAtServer } from "../../origins/git-address.ts";
+import { urlAtServer } from "../../remotes/git-address.ts";
 import type { LfsPush } from "./lfs-push.ts";
 import type { PushRemote } from "./remote-branches.ts";
 

@@ -12,45 +12,45 @@ import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { limitedDownload, percentOf } from "./download.ts";
 import { MirrorRemoval } from "./mirror-removal.ts";
 import { Mirrors, mirrorKey } from "./mirrors.ts";
-import type { Origin } from "./origin.ts";
+import type { Remote } from "./remote.ts";
 
 const log = createLogger("silent");
 
 async function prepared() {
   const folder = await temporaryFolder();
-  const fetching = vi.fn(async (_origin: Origin): Promise<void> => undefined);
-  const mirrors = new Mirrors({ remotes: stub({ forGateway: fetching }), queue: new SerialQueue(), log });
-  const originOf = (name: string, tenantId = "acme"): Origin => stub({ tenantId, name, mirror: join(folder, name) });
-  return { mirrors, fetching, originOf, create: (name: string) => writeWorkspaceFile(folder, `${name}/HEAD`, "ref: refs/heads/a/b\n") };
+  const fetching = vi.fn(async (_origin: Remote): Promise<void> => undefined);
+  const mirrors = new Mirrors({ gitAccess: stub({ forGateway: fetching }), queue: new SerialQueue(), log });
+  const remoteOf = (name: string, tenantId = "acme"): Remote => stub({ tenantId, name, mirror: join(folder, name) });
+  return { mirrors, fetching, remoteOf, create: (name: string) => writeWorkspaceFile(folder, `${name}/HEAD`, "ref: refs/heads/a/b\n") };
 }
 
 test("a mirror reports its last failure until a refresh succeeds, and an unexpected one without its text", async () => {
-  const { mirrors, fetching, originOf, create } = await prepared();
-  const origin = originOf("shop");
-  expect(await mirrors.status(origin)).toEqual({ state: "mirroring", progress: 0 });
+  const { mirrors, fetching, remoteOf, create } = await prepared();
+  const remote = remoteOf("shop");
+  expect(await mirrors.status(remote)).toEqual({ state: "mirroring", progress: 0 });
   fetching.mockRejectedValueOnce(new Error("Secret."));
-  await expect(mirrors.ready(origin)).rejects.toThrow("log has the reason");
-  expect(await mirrors.status(origin)).toEqual({ state: "failed", message: expect.stringContaining("log has the reason") });
+  await expect(mirrors.ready(remote)).rejects.toThrow("log has the reason");
+  expect(await mirrors.status(remote)).toEqual({ state: "failed", message: expect.stringContaining("log has the reason") });
   fetching.mockImplementationOnce(async () => {
-    throw new GatewayError("INVALID_STATE", (await mirrors.status(origin)).state);
+    throw new GatewayError("INVALID_STATE", (await mirrors.status(remote)).state);
   });
-  await expect(mirrors.ready(origin)).rejects.toEqual(new GitError("mirroring"));
+  await expect(mirrors.ready(remote)).rejects.toEqual(new GitError("mirroring"));
   await create("shop");
-  await mirrors.ready(origin);
-  expect(await mirrors.status(origin)).toEqual({ state: "ready", defaultBranch: "a/b", message: "mirroring" });
-  await mirrors.refresh({ ...origin, credential: "new" });
-  expect(await mirrors.status(origin)).toEqual({ state: "ready", defaultBranch: "a/b" });
+  await mirrors.ready(remote);
+  expect(await mirrors.status(remote)).toEqual({ state: "ready", defaultBranch: "a/b", message: "mirroring" });
+  await mirrors.refresh({ ...remote, credential: "new" });
+  expect(await mirrors.status(remote)).toEqual({ state: "ready", defaultBranch: "a/b" });
   expect(fetching.mock.lastCall?.[0].credential).toBe("new");
 });
 
 test("a mirror is fresh enough if it exists and its last refresh began within the given time", async () => {
-  const { mirrors, fetching, originOf, create } = await prepared();
+  const { mirrors, fetching, remoteOf, create } = await prepared();
   const now = vi.spyOn(performance, "now");
   fetching.mockImplementation(async () => void now.mockReturnValue(performance.now() + 10));
   const fetches = async (time: number, maxAgeMs?: number) => {
     now.mockReturnValue(time);
     fetching.mockClear();
-    await mirrors.refresh(originOf("shop"), { maxAgeMs });
+    await mirrors.refresh(remoteOf("shop"), { maxAgeMs });
     return fetching.mock.calls.length;
   };
   expect([await fetches(0, 100), await fetches(0, 100)]).toEqual([1, 1]);
@@ -59,7 +59,7 @@ test("a mirror is fresh enough if it exists and its last refresh began within th
 });
 
 test("a tenant creates four mirrors at a time, which delays neither other tenants nor updates, and only selected ones are stopped", async () => {
-  const { mirrors, fetching, originOf, create } = await prepared();
+  const { mirrors, fetching, remoteOf, create } = await prepared();
   const [slow, begun] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   fetching.mockImplementation(async ({ name }) => {
     if (fetching.mock.calls.length === 4) begun.resolve();
@@ -70,22 +70,22 @@ test("a tenant creates four mirrors at a time, which delays neither other tenant
       () => "done",
       (error: Error) => error.message,
     );
-  const runs = [1, 2, 3, 4].map((number) => outcome(mirrors.ready(originOf(`slow${number}`))));
+  const runs = [1, 2, 3, 4].map((number) => outcome(mirrors.ready(remoteOf(`slow${number}`))));
   await begun.promise;
-  runs.push(...["stopped", "waiting"].map((name) => outcome(mirrors.refresh(originOf(name)))));
+  runs.push(...["stopped", "waiting"].map((name) => outcome(mirrors.refresh(remoteOf(name)))));
   await create("existing");
-  await mirrors.refresh(originOf("existing"));
-  await mirrors.ready(originOf("theirs", "globex"));
-  await expect(mirrors.ready(originOf("slow1"), { signal: AbortSignal.abort(new Error("Left.")) })).rejects.toThrow("Left.");
+  await mirrors.refresh(remoteOf("existing"));
+  await mirrors.ready(remoteOf("theirs", "globex"));
+  await expect(mirrors.ready(remoteOf("slow1"), { signal: AbortSignal.abort(new Error("Left.")) })).rejects.toThrow("Left.");
   const stopping = mirrors.stop(({ name }) => name === "stopped");
   const fetched = () => fetching.mock.calls.slice(4).map(([{ name }]) => name);
   expect(fetched()).toEqual(["existing", "theirs"]);
   slow.resolve();
   await stopping;
   expect(await Promise.all(runs)).toEqual(["done", "done", "done", "done", "Fetching the repository was cancelled.", "done"]);
-  await mirrors.ready(originOf("stopped"));
+  await mirrors.ready(remoteOf("stopped"));
   await mirrors.close();
-  await expect(mirrors.refresh(originOf("existing"))).rejects.toThrow("cancelled");
+  await expect(mirrors.refresh(remoteOf("existing"))).rejects.toThrow("cancelled");
   expect(fetched()).toEqual(["existing", "theirs", "waiting", "stopped"]);
 });
 

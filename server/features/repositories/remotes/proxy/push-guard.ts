@@ -71,7 +71,7 @@ function branchName({ ref }: RefUpdate): string {
 
 /**
  * Keeps git in a read-only session from pushing with a login that it finds on the machine. A program can undo this, unlike the rejection
- * by the proxy. Follows the source that gives access to the origin.
+ * by the proxy. Follows the source that gives access to the remote.
  */
 export const readOnlyGit: ProvisionSource = async ({ session }, { environment }) => {
   if (session.restrictions?.git !== "read") return {};
@@ -79,7 +79,7 @@ export const readOnlyGit: ProvisionSource = async ({ session }, { environment })
     environment[`GIT_CONFIG_KEY_${index}`] ?? "",
     environment[`GIT_CONFIG_VALUE_${index}`] ?? "",
   ]);
-  // The longest prefix counts, so pushes to the origin still reach the proxy, which gives a better reason.
+  // The longest prefix counts, so pushes to the remote still reach the proxy, which gives a better reason.
   const proxied = earlier.flatMap(([key, value]): [string, string][] =>
     key.endsWith(".insteadOf") && key !== `url.${value}.insteadOf` ? [[key.replace(/insteadOf$/, "pushInsteadOf"), value]] : [],
   );

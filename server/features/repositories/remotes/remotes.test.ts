@@ -15,9 +15,9 @@ import { sh } from "../deliveries/testing/test-review.ts";
 import { checkRepositoryFolder } from "../folders/folder-check.ts";
 import { listUncommitted } from "../folders/folder-git.ts";
 import { folderAuthor, folderHooksPath } from "../folders/user-git.ts";
-import type { Origin } from "./origin.ts";
-import { committedPaths } from "./origin-paths.ts";
-import { Origins } from "./origins.ts";
+import type { Remote } from "./remote.ts";
+import { committedPaths } from "./remote-paths.ts";
+import { Remotes } from "./remotes.ts";
 import { type RepositoryFields, RepositoryStore } from "./repository-store.ts";
 import { recordPush } from "./session-pushes.ts";
 
@@ -44,21 +44,21 @@ function prepared() {
   const credential = vi.fn(async (_tenantId: string, name: string) => (name === "TOKEN" ? " stored\n" : null));
   const check = vi.fn(async (_tenantId: string, path: string) => realpath(path));
   const read = async (_tenantId: string, id: string) => (id === "shop" ? { ...repository(id), credential: "changed" } : null);
-  const origins = new Origins({
+  const remotes = new Remotes({
     layout: new Layout("/data"),
     store: stub({ read }),
     folders: { check },
     github,
     credentials: { find: credential },
   });
-  return { origins, github, credential, check, origin: origins.of("acme", repository("shop")) };
+  return { remotes, github, credential, check, remote: remotes.of("acme", repository("shop")) };
 }
 
 test("a repository has its own credential, else the integration's token if it is at the integration's server", async () => {
-  const { origins, origin, github, credential } = prepared();
-  const tokens = async (change: Partial<Origin>) => [
-    await origins.token({ ...origin, ...change }),
-    await origins.nextToken({ ...origin, ...change }, stub({})),
+  const { remotes, remote, github, credential } = prepared();
+  const tokens = async (change: Partial<Remote>) => [
+    await remotes.token({ ...remote, ...change }),
+    await remotes.nextToken({ ...remote, ...change }, stub({})),
   ];
   expect(await tokens({})).toEqual(["ours", "next"]);
   expect(await tokens({ credential: "TOKEN" })).toEqual(["stored", null]);
@@ -76,25 +76,25 @@ test("a repository has its own credential, else the integration's token if it is
     [github.apiUrl, new GatewayError("INTEGRATION_NOT_CONNECTED", ""), true],
   ] as const) {
     method.mockRejectedValue(error);
-    expect(await origins.token(origin).catch((thrown: unknown) => thrown)).toBe(isPublic ? null : error);
-    await expect(origins.token({ ...origin, id: null })).rejects.toBe(error);
+    expect(await remotes.token(remote).catch((thrown: unknown) => thrown)).toBe(isPublic ? null : error);
+    await expect(remotes.token({ ...remote, id: null })).rejects.toBe(error);
   }
 });
 
 test("an origin is read again, unless it is one of the integration", async () => {
-  const { origins, origin } = prepared();
-  expect(await origins.current(origin)).toEqual({ ...origin, credential: "changed" });
-  await expect(origins.current({ ...origin, id: "gone" })).rejects.toThrow("has been removed");
-  expect(await origins.ofSession("acme", { source: null, repository: null })).toBeNull();
-  const older = await origins.ofSession("acme", stub({ source: null, repository: { owner: "acme", name: "shop" } }));
-  expect(older).toMatchObject({ id: null, name: "acme/shop", kind: "github", location: origin.location, credential: null });
-  expect(await origins.current({ ...origin, id: null })).toEqual({ ...origin, id: null });
+  const { remotes, remote } = prepared();
+  expect(await remotes.current(remote)).toEqual({ ...remote, credential: "changed" });
+  await expect(remotes.current({ ...remote, id: "gone" })).rejects.toThrow("has been removed");
+  expect(await remotes.ofSession("acme", { source: null, repository: null })).toBeNull();
+  const older = await remotes.ofSession("acme", stub({ source: null, repository: { owner: "acme", name: "shop" } }));
+  expect(older).toMatchObject({ id: null, name: "acme/shop", kind: "github", location: remote.location, credential: null });
+  expect(await remotes.current({ ...remote, id: null })).toEqual({ ...remote, id: null });
 });
 
 test("a folder cannot be used if it is gone, has become a link, or borrows from a forbidden one by way of another", async () => {
-  const { origins, origin, check } = prepared();
+  const { remotes, remote, check } = prepared();
   const folder = await createRepository();
-  const checked = (location: string) => outcomeOf(() => origins.checked({ ...origin, kind: "folder", location }));
+  const checked = (location: string) => outcomeOf(() => remotes.checked({ ...remote, kind: "folder", location }));
   check.mockRejectedValueOnce(new GatewayError("NOT_FOUND", "Gone."));
   expect(await checked(folder)).toBe("INVALID_STATE: Gone.");
   check.mockResolvedValueOnce(`${folder}\n`);
@@ -115,7 +115,7 @@ test("a folder cannot be used if it is gone, has become a link, or borrows from 
 test("each uncommitted file counts once, except those that the user ignores, and a branch comes before a tag", async () => {
   const folder = await createRepository({ a: "a", b: "b" });
   const home = await temporaryFolder();
-  const origin: Origin = stub({ kind: "folder", location: folder });
+  const remote: Remote = stub({ kind: "folder", location: folder });
   vi.stubEnv("HOME", home);
   await writeFile(join(home, ".gitconfig"), `[core]\nexcludesFile = ${home}/rules\n`);
   await writeFile(join(home, "rules"), "*.swp\n");
@@ -123,9 +123,9 @@ test("each uncommitted file counts once, except those that the user ignores, and
   const { signal } = new AbortController();
   expect(await listUncommitted(folder, signal)).toEqual(["a", "c", "d", "new/1", "new/2"]);
   expect(await listUncommitted(join(folder, ".git"), signal)).toBeNull();
-  expect(await committedPaths(origin, "main")).toEqual(["a", "c"]);
+  expect(await committedPaths(remote, "main")).toEqual(["a", "c"]);
   await writeFile(join(folder, ".git/HEAD"), "ref: refs/heads/unborn\n");
-  expect(await committedPaths(origin, undefined)).toEqual([]);
+  expect(await committedPaths(remote, undefined)).toEqual([]);
 });
 
 test("the author of a folder needs a name and an address, and its hooks must be in a subfolder", async () => {

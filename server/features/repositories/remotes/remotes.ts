@@ -13,10 +13,10 @@ import type { FolderAccess } from "../folders/folder-access.ts";
 import { checkRepositoryFolder } from "../folders/folder-check.ts";
 import { cloneUrl, gitHostOf, repositoryAt } from "./git-address.ts";
 import { urlsOf } from "./mirror-git.ts";
-import type { Origin } from "./origin.ts";
+import type { Remote } from "./remote.ts";
 import type { RepositoryFields, RepositoryStore } from "./repository-store.ts";
 
-export interface OriginsOptions {
+export interface RemotesOptions {
   readonly layout: Layout;
   readonly store: Pick<RepositoryStore, "read" | "all">;
   readonly folders: Pick<FolderAccess, "check">;
@@ -27,16 +27,16 @@ export interface OriginsOptions {
 /** Maximum number of former URLs of a repository that its sessions can use. Each adds to the environment of their programs. */
 const MAX_FORMER_LOCATIONS = 20;
 
-/** Finds the origins of repositories and sessions. Checks each time that a folder may still be used, so do not keep the results. */
-export class Origins {
-  readonly #options: OriginsOptions;
+/** Finds the remotes of repositories and sessions. Checks each time that a folder may still be used, so do not keep the results. */
+export class Remotes {
+  readonly #options: RemotesOptions;
 
-  constructor(options: OriginsOptions) {
+  constructor(options: RemotesOptions) {
     this.#options = options;
   }
 
   /** @throws GatewayError NOT_FOUND; INVALID_STATE or FORBIDDEN if its folder can no longer be used */
-  async ofRepository(tenantId: string, id: string): Promise<Origin> {
+  async ofRepository(tenantId: string, id: string): Promise<Remote> {
     return this.checked(this.of(tenantId, found(await this.#options.store.read(tenantId, id), "repository")));
   }
 
@@ -45,7 +45,7 @@ export class Origins {
    *
    * @throws GatewayError INVALID_STATE if the repository was removed; INTEGRATION_NOT_CONNECTED; those of `ofRepository` for a folder
    */
-  async ofSession(tenantId: string, record: Pick<SessionRecord, "source" | "repository">): Promise<Origin | null> {
+  async ofSession(tenantId: string, record: Pick<SessionRecord, "source" | "repository">): Promise<Remote | null> {
     const { layout, github } = this.#options;
     const { source, repository } = record;
     if (source !== null) return withFormerLocations(await this.#stillRegistered(tenantId, source.repositoryId));
@@ -56,40 +56,40 @@ export class Origins {
     return { tenantId, id: null, name, kind: "github", location, mirror: base.mirror, credential: null, setupCommand: null, copyFiles: [] };
   }
 
-  /** Returns an origin as it is now. Throws like `ofSession`. */
-  async current(origin: Origin): Promise<Origin> {
-    return origin.id === null ? origin : this.#stillRegistered(origin.tenantId, origin.id);
+  /** Returns a remote as it is now. Throws like `ofSession`. */
+  async current(remote: Remote): Promise<Remote> {
+    return remote.id === null ? remote : this.#stillRegistered(remote.tenantId, remote.id);
   }
 
-  /** Returns the origins of all registered repositories, without checking folders. */
-  async list(tenantId: string): Promise<Origin[]> {
+  /** Returns the remotes of all registered repositories, without checking folders. */
+  async list(tenantId: string): Promise<Remote[]> {
     return (await this.#options.store.all(tenantId)).map((repository) => this.of(tenantId, repository));
   }
 
-  /** Returns the origin of a repository, without checking its folder. */
-  of(tenantId: string, { id, name, kind, location, credential, setupCommand, copyFiles }: RepositoryFields): Origin {
+  /** Returns the remote of a repository, without checking its folder. */
+  of(tenantId: string, { id, name, kind, location, credential, setupCommand, copyFiles }: RepositoryFields): Remote {
     const mirror = resolve(this.#options.layout.mirror(tenantId, id));
     return { tenantId, id, name, kind, location, mirror, credential, setupCommand, copyFiles: copyFiles ?? [] };
   }
 
-  /** Returns an origin if its folder can be used. @throws GatewayError INVALID_STATE, FORBIDDEN */
-  async checked(origin: Origin): Promise<Origin> {
-    if (origin.kind !== "folder") return origin;
-    const real = await checkRepositoryFolder(this.#options.folders, origin.tenantId, origin.location).catch((error: unknown) => {
+  /** Returns a remote if its folder can be used. @throws GatewayError INVALID_STATE, FORBIDDEN */
+  async checked(remote: Remote): Promise<Remote> {
+    if (remote.kind !== "folder") return remote;
+    const real = await checkRepositoryFolder(this.#options.folders, remote.tenantId, remote.location).catch((error: unknown) => {
       throw error instanceof GatewayError && error.code === "NOT_FOUND" ? new GatewayError("INVALID_STATE", error.message) : error;
     });
-    if (real === origin.location) return origin;
+    if (real === remote.location) return remote;
     throw new GatewayError("INVALID_STATE", "The folder of the repository has been replaced by a link. Register it again.");
   }
 
   /**
-   * Returns the token for the server of an origin, or `USER:PASSWORD`; null if it has none. The token of the GitHub integration is only for
+   * Returns the token for the server of a remote, or `USER:PASSWORD`; null if it has none. The token of the GitHub integration is only for
    * the server of the integration.
    *
    * @throws GatewayError INVALID_STATE if the credential is missing; CONFIG_UNAVAILABLE, INTEGRATION_NOT_CONNECTED, INTEGRATION_REFUSED
    */
-  async token(origin: Origin): Promise<string | null> {
-    const { tenantId, id, location, credential } = origin;
+  async token(remote: Remote): Promise<string | null> {
+    const { tenantId, id, location, credential } = remote;
     if (credential !== null) {
       const value = await this.#options.credentials.find(tenantId, credential).catch((error: unknown) => {
         throw error instanceof SealedSecretError ? new GatewayError("INVALID_STATE", error.message) : error;
@@ -97,7 +97,7 @@ export class Origins {
       if (value !== null) return value.trim();
       throw new GatewayError("INVALID_STATE", `The repository needs the credential ${credential}, which does not exist. Store it.`);
     }
-    if (!(await this.#usesIntegration(origin))) return null;
+    if (!(await this.#usesIntegration(remote))) return null;
     return this.#options.github.gitToken(tenantId, repositoryAt(location)).catch((error: unknown) => {
       // A registered repository may be public.
       if (id !== null && error instanceof NotInstalledError) return null;
@@ -106,12 +106,12 @@ export class Origins {
   }
 
   /** Returns the token with which to repeat a request that the server has rejected; null if there is none. Throws the reason if it is known. */
-  async nextToken(origin: Origin, rejected: RejectedGitRequest): Promise<string | null> {
-    if (!(await this.#usesIntegration(origin))) return null;
-    return this.#options.github.nextGitToken(origin.tenantId, repositoryAt(origin.location), rejected);
+  async nextToken(remote: Remote, rejected: RejectedGitRequest): Promise<string | null> {
+    if (!(await this.#usesIntegration(remote))) return null;
+    return this.#options.github.nextGitToken(remote.tenantId, repositoryAt(remote.location), rejected);
   }
 
-  async #usesIntegration({ tenantId, id, kind, location, credential }: Origin): Promise<boolean> {
+  async #usesIntegration({ tenantId, id, kind, location, credential }: Remote): Promise<boolean> {
     if (kind !== "github" || credential !== null) return false;
     try {
       return new URL(gitHostOf(await this.#options.github.apiUrl(tenantId))).origin === new URL(location).origin;
@@ -121,14 +121,14 @@ export class Origins {
     }
   }
 
-  async #stillRegistered(tenantId: string, id: string): Promise<Origin> {
+  async #stillRegistered(tenantId: string, id: string): Promise<Remote> {
     const repository = await this.#options.store.read(tenantId, id);
     if (repository === null) throw new GatewayError("INVALID_STATE", "The repository of the session has been removed from the gateway.");
     return this.checked(this.of(tenantId, repository));
   }
 }
 
-async function withFormerLocations(origin: Origin): Promise<Origin> {
-  const former = (await urlsOf(origin.mirror)).filter((url) => url !== origin.location);
-  return former.length === 0 ? origin : { ...origin, formerLocations: former.slice(-MAX_FORMER_LOCATIONS) };
+async function withFormerLocations(remote: Remote): Promise<Remote> {
+  const former = (await urlsOf(remote.mirror)).filter((url) => url !== remote.location);
+  return former.length === 0 ? remote : { ...remote, formerLocations: former.slice(-MAX_FORMER_LOCATIONS) };
 }

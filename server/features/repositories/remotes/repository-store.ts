@@ -3,12 +3,12 @@ import { type Columns, fromRows, json, toSql } from "../../../core/storage/colum
 import { type Actor, type EntryDraft, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
-import type { Origin } from "./origin.ts";
+import type { Remote } from "./remote.ts";
 
 /** Fields of a repository that people can change. */
 export interface RepositorySettings {
   readonly name: string;
-  readonly location: Origin["location"];
+  readonly location: Remote["location"];
   readonly credential: string | null;
   readonly setupCommand: string | null;
   readonly copyFiles: readonly string[] | null;
@@ -18,7 +18,7 @@ export interface RepositorySettings {
   readonly testTimeLimitMs: number | null;
 }
 
-export interface RepositoryFields extends RepositorySettings, Pick<Origin, "kind"> {
+export interface RepositoryFields extends RepositorySettings, Pick<Remote, "kind"> {
   readonly id: string;
   readonly createdBy: string;
   /** Unix milliseconds. */

@@ -1,7 +1,7 @@
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { Git, GitError } from "../../../sessions/git/git.ts";
 import { folderGit } from "../folders/folder-git.ts";
-import type { Origin } from "./origin.ts";
+import type { Remote } from "./remote.ts";
 
 /** Time after which a listing is given up, in ms. */
 const TIMEOUT_MS = 30_000;
@@ -11,7 +11,7 @@ const TIMEOUT_MS = 30_000;
  *
  * @throws GatewayError NOT_FOUND
  */
-export async function committedPaths({ kind, location, mirror, name }: Origin, ref: string | undefined): Promise<string[]> {
+export async function committedPaths({ kind, location, mirror, name }: Remote, ref: string | undefined): Promise<string[]> {
   const git = kind === "folder" ? folderGit(location) : Git.outside(mirror);
   for (const fullName of ref === undefined ? ["HEAD"] : [`refs/heads/${ref}`, `refs/tags/${ref}`]) {
     const { exitCode, output } = await git.run(["show-ref", "--verify", "--hash", fullName]);
@@ -23,7 +23,7 @@ export async function committedPaths({ kind, location, mirror, name }: Origin, r
 }
 
 /** Returns the paths of the working files of a folder, except ignored ones. */
-export async function workingPaths({ location }: Origin): Promise<string[]> {
+export async function workingPaths({ location }: Remote): Promise<string[]> {
   const tagged = await records(folderGit(location), ["ls-files", "-z", "-t", "--cached", "--deleted", "--others", "--exclude-standard"]);
   const deleted = new Set(tagged.filter((record) => record.startsWith("R ")).map((record) => record.slice(2)));
   return tagged.map((record) => record.slice(2)).filter((path) => !deleted.has(path));

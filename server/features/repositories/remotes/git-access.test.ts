@@ -13,18 +13,18 @@ import { SerialQueue } from "../../../core/util/queues.ts";
 import { commitFiles, createRepository, GitServer, git } from "../../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { Mirrors } from "./mirrors.ts";
-import type { Origin, Remote } from "./origin.ts";
+import type { Remote, RemoteAccess } from "./remote.ts";
 import { GitProxy } from "./proxy/git-proxy.ts";
-import { Remotes } from "./remotes.ts";
+import { GitAccess } from "./git-access.ts";
 
 const TOKEN = "token-of-the-tenant";
 const SESSION = { id: "session", source: { branch: "own" }, repository: null, restrictions: null };
 
-async function prepared(kind: Origin["kind"], location: string, maxBytes = 2 ** 30) {
+async function prepared(kind: Remote["kind"], location: string, maxBytes = 2 ** 30) {
   const folder = await temporaryFolder();
   const id = randomUUID();
   const mirror = join(folder, "mirrors", id);
-  const origin: Origin = {
+  const remote: Remote = {
     tenantId: "acme",
     id,
     name: "shop",
@@ -35,12 +35,12 @@ async function prepared(kind: Origin["kind"], location: string, maxBytes = 2 ** 
     setupCommand: null,
     copyFiles: [],
   };
-  const remotes: Remotes = new Remotes({
+  const gitAccess: GitAccess = new GitAccess({
     proxy: new GitProxy(join(folder, "git-proxy")),
     open: restrictedRequest(["127.0.0.1"]),
-    origins: {
+    remotes: {
       current: async (given) => given,
-      list: async () => [origin],
+      list: async () => [remote],
       token: async () => TOKEN,
       nextToken: async () => null,
     },
@@ -51,36 +51,36 @@ async function prepared(kind: Origin["kind"], location: string, maxBytes = 2 ** 
     owns: () => true,
     onPush: async () => undefined,
   });
-  const mirrors = new Mirrors({ remotes, queue: new SerialQueue(), log: createLogger("silent"), maxBytes });
-  onTestFinished(() => remotes.close());
+  const mirrors = new Mirrors({ gitAccess, queue: new SerialQueue(), log: createLogger("silent"), maxBytes });
+  onTestFinished(() => gitAccess.close());
   /** Returns the output of a script, whether or not it fails. */
-  const shell = async ({ environment }: Remote, script: string) => {
+  const shell = async ({ environment }: RemoteAccess, script: string) => {
     const env = { PATH: process.env["PATH"], HOME: folder, EMAIL: "ada@example.com", GIT_AUTHOR_NAME: "Ada", GIT_COMMITTER_NAME: "Ada" };
     return (await promisify(execFile)("sh", ["-c", `exec 2>&1; ${script}; true`], { cwd: folder, env: { ...env, ...environment } })).stdout;
   };
-  return { origin, remotes, mirrors, shell };
+  return { remote, gitAccess, mirrors, shell };
 }
 
 test("a session pushes its own branch only", async () => {
   const server = await GitServer.start({ password: TOKEN });
-  const { origin, remotes, shell } = await prepared("gitea", await server.add("acme/shop"));
+  const { remote, gitAccess, shell } = await prepared("gitea", await server.add("acme/shop"));
   const refs = () => git(server.pathOf("acme/shop"), "for-each-ref", "--format=%(refname) %(subject)");
   await git(server.pathOf("acme/shop"), "config", "receive.advertisePushOptions", "true");
-  const remote = await remotes.forSession(origin, SESSION);
-  await shell(remote, `git clone -q ${remote.url} work; git -C work commit --allow-empty -m Work`);
+  const access = await gitAccess.forSession(remote, SESSION);
+  await shell(access, `git clone -q ${access.url} work; git -C work commit --allow-empty -m Work`);
   for (const refspec of ["HEAD:main", ":main", "HEAD:refs/tags/own", "HEAD:refs/heads/own HEAD:refs/heads/other"]) {
-    expect(await shell(remote, `git -C work push origin ${refspec}`), refspec).toContain("can push only its own branch");
+    expect(await shell(access, `git -C work push origin ${refspec}`), refspec).toContain("can push only its own branch");
   }
-  expect(await shell(remote, "git -C work push -o merge origin HEAD:own")).toContain("cannot push with options");
+  expect(await shell(access, "git -C work push -o merge origin HEAD:own")).toContain("cannot push with options");
   expect(await refs()).toBe("refs/heads/main First commit");
-  await shell(remote, "git -C work push origin HEAD:own");
+  await shell(access, "git -C work push origin HEAD:own");
   expect(await refs()).toBe("refs/heads/main First commit\nrefs/heads/own Work");
 });
 
 test("a neighbour on the server is asked without the token, and transfers of LFS hide it", async () => {
   const server = await GitServer.start({ password: TOKEN });
-  const { origin, remotes, shell } = await prepared("gitea", await server.add("acme/shop"));
-  const output = await remotes.forGateway(origin, (remote) => shell(remote, `git ls-remote ${server.url}/acme/secrets.git`));
+  const { remote, gitAccess, shell } = await prepared("gitea", await server.add("acme/shop"));
+  const output = await gitAccess.forGateway(remote, (access) => shell(access, `git ls-remote ${server.url}/acme/secrets.git`));
   expect(output).toContain("needs a credential");
   expect(server.arrived).toEqual([{ path: "/acme/secrets.git/info/refs", authorization: undefined }]);
 
@@ -89,7 +89,7 @@ test("a neighbour on the server is asked without the token, and transfers of LFS
     response.end(url === "/content" ? "large file" : JSON.stringify({ objects: [{ oid: "1", size: 10, actions: { download } }] }));
     return true;
   };
-  const { gitProxy, secrets } = await remotes.forSession(origin, SESSION);
+  const { gitProxy, secrets } = await gitAccess.forSession(remote, SESSION);
   const url = `http://127.0.0.1:${gitProxy?.port}/git/${secrets[0]}/acme/shop.git/info/lfs/objects/batch`;
   const batch = await (await fetch(url, { method: "POST", body: JSON.stringify({ operation: "download" }) })).text();
   const login = btoa(`oauth2:${TOKEN}`);
@@ -100,7 +100,7 @@ test("a neighbour on the server is asked without the token, and transfers of LFS
 
 testWith("git-lfs")("Git LFS uploads and downloads through the proxy", async () => {
   const server = await GitServer.start({ password: TOKEN });
-  const { origin, remotes, shell } = await prepared("gitlab", await server.add("acme/shop"));
+  const { remote, gitAccess, shell } = await prepared("gitlab", await server.add("acme/shop"));
   let stored = "";
   server.intercept = (request, response) => {
     if (!request.url?.includes("/lfs/")) return false;
@@ -113,62 +113,62 @@ testWith("git-lfs")("Git LFS uploads and downloads through the proxy", async () 
     void answer().then((body) => response.end(body));
     return true;
   };
-  const remote = await remotes.forSession(origin, SESSION);
-  const script = `git lfs install; git clone -q ${remote.url} work; git -C work lfs track '*.bin'; echo large > work/a.bin; git -C work add .
-    git -C work commit -m Large; git -C work push origin HEAD:own; git clone -q -b own ${remote.url} other; cat other/a.bin`;
-  expect(await shell(remote, script)).toMatch(/\nlarge\n$/);
+  const access = await gitAccess.forSession(remote, SESSION);
+  const script = `git lfs install; git clone -q ${access.url} work; git -C work lfs track '*.bin'; echo large > work/a.bin; git -C work add .
+    git -C work commit -m Large; git -C work push origin HEAD:own; git clone -q -b own ${access.url} other; cat other/a.bin`;
+  expect(await shell(access, script)).toMatch(/\nlarge\n$/);
   expect(stored).toBe("large\n");
 });
 
 test("the session of a folder fetches its new commits, and cannot push", async () => {
   const folder = await createRepository();
-  const { origin, remotes, shell } = await prepared("folder", folder);
-  const remote = await remotes.forSession(origin, SESSION);
-  await shell(remote, `git clone -q ${remote.url} work`);
+  const { remote, gitAccess, shell } = await prepared("folder", folder);
+  const access = await gitAccess.forSession(remote, SESSION);
+  await shell(access, `git clone -q ${access.url} work`);
   const commit = await commitFiles(folder, { "new.txt": "" });
-  expect(await shell(remote, "cd work; git -c protocol.version=0 fetch -q; git rev-parse origin/main")).toBe(`${commit}\n`);
-  expect(await shell(remote, "git -C work push origin HEAD:own")).toContain("can only be fetched");
+  expect(await shell(access, "cd work; git -c protocol.version=0 fetch -q; git rev-parse origin/main")).toBe(`${commit}\n`);
+  expect(await shell(access, "git -C work push origin HEAD:own")).toContain("can only be fetched");
 });
 
 test("a mirror has no stash, survives a killed git, and keeps dropped history when it combines its packs", async () => {
   const folder = await createRepository();
-  const { origin, mirrors, shell } = await prepared("folder", folder);
+  const { remote, mirrors, shell } = await prepared("folder", folder);
   const dropped = await commitFiles(folder, { "old.txt": "old" });
   await writeFile(join(folder, "old.txt"), "private");
   await git(folder, "stash");
-  await mkdir(`${origin.mirror}.incomplete`, { recursive: true });
-  await Promise.all([mirrors.ready(origin), mirrors.ready(origin)]);
-  expect(await readdir(join(origin.mirror, ".."))).toEqual([origin.id]);
-  await expect(git(origin.mirror, "cat-file", "-e", await git(folder, "rev-parse", "stash"))).rejects.toThrow();
+  await mkdir(`${remote.mirror}.incomplete`, { recursive: true });
+  await Promise.all([mirrors.ready(remote), mirrors.ready(remote)]);
+  expect(await readdir(join(remote.mirror, ".."))).toEqual([remote.id]);
+  await expect(git(remote.mirror, "cat-file", "-e", await git(folder, "rev-parse", "stash"))).rejects.toThrow();
 
-  const addPacks = `cd ${origin.mirror}; for n in $(seq 20); do echo $n | git hash-object -w --stdin | git pack-objects -q objects/pack/pack; done`;
+  const addPacks = `cd ${remote.mirror}; for n in $(seq 20); do echo $n | git hash-object -w --stdin | git pack-objects -q objects/pack/pack; done`;
   await shell({ url: "", environment: {}, secrets: [] }, `${addPacks}; touch refs/heads/main.lock`);
   await git(folder, "reset", "-q", "--hard", "HEAD~");
   const commit = await commitFiles(folder, { "new.txt": "new" });
-  await mirrors.refresh(origin);
-  expect(await git(origin.mirror, "rev-parse", "main")).toBe(commit);
-  expect((await readdir(join(origin.mirror, "objects/pack"))).filter((name) => name.endsWith(".pack")).length).toBeLessThan(4);
-  expect(await git(origin.mirror, "show", `${dropped}:old.txt`)).toBe("old");
+  await mirrors.refresh(remote);
+  expect(await git(remote.mirror, "rev-parse", "main")).toBe(commit);
+  expect((await readdir(join(remote.mirror, "objects/pack"))).filter((name) => name.endsWith(".pack")).length).toBeLessThan(4);
+  expect(await git(remote.mirror, "show", `${dropped}:old.txt`)).toBe("old");
 });
 
 test("a repository above the size limit leaves no mirror", async () => {
-  const { origin, mirrors } = await prepared("folder", await createRepository(), 100);
-  await expect(mirrors.ready(origin)).rejects.toThrow("is larger than");
-  expect(await mirrors.status(origin)).toMatchObject({ state: "failed" });
-  expect(await readdir(join(origin.mirror, ".."))).toEqual([]);
+  const { remote, mirrors } = await prepared("folder", await createRepository(), 100);
+  await expect(mirrors.ready(remote)).rejects.toThrow("is larger than");
+  expect(await mirrors.status(remote)).toMatchObject({ state: "failed" });
+  expect(await readdir(join(remote.mirror, ".."))).toEqual([]);
 });
 
 test("a mirror follows new, moved and deleted branches and tags, and HEAD also to a branch without commits", async () => {
   const folder = await createRepository();
-  const { origin, mirrors, shell } = await prepared("folder", folder);
+  const { remote, mirrors, shell } = await prepared("folder", folder);
   const refs = "git for-each-ref; git symbolic-ref HEAD";
   const run = (cwd: string, script: string) => shell({ url: "", environment: {}, secrets: [] }, `cd ${cwd}; ${script}`);
   await run(folder, "git branch a; git branch gone; git tag v1; git checkout -q --detach; git commit -qm x --allow-empty");
-  await mirrors.ready(origin);
-  expect(await mirrors.defaultBranch(origin)).toBe("main");
+  await mirrors.ready(remote);
+  expect(await mirrors.defaultBranch(remote)).toBe("main");
   for (const change of ["git tag -f v1; git checkout -q a", "git branch -D gone", "git checkout -q --orphan unborn"]) {
     const expected = await run(folder, `(${change}) >/dev/null 2>&1; ${refs}`);
-    await mirrors.refresh(origin);
-    expect(await run(origin.mirror, refs), change).toBe(expected);
+    await mirrors.refresh(remote);
+    expect(await run(remote.mirror, refs), change).toBe(expected);
   }
 });

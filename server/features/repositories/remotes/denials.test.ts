@@ -7,10 +7,10 @@ import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import { GitServer } from "../../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import type { Origin, Remote } from "./origin.ts";
+import type { Remote, RemoteAccess } from "./remote.ts";
 import { GitProxy } from "./proxy/git-proxy.ts";
 import { packetLine } from "./proxy/ref-updates.ts";
-import { Remotes, type RemotesOptions } from "./remotes.ts";
+import { GitAccess, type GitAccessOptions } from "./git-access.ts";
 import { SessionBranches } from "./session-branches.ts";
 import { FailedPushes, readFailedPush } from "./session-pushes.ts";
 
@@ -35,20 +35,20 @@ async function answering(body: object = {}, status = 200, headers = {}): Promise
 }
 
 /** The tenant has the repositories `acme/shop` and `acme/library` at a server. */
-async function prepared(server: GitServer, options: Partial<RemotesOptions> = {}) {
-  const [origin, library] = ["shop", "library"].map(
-    (name): Origin => stub({ tenantId: "acme", id: name, name, kind: "git", location: `${server.url}/acme/${name}.git` }),
-  ) as [Origin, Origin];
+async function prepared(server: GitServer, options: Partial<GitAccessOptions> = {}) {
+  const [remote, library] = ["shop", "library"].map(
+    (name): Remote => stub({ tenantId: "acme", id: name, name, kind: "git", location: `${server.url}/acme/${name}.git` }),
+  ) as [Remote, Remote];
   const pushes: unknown[] = [];
   const layout = new Layout(await temporaryFolder());
   for (const id of ["session", "reader"]) await mkdir(layout.workspace(id), { recursive: true });
   const branches = new SessionBranches(layout);
-  const remotes = new Remotes({
+  const gitAccess = new GitAccess({
     proxy: new GitProxy(join(await temporaryFolder(), "git-proxy")),
     open: restrictedRequest(["127.0.0.1"]),
-    origins: {
+    remotes: {
       current: async (given) => given,
-      list: async () => [origin, library],
+      list: async () => [remote, library],
       token: async () => "token",
       nextToken: async () => null,
     },
@@ -60,11 +60,11 @@ async function prepared(server: GitServer, options: Partial<RemotesOptions> = {}
     onPush: async (_tenantId, _sessionId, updates) => pushes.push(...updates.map(({ ref }) => ref)),
     ...options,
   });
-  onTestFinished(() => remotes.close());
+  onTestFinished(() => gitAccess.close());
   const forSession = (fields: object = {}) =>
-    remotes.forSession(origin, { id: "session", source: { branch: "own" }, repository: null, restrictions: null, ...fields });
+    gitAccess.forSession(remote, { id: "session", source: { branch: "own" }, repository: null, restrictions: null, ...fields });
   /** Sends a request to the proxy. Returns its answer, and the logins of the requests that have reached the server. */
-  const send = async ({ gitProxy, secrets }: Remote, [suffix, body]: GitCall, repository = "acme/shop.git") => {
+  const send = async ({ gitProxy, secrets }: RemoteAccess, [suffix, body]: GitCall, repository = "acme/shop.git") => {
     const url = `http://127.0.0.1:${gitProxy?.port}/git/${secrets[0]}/${repository}/${suffix}`;
     const response = await fetch(url, { headers: { authorization: "Basic of-the-agent" }, ...(body && { method: "POST", body }) });
     return {
@@ -74,7 +74,7 @@ async function prepared(server: GitServer, options: Partial<RemotesOptions> = {}
     };
   };
   const failure = async (id = "session", turnId = "turn") => (await readFailedPush(layout, id, turnId))?.reason;
-  return { origin, remotes, pushes, branches, failure, forSession, send };
+  return { remote, gitAccess, pushes, branches, failure, forSession, send };
 }
 
 const PASSED = { status: 200, logins: [LOGIN] };
@@ -90,42 +90,42 @@ test("a read-only session fetches and downloads, but neither pushes nor uploads"
 });
 
 test("the gateway writes only to the repository of its work, and logs in only to registered ones", async () => {
-  const { origin, remotes, send } = await prepared(await answering());
-  const ended = await remotes.forGateway(origin, async (remote) => {
+  const { remote, gitAccess, send } = await prepared(await answering());
+  const ended = await gitAccess.forGateway(remote, async (access) => {
     for (const call of WRITES) {
-      expect(await send(remote, call)).toMatchObject(PASSED);
-      for (const other of ["acme/library.git", "acme/other.git"]) expect(await send(remote, call, other)).toEqual(denied("only be read"));
+      expect(await send(access, call)).toMatchObject(PASSED);
+      for (const other of ["acme/library.git", "acme/other.git"]) expect(await send(access, call, other)).toEqual(denied("only be read"));
     }
     for (const call of READS) {
-      expect(await send(remote, call, "acme/library.git")).toMatchObject(PASSED);
-      expect(await send(remote, call, "acme/other.git")).toMatchObject({ status: 200, logins: [undefined] });
+      expect(await send(access, call, "acme/library.git")).toMatchObject(PASSED);
+      expect(await send(access, call, "acme/other.git")).toMatchObject({ status: 200, logins: [undefined] });
     }
-    return remote;
+    return access;
   });
   expect(await send(ended, batch("download"))).toEqual(denied("has ended"));
 });
 
 test("a session reaches no other repository and no other path, and nothing after its end", async () => {
-  const { remotes, forSession, send } = await prepared(await answering());
-  const remote = await forSession();
+  const { gitAccess, forSession, send } = await prepared(await answering());
+  const access = await forSession();
   for (const repository of ["acme/library.git", "acme/shop-docs.git", "acme/Shop.git", "acme/shop.git/inner", "acme"]) {
-    expect(await send(remote, batch("download"), repository), repository).toEqual(denied("access to shop only"));
+    expect(await send(access, batch("download"), repository), repository).toEqual(denied("access to shop only"));
   }
   const others: GitCall[] = [["HEAD"], ["info/refs"], ["git-receive-pack"], ["info/lfs/locks", "{}"]];
-  for (const call of others) expect(await send(remote, call), call[0]).toEqual(denied("Only fetch and push"));
-  expect(await send(remote, batch("download"), "acme/shop")).toMatchObject(PASSED);
-  remotes.end("session");
-  expect(await send(remote, batch("download"))).toEqual(denied("has ended"));
+  for (const call of others) expect(await send(access, call), call[0]).toEqual(denied("Only fetch and push"));
+  expect(await send(access, batch("download"), "acme/shop")).toMatchObject(PASSED);
+  gitAccess.end("session");
+  expect(await send(access, batch("download"))).toEqual(denied("has ended"));
 });
 
 test("a push reaches the server, and is recorded, only if each ref is exactly the session's branch", async () => {
   const { pushes, forSession, send } = await prepared(await answering());
   const rejected = { status: 200, text: expect.stringContaining("only its own branch"), logins: [] };
-  const remote = await forSession();
+  const access = await forSession();
   for (const ref of ["refs/heads/own2", "refs/heads/own/inner", "refs/heads/other/own", "refs/heads/ow", "refs/tags/own"]) {
-    expect(await send(remote, push("refs/heads/own", ref)), ref).toEqual(rejected);
+    expect(await send(access, push("refs/heads/own", ref)), ref).toEqual(rejected);
   }
-  expect(await send(remote, push("refs/heads/own"))).toMatchObject(PASSED);
+  expect(await send(access, push("refs/heads/own"))).toMatchObject(PASSED);
   expect(pushes).toEqual(["refs/heads/own"]);
 });
 
@@ -143,8 +143,8 @@ async function reporting() {
 
 test("a session with repository changes a branch only after the server has created it for the session, and until it is deleted", async () => {
   const { report, branches, forSession, send } = await reporting();
-  const remote = await forSession(WITH_REPOSITORY);
-  const arrives = async (...command: (string | undefined)[]) => (await send(remote, update(...command))).logins.length > 0;
+  const access = await forSession(WITH_REPOSITORY);
+  const arrives = async (...command: (string | undefined)[]) => (await send(access, update(...command))).logins.length > 0;
   await branches.add("session", ["base", "trunk"]);
   for (const ref of ["heads/base", "heads/trunk", "heads/theirs", "tags/v1"]) {
     expect([await arrives(OLD, NEW, ref), await arrives(OLD, NONE, ref), await arrives(NONE, NONE, ref)], ref).toEqual([
@@ -165,8 +165,8 @@ test("a session with repository changes a branch only after the server has creat
 
 test("a push that arrives makes up for a failed one, but not for a rejected tag", async () => {
   const { report, failure, forSession, send } = await reporting();
-  const remote = await forSession(WITH_REPOSITORY);
-  const after = (call: GitCall) => send(remote, call).then(() => failure());
+  const access = await forSession(WITH_REPOSITORY);
+  const after = (call: GitCall) => send(access, call).then(() => failure());
   report.push("ng refs/heads/locked hook declined", "ok refs/heads/fix");
   expect(await after(update(OLD, NEW, "heads/base"))).toContain("The gateway rejected refs/heads/base");
   expect(await after(push())).toContain("The gateway rejected refs/heads/base");
@@ -204,13 +204,13 @@ test("a transfer of Git LFS keeps its method and address, and takes the login to
 const [FETCH_REFS, PUSH_REFS]: [GitCall, GitCall] = [["info/refs?service=git-upload-pack"], ["info/refs?service=git-receive-pack"]];
 
 test.each([401, 403, 404])("a request without a body that the server answers with %i is repeated with the next token", async (status) => {
-  const nextToken = vi.fn<RemotesOptions["origins"]["nextToken"]>(async (_origin, { retries }) => (retries === 0 ? "next" : null));
-  const origins = { current: async (given: Origin) => given, token: async () => "token", nextToken };
-  const { failure, forSession, send } = await prepared(await answering({}, status), { origins: stub(origins) });
-  const remote = await forSession();
-  expect(await send(remote, PUSH_REFS)).toMatchObject({ status: Math.max(status, 403), logins: [LOGIN, `Basic ${btoa("oauth2:next")}`] });
+  const nextToken = vi.fn<GitAccessOptions["remotes"]["nextToken"]>(async (_origin, { retries }) => (retries === 0 ? "next" : null));
+  const remotes = { current: async (given: Remote) => given, token: async () => "token", nextToken };
+  const { failure, forSession, send } = await prepared(await answering({}, status), { remotes: stub(remotes) });
+  const access = await forSession();
+  expect(await send(access, PUSH_REFS)).toMatchObject({ status: Math.max(status, 403), logins: [LOGIN, `Basic ${btoa("oauth2:next")}`] });
   expect(await failure()).toMatch(status === 401 ? "rejects the token" : `status ${status}`);
-  expect((await send(remote, ["git-upload-pack", "0000"])).logins).toEqual([LOGIN]);
+  expect((await send(access, ["git-upload-pack", "0000"])).logins).toEqual([LOGIN]);
   expect(nextToken.mock.calls.map(([, rejected]) => rejected)).toEqual([
     { status, retries: 0, isPush: true, token: "token" },
     { status, retries: 1, isPush: true, token: "next" },
@@ -242,14 +242,14 @@ test("only harmless headers pass in both directions, and a push must not be comp
 test("access follows the origin and the owner", async () => {
   const server = await answering();
   let isOwned = true;
-  const { origin, remotes, forSession, send } = await prepared(server, { owns: () => isOwned });
+  const { remote, gitAccess, forSession, send } = await prepared(server, { owns: () => isOwned });
   const location = `${server.url}/acme/shop`;
-  const remote = await forSession();
+  const access = await forSession();
   for (const [kind, path] of [
     ["gitlab", "shop.git"],
     ["git", "shop"],
   ] as const) {
-    const failing = remotes.forGateway({ ...origin, kind, location }, async ({ gitProxy, secrets }) => {
+    const failing = gitAccess.forGateway({ ...remote, kind, location }, async ({ gitProxy, secrets }) => {
       const proxied = `http://127.0.0.1:${gitProxy?.port}/git/${secrets[0]}/acme/shop`;
       await fetch(`${proxied}/${FETCH_REFS[0]}`);
       throw new GitError(`No ${proxied}`);
@@ -258,7 +258,7 @@ test("access follows the origin and the owner", async () => {
     expect(server.arrived.splice(0)).toMatchObject([{ path: `/acme/${path}/info/refs` }]);
   }
   isOwned = false;
-  expect(await send(remote, FETCH_REFS)).toEqual(denied("has ended"));
+  expect(await send(access, FETCH_REFS)).toEqual(denied("has ended"));
 });
 
 test("a transfer of Git LFS has the headers that the server names, and follows five redirects of a download", async () => {
@@ -278,8 +278,8 @@ test("a transfer of Git LFS has the headers that the server names, and follows f
     return Boolean(response.end(JSON.stringify({ objects: offered })));
   };
   const { forSession, send } = await prepared(server);
-  const remote = await forSession();
-  const { objects } = JSON.parse((await send(remote, batch("download"))).text);
+  const access = await forSession();
+  const { objects } = JSON.parse((await send(access, batch("download"))).text);
   const transfer = async (index: number, name = "download", method = "GET") => {
     const { status } = await fetch(objects[index].actions[name].href, { method });
     return [status, ...server.arrived.splice(0).map(({ authorization }) => authorization)];
@@ -293,7 +293,7 @@ test("a transfer of Git LFS has the headers that the server names, and follows f
   expect(await transfer(2)).toEqual([502, ...Array(6).fill(LOGIN)]);
   expect(await transfer(3)).toEqual([502, LOGIN]);
   const [suffix] = batch();
-  expect((await send(remote, [suffix, "junk"])).status).toBe(422);
-  expect((await send(remote, [suffix, "{}".padEnd(4 * 1024 * 1024)])).status).toBe(200);
-  expect((await send(remote, [suffix, "{}".padEnd(4 * 1024 * 1024 + 1)])).status).toBe(413);
+  expect((await send(access, [suffix, "junk"])).status).toBe(422);
+  expect((await send(access, [suffix, "{}".padEnd(4 * 1024 * 1024)])).status).toBe(200);
+  expect((await send(access, [suffix, "{}".padEnd(4 * 1024 * 1024 + 1)])).status).toBe(413);
 });

@@ -2,7 +2,7 @@ import type { NewRepository } from "../../../../generated/gateway/types.ts";
 import type { ProxyAccess } from "./proxy/git-proxy.ts";
 
 /** The folder or server that a repository comes from: a registered repository, or one of the tenant's GitHub integration. */
-export interface Origin {
+export interface Remote {
   readonly tenantId: string;
   /** ID of the registered repository; null for one of the GitHub integration. */
   readonly id: string | null;
@@ -11,9 +11,9 @@ export interface Origin {
   readonly kind: NewRepository["kind"];
   /** Real path of the folder, or URL of the repository without credentials. */
   readonly location: string;
-  /** URLs that a registered repository had before it moved. Only the origin of a session has them. */
+  /** URLs that a registered repository had before it moved. Only the remote of a session has them. */
   readonly formerLocations?: readonly string[];
-  /** Absolute path of its mirror, which may not exist yet. The mirror has the origin's `refs/heads` and `refs/tags`, and its HEAD. */
+  /** Absolute path of its mirror, which may not exist yet. The mirror has the remote's `refs/heads` and `refs/tags`, and its HEAD. */
   readonly mirror: string;
   /** Name of the tenant's credential for the server; null if there is none. */
   readonly credential: string | null;
@@ -21,8 +21,8 @@ export interface Origin {
   readonly copyFiles: readonly string[];
 }
 
-/** The way by which git reaches an origin. */
-export interface Remote {
+/** The way by which git reaches a remote. */
+export interface RemoteAccess {
   /** URL to give to git, and to store as the remote `origin`. It contains no secret. */
   readonly url: string;
   readonly environment: Readonly<Record<string, string>>;

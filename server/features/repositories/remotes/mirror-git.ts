@@ -5,13 +5,13 @@ import { removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
 import { namesIn, readIfExists } from "../../../core/util/files.ts";
 import { expectSuccess, Git, GitError } from "../../../sessions/git/git.ts";
 import { type DownloadLimits, limitedDownload, percentOf } from "./download.ts";
-import type { Origin, Remote } from "./origin.ts";
+import type { Remote, RemoteAccess } from "./remote.ts";
 
 /* Git's work on a mirror. Call the functions that write only while nobody else writes the mirror. */
 
 export interface MirrorWork extends DownloadLimits {
-  readonly origin: Pick<Origin, "kind" | "mirror">;
-  readonly remote: Remote;
+  readonly remote: Pick<Remote, "kind" | "mirror">;
+  readonly access: RemoteAccess;
   readonly onProgress: (percent: number) => void;
 }
 
@@ -41,8 +41,8 @@ export async function branchesOf(mirror: string): Promise<{ name: string; commit
 
 /** Creates a mirror beside its place, and moves it there once it is complete. */
 export async function createMirror(work: MirrorWork): Promise<void> {
-  const { origin, remote } = work;
-  const [parent, prefix] = [dirname(origin.mirror), `${basename(origin.mirror)}.`];
+  const { remote, access } = work;
+  const [parent, prefix] = [dirname(remote.mirror), `${basename(remote.mirror)}.`];
   await mkdir(parent, { recursive: true });
   for (const name of await namesIn(parent)) if (name.startsWith(prefix)) await removeTree(join(parent, name));
   const folder = join(parent, prefix + randomUUID());
@@ -56,32 +56,32 @@ export async function createMirror(work: MirrorWork): Promise<void> {
       "--template=",
       ...SETTINGS.map((each) => `--config=${each}`),
     ];
-    await download(work, parent, folder, ["clone", ...options, "--", remote.url, folder]);
+    await download(work, parent, folder, ["clone", ...options, "--", access.url, folder]);
     if ((await Git.outside(folder).text(["rev-parse", "--show-object-format"])) !== "sha1") {
       throw new GitError("The repository uses SHA-256, and the gateway supports only SHA-1.");
     }
     if ((await headOf(folder)) === null) {
-      // The origin's HEAD is detached.
+      // The remote's HEAD is detached.
       const names = (await branchesOf(folder)).map(({ name }) => name);
       await setHead(folder, ["main", "master"].find((name) => names.includes(name)) ?? names[0] ?? "main");
     }
-    await rename(folder, origin.mirror);
+    await rename(folder, remote.mirror);
   } finally {
     await removeTree(folder);
   }
 }
 
-/** Gives a mirror the branches, tags and HEAD that its origin has now. */
+/** Gives a mirror the branches, tags and HEAD that its remote has now. */
 export async function updateMirror(work: MirrorWork): Promise<void> {
-  const { origin, remote } = work;
-  const { mirror } = origin;
-  const git = Git.outside(mirror, remote.environment);
-  if (origin.kind !== "folder" && !(await urlsOf(mirror)).includes(remote.url)) {
+  const { remote, access } = work;
+  const { mirror } = remote;
+  const git = Git.outside(mirror, access.environment);
+  if (remote.kind !== "folder" && !(await urlsOf(mirror)).includes(access.url)) {
     await removeLeftovers(mirror);
-    await git.text(["config", "--add", "remote.origin.url", remote.url]);
+    await git.text(["config", "--add", "remote.origin.url", access.url]);
   }
   const [listing, known] = await Promise.all([
-    limitedDownload(work, null, (signal) => git.run(["ls-remote", "--symref", "--", remote.url], { signal })),
+    limitedDownload(work, null, (signal) => git.run(["ls-remote", "--symref", "--", access.url], { signal })),
     git.text(["for-each-ref", "--format=%(objectname) %(refname)"]),
   ]);
   expectSuccess(listing, UNREADABLE);
@@ -93,7 +93,7 @@ export async function updateMirror(work: MirrorWork): Promise<void> {
   await removeLeftovers(mirror);
   if (!isCurrent) {
     const options = ["--prune", "--progress", "--no-tags", "--no-write-fetch-head", "--no-recurse-submodules"];
-    await download(work, mirror, mirror, ["fetch", ...options, "--", remote.url, "+refs/heads/*:refs/heads/*", "+refs/tags/*:refs/tags/*"]);
+    await download(work, mirror, mirror, ["fetch", ...options, "--", access.url, "+refs/heads/*:refs/heads/*", "+refs/tags/*:refs/tags/*"]);
   }
   if (hasMoved) await setHead(mirror, head);
   if ((await namesIn(join(mirror, "objects", "pack"))).filter((name) => name.endsWith(".pack")).length > MAX_PACKS) {
@@ -109,7 +109,7 @@ async function download(work: MirrorWork, cwd: string, folder: string, args: rea
     return percent !== null || /^remote: (Enumerating|Counting|Compressing|Total) /.test(line);
   };
   await limitedDownload(work, join(folder, "objects"), async (signal) =>
-    expectSuccess(await Git.outside(cwd, work.remote.environment).run(args, { signal, onLine }), UNREADABLE),
+    expectSuccess(await Git.outside(cwd, work.access.environment).run(args, { signal, onLine }), UNREADABLE),
   );
 }
 
@@ -118,9 +118,9 @@ async function setHead(mirror: string, branch: string): Promise<void> {
 }
 
 /** `ls-remote` omits a HEAD whose branch has no commit. */
-async function unbornBranchOf({ origin, remote }: MirrorWork): Promise<string | null> {
-  if (origin.kind !== "folder") return null;
-  const { output } = await Git.outside(remote.url).run(["symbolic-ref", "--quiet", "HEAD"]);
+async function unbornBranchOf({ remote, access }: MirrorWork): Promise<string | null> {
+  if (remote.kind !== "folder") return null;
+  const { output } = await Git.outside(access.url).run(["symbolic-ref", "--quiet", "HEAD"]);
   return /^refs\/heads\/(.+)/.exec(output.toString())?.[1] ?? null;
 }
 

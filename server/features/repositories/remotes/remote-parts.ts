@@ -5,38 +5,38 @@ import type { Integrations } from "../../integrations/integrations-module.ts";
 import { FolderAccess } from "../folders/folder-access.ts";
 import { MirrorRemoval } from "./mirror-removal.ts";
 import { Mirrors } from "./mirrors.ts";
-import { Origins, type OriginsOptions } from "./origins.ts";
+import { Remotes, type RemotesOptions } from "./remotes.ts";
 import { GitProxy } from "./proxy/git-proxy.ts";
-import { Remotes } from "./remotes.ts";
+import { GitAccess } from "./git-access.ts";
 import { RepositoryStore } from "./repository-store.ts";
 import { SessionBranches } from "./session-branches.ts";
 import { FailedPushes, recordPush } from "./session-pushes.ts";
 
-/** Creates the services that find, reach and mirror origins. */
-export function createOriginParts(
+/** Creates the services that find, reach and mirror remotes. */
+export function createRemoteParts(
   { storage, gateways, config, log, now }: ModuleContext,
   { directory }: SessionParts,
   { github }: Integrations,
-  credentials: OriginsOptions["credentials"],
+  credentials: RemotesOptions["credentials"],
 ) {
   const { layout } = storage;
   const { devMode, repositoryRoots, dataDir } = config;
   const store = new RepositoryStore(storage);
   const folders = new FolderAccess({ devMode, repositoryRoots, dataFolders: [dataDir, layout.files], isCluster: gateways.isCluster });
-  const origins = new Origins({ layout, store, folders, github, credentials });
+  const remotes = new Remotes({ layout, store, folders, github, credentials });
   const branches = new SessionBranches(layout);
-  const remotes: Remotes = new Remotes({
+  const gitAccess: GitAccess = new GitAccess({
     proxy: new GitProxy(layout.gitProxy),
     open: restrictedRequest(config.integrationNetworks),
-    origins,
+    remotes,
     github,
     branches,
     failures: new FailedPushes(layout, async (...session) => (await directory.find(...session)).state.active?.turn.turnId),
-    refresh: (origin) => mirrors.refresh(origin),
+    refresh: (remote) => mirrors.refresh(remote),
     owns: (tenantId, sessionId) => !gateways.isCluster || directory.loaded(tenantId, sessionId) !== undefined,
     onPush: (tenantId, sessionId, updates) => storage.transact({ kind: "registry", tenantId }, recordPush(sessionId, updates, now())),
   });
   const queue = gateways.queue("mirrors");
-  const mirrors = new Mirrors({ remotes, queue, log });
-  return { store, folders, origins, branches, remotes, mirrors, removal: new MirrorRemoval({ storage, store, queue, log }) };
+  const mirrors = new Mirrors({ gitAccess, queue, log });
+  return { store, folders, remotes, branches, gitAccess, mirrors, removal: new MirrorRemoval({ storage, store, queue, log }) };
 }

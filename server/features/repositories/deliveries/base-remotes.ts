@@ -1,25 +1,25 @@
 import { projectFolder } from "../../../files/workspace/project-folder.ts";
-import type { BaseOrigins } from "../../../sessions/changes/branch-bases.ts";
+import type { BaseRemotes } from "../../../sessions/changes/branch-bases.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { folderHooksPath } from "../folders/user-git.ts";
-import type { Mirrors } from "../origins/mirrors.ts";
-import type { Origins } from "../origins/origins.ts";
+import type { Mirrors } from "../remotes/mirrors.ts";
+import type { Remotes } from "../remotes/remotes.ts";
 
-type FolderReader = (folder: string, branch: string, store: string, commit: string) => ReturnType<BaseOrigins["unpushed"]>;
+type FolderReader = (folder: string, branch: string, store: string, commit: string) => ReturnType<BaseRemotes["unpushed"]>;
 
-/** Gives reviews access to the origins of sessions. @param unpushedIn reads a folder; null if the gateway does not push from folders */
-export function baseOrigins(
-  origins: Pick<Origins, "ofSession">,
+/** Gives reviews access to the remotes of sessions. @param unpushedIn reads a folder; null if the gateway does not push from folders */
+export function baseRemotes(
+  remotes: Pick<Remotes, "ofSession">,
   mirrors: Pick<Mirrors, "refresh">,
   unpushedIn: FolderReader | null,
-): BaseOrigins {
+): BaseRemotes {
   // A review does not depend on the folder. `refresh` reports if it is gone.
   const folderOf = async (tenantId: string, record: SessionRecord) =>
-    record.source?.kind === "folder" ? (await origins.ofSession(tenantId, record).catch(() => null))?.location : undefined;
+    record.source?.kind === "folder" ? (await remotes.ofSession(tenantId, record).catch(() => null))?.location : undefined;
   return {
     async refresh(tenantId, record) {
-      const origin = await origins.ofSession(tenantId, record);
-      if (origin !== null) await mirrors.refresh(origin, { maxAgeMs: 0 });
+      const remote = await remotes.ofSession(tenantId, record);
+      if (remote !== null) await mirrors.refresh(remote, { maxAgeMs: 0 });
     },
     async hooksPath(tenantId, record) {
       const folder = projectFolder(record) ?? (await folderOf(tenantId, record));

@@ -37,14 +37,14 @@ interface Listening {
 
 const PATH = /^\/git\/([\w-]+)(\/.*)$/;
 
-/** A server on loopback by which git reaches origins without having their tokens. Each holder, such as a session, has its own key. */
+/** A server on loopback by which git reaches remotes without having their tokens. Each holder, such as a session, has its own key. */
 export class GitProxy {
   readonly #file: string;
   /** By holder. */
   readonly #grants = new Map<string, { readonly key: string; readonly grant: Grant }>();
   #server: Promise<Listening> | undefined;
 
-  /** @param file has the port and the secret of the proxy, so that agents which outlive the gateway still reach their origin */
+  /** @param file has the port and the secret of the proxy, so that agents which outlive the gateway still reach their remote */
   constructor(file: string) {
     this.#file = file;
   }

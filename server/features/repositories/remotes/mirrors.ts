@@ -9,11 +9,11 @@ import type { Queue } from "../../../core/util/queues.ts";
 import { CoalescedTask } from "../../../core/util/queues.ts";
 import { Git, GitError } from "../../../sessions/git/git.ts";
 import { createMirror, headOf, updateMirror } from "./mirror-git.ts";
-import type { Origin } from "./origin.ts";
-import type { Remotes } from "./remotes.ts";
+import type { Remote } from "./remote.ts";
+import type { GitAccess } from "./git-access.ts";
 
 export interface MirrorsOptions extends Pick<ModuleContext, "log"> {
-  readonly remotes: Pick<Remotes, "forGateway">;
+  readonly gitAccess: Pick<GitAccess, "forGateway">;
   /** Orders the writers of a mirror on all gateways. */
   readonly queue: Queue;
   /** By default `cloneBytes`. */
@@ -32,7 +32,7 @@ export type MirrorStatus = Pick<Repository, "state" | "progress" | "message" | "
 /** The work of this gateway on one mirror. */
 interface Entry {
   /** As the latest caller has given it. */
-  origin: Origin;
+  remote: Remote;
   readonly task: CoalescedTask;
   readonly stop: AbortController;
   readonly listeners: Set<(percent: number) => void>;
@@ -48,7 +48,7 @@ interface Entry {
 /** Maximum number of mirrors of a tenant that are created at a time. */
 const CREATIONS_AT_ONCE = 4;
 
-/** Creates and updates the mirrors of origins. A mirror never loses an object, because sessions borrow them. */
+/** Creates and updates the mirrors of remotes. A mirror never loses an object, because sessions borrow them. */
 export class Mirrors {
   readonly #options: MirrorsOptions;
   /** By `entryKey`. */
@@ -62,43 +62,43 @@ export class Mirrors {
   }
 
   /** Resolves when the mirror exists. @throws GitError */
-  async ready(origin: Origin, call: MirrorCall = {}): Promise<void> {
-    if ((await headOf(origin.mirror)) !== null) return;
-    const entry = this.#entryOf(origin);
+  async ready(remote: Remote, call: MirrorCall = {}): Promise<void> {
+    if ((await headOf(remote.mirror)) !== null) return;
+    const entry = this.#entryOf(remote);
     await this.#wait(entry, entry.pending ?? this.#run(entry), call);
   }
 
-  /** Resolves when the mirror has what the origin had `maxAgeMs` before the call, by default 0. Creates it if necessary. @throws GitError */
-  async refresh(origin: Origin, { maxAgeMs = 0, ...call }: MirrorCall & { readonly maxAgeMs?: number | undefined } = {}): Promise<void> {
-    const entry = this.#entryOf(origin);
-    if (performance.now() - entry.refreshedAt < maxAgeMs && (await headOf(origin.mirror)) !== null) return;
+  /** Resolves when the mirror has what the remote had `maxAgeMs` before the call, by default 0. Creates it if necessary. @throws GitError */
+  async refresh(remote: Remote, { maxAgeMs = 0, ...call }: MirrorCall & { readonly maxAgeMs?: number | undefined } = {}): Promise<void> {
+    const entry = this.#entryOf(remote);
+    if (performance.now() - entry.refreshedAt < maxAgeMs && (await headOf(remote.mirror)) !== null) return;
     await this.#wait(entry, this.#run(entry), call);
   }
 
   /** Returns the default branch as of the last refresh, for a folder the one that is checked out; null if there is no mirror yet. */
-  defaultBranch({ mirror }: Origin): Promise<string | null> {
+  defaultBranch({ mirror }: Remote): Promise<string | null> {
     return headOf(mirror);
   }
 
   /** Returns git for reading a mirror that exists. */
-  git({ mirror }: Origin): Git {
+  git({ mirror }: Remote): Git {
     return Git.outside(mirror);
   }
 
   /** Returns the state of a mirror. `message` of one that is ready says why it could not be refreshed. */
-  async status(origin: Origin): Promise<MirrorStatus> {
-    const defaultBranch = await headOf(origin.mirror);
-    const { failure = null, pending = null, progress = 0 } = this.#entries.get(entryKey(origin)) ?? {};
+  async status(remote: Remote): Promise<MirrorStatus> {
+    const defaultBranch = await headOf(remote.mirror);
+    const { failure = null, pending = null, progress = 0 } = this.#entries.get(entryKey(remote)) ?? {};
     if (defaultBranch !== null) return { state: "ready", defaultBranch, ...(failure !== null && { message: failure }) };
     return failure === null || pending !== null ? { state: "mirroring", progress } : { state: "failed", message: failure };
   }
 
   /** Stops this gateway's work on the mirrors that a function selects, and forgets their state. */
-  async stop(isSelected: (origin: Origin) => boolean): Promise<void> {
-    const entries = [...this.#entries.values()].filter(({ origin }) => isSelected(origin));
-    for (const { origin, stop } of entries) {
+  async stop(isSelected: (remote: Remote) => boolean): Promise<void> {
+    const entries = [...this.#entries.values()].filter(({ remote }) => isSelected(remote));
+    for (const { remote, stop } of entries) {
       stop.abort();
-      this.#entries.delete(entryKey(origin));
+      this.#entries.delete(entryKey(remote));
     }
     await Promise.allSettled(entries.map(({ task }) => task.settled()));
   }
@@ -109,9 +109,9 @@ export class Mirrors {
     return this.stop(() => true);
   }
 
-  #entryOf(origin: Origin): Entry {
-    const entry: Entry = this.#entries.get(entryKey(origin)) ?? {
-      origin,
+  #entryOf(remote: Remote): Entry {
+    const entry: Entry = this.#entries.get(entryKey(remote)) ?? {
+      remote,
       task: new CoalescedTask(() => this.#update(entry)),
       stop: new AbortController(),
       listeners: new Set(),
@@ -121,8 +121,8 @@ export class Mirrors {
       refreshedAt: Number.NEGATIVE_INFINITY,
     };
     if (this.#isClosed) entry.stop.abort();
-    entry.origin = origin;
-    this.#entries.set(entryKey(origin), entry);
+    entry.remote = remote;
+    this.#entries.set(entryKey(remote), entry);
     return entry;
   }
 
@@ -147,9 +147,9 @@ export class Mirrors {
   }
 
   async #update(entry: Entry): Promise<void> {
-    const { remotes, queue, log, maxBytes = LIMITS.cloneBytes } = this.#options;
-    const { origin, stop } = entry;
-    const { tenantId, mirror } = origin;
+    const { gitAccess, queue, log, maxBytes = LIMITS.cloneBytes } = this.#options;
+    const { remote, stop } = entry;
+    const { tenantId, mirror } = remote;
     const startedAt = performance.now();
     entry.progress = 0;
     const onProgress = (percent: number) => {
@@ -158,10 +158,10 @@ export class Mirrors {
       for (const listener of entry.listeners) listener(percent);
     };
     const write = () =>
-      queue.run(mirrorKey(origin), () =>
-        remotes.forGateway(origin, async (remote) => {
+      queue.run(mirrorKey(remote), () =>
+        gitAccess.forGateway(remote, async (access) => {
           stop.signal.throwIfAborted();
-          const work = { origin, remote, onProgress, maxBytes, timeoutMs: LIMITS.cloneTimeout, signal: stop.signal };
+          const work = { remote, access, onProgress, maxBytes, timeoutMs: LIMITS.cloneTimeout, signal: stop.signal };
           await ((await headOf(mirror)) === null ? createMirror(work) : updateMirror(work));
         }),
       );
@@ -187,11 +187,11 @@ export class Mirrors {
 }
 
 /** The key includes the location, so that no gateway takes the state of a former location for that of a repository that has moved. */
-function entryKey({ mirror, location }: Origin): string {
+function entryKey({ mirror, location }: Remote): string {
   return `${mirror}\0${location}`;
 }
 
 /** Returns the key of a mirror in `MirrorsOptions.queue`. Gateways may mount the shared folder at different paths. */
-export function mirrorKey({ tenantId, mirror }: Pick<Origin, "tenantId" | "mirror">): string {
+export function mirrorKey({ tenantId, mirror }: Pick<Remote, "tenantId" | "mirror">): string {
   return `${tenantId}/${basename(mirror)}`;
 }

@@ -98,12 +98,12 @@ test("in a read-only session, pushes to the origin reach the proxy, and all othe
   const provided = (restrictions: object | null) => readOnlyGit(stub({ session: { restrictions } }), stub({ environment }));
   expect([await provided(null), await provided({ hosts: [] })]).toEqual([{}, {}]);
   const others = ["https://git.example/acme/other", "http://a.example/b", "ssh://a.example/b", "git://a.example/b", "git@a.example:b"];
-  const remotes = ["https://git.example/acme/shop.git", "https://git.example/acme/shop-docs", ...others]
+  const gitAccess = ["https://git.example/acme/shop.git", "https://git.example/acme/shop-docs", ...others]
     .map((url, index) => `[remote "r${index}"]\nurl = ${url}\n`)
     .join("");
   const env = { ...process.env, ...(await provided({ git: "read" })).environment };
   const script = 'git init -q --template=; echo "$1" >> .git/config; git remote -v';
-  const { stdout } = await promisify(execFile)("sh", ["-ec", script, "sh", remotes], { cwd: await temporaryFolder(), env });
+  const { stdout } = await promisify(execFile)("sh", ["-ec", script, "sh", gitAccess], { cwd: await temporaryFolder(), env });
   expect(stdout).toContain(`r0\t${PROXY}/acme/shop.git (fetch)\nr0\t${PROXY}/acme/shop.git (push)\n`);
   expect(stdout).toContain(`r1\t${PROXY}/acme/shop-docs (push)\n`);
   expect(stdout.match(/\tthis-session-is-read-only::\S+ \(push\)/g)).toHaveLength(others.length);

@@ -5,8 +5,8 @@ import type { OpenRequest } from "../../../../packages/network/fetch.ts";
 import { Git, GitError } from "../../../sessions/git/git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { basicAuthorization, gitEnvironment, isSameRepository, withoutEnding } from "./git-address.ts";
-import type { Origin, Remote } from "./origin.ts";
-import type { Origins } from "./origins.ts";
+import type { Remote, RemoteAccess } from "./remote.ts";
+import type { Remotes } from "./remotes.ts";
 import { type GitProxy, gitErrorMessage } from "./proxy/git-proxy.ts";
 import { type GitRequest, isPush, Rejection } from "./proxy/git-request.ts";
 import { type PushGuardOptions, pushGuard } from "./proxy/push-guard.ts";
@@ -14,12 +14,12 @@ import { packetLine } from "./proxy/ref-updates.ts";
 import { ServerRelay, type Target } from "./proxy/server-relay.ts";
 import type { BranchHolder } from "./session-branches.ts";
 
-export interface RemotesOptions extends PushGuardOptions {
+export interface GitAccessOptions extends PushGuardOptions {
   readonly proxy: GitProxy;
   readonly open: OpenRequest;
-  readonly origins: Pick<Origins, "current" | "list" | "token" | "nextToken">;
-  /** Brings the mirror of an origin up to date. */
-  readonly refresh: (origin: Origin) => Promise<void>;
+  readonly remotes: Pick<Remotes, "current" | "list" | "token" | "nextToken">;
+  /** Brings the mirror of a remote up to date. */
+  readonly refresh: (remote: Remote) => Promise<void>;
   /** Whether this gateway still owns a session. Only its owner learns that it was archived or deleted. */
   readonly owns: (tenantId: string, sessionId: string) => boolean;
 }
@@ -31,34 +31,34 @@ type GitHolder = BranchHolder & Pick<SessionRecord, "restrictions">;
 const FOLDER_SERVER = "http://folder.invalid";
 const READ_ONLY = "This session is read-only: the policy of its automation does not permit pushing.";
 
-/** Gives git access to origins. Tokens stay in the gateway. */
-export class Remotes {
-  readonly #options: RemotesOptions;
+/** Gives git access to remotes. Tokens stay in the gateway. */
+export class GitAccess {
+  readonly #options: GitAccessOptions;
   readonly #relay: ServerRelay;
 
-  constructor(options: RemotesOptions) {
+  constructor(options: GitAccessOptions) {
     this.#options = options;
     this.#relay = new ServerRelay(options.open);
   }
 
   /**
-   * Gives the programs of a session access to its origin, and to no other repository, until `end`. They fetch a folder from its mirror.
+   * Gives the programs of a session access to its remote, and to no other repository, until `end`. They fetch a folder from its mirror.
    *
    * They may push only as `mayPushTo` permits; in a read-only session, nothing.
    */
-  async forSession(origin: Origin, session: GitHolder): Promise<Remote> {
+  async forSession(remote: Remote, session: GitHolder): Promise<RemoteAccess> {
     const { id: sessionId, restrictions } = session;
-    const { proxy, origins, refresh, failures } = this.#options;
+    const { proxy, remotes, refresh, failures } = this.#options;
     const rights =
-      restrictions?.git === "read" ? { readOnlyReason: READ_ONLY } : { push: pushGuard(this.#options, origin.tenantId, session) };
-    const url = origin.kind === "folder" ? `${FOLDER_SERVER}/${origin.id}.git` : origin.location;
-    const { kind, formerLocations = [] } = origin;
+      restrictions?.git === "read" ? { readOnlyReason: READ_ONLY } : { push: pushGuard(this.#options, remote.tenantId, session) };
+    const url = remote.kind === "folder" ? `${FOLDER_SERVER}/${remote.id}.git` : remote.location;
+    const { kind, formerLocations = [] } = remote;
     const serve = async (git: GitRequest) => {
       // Programs that started before the repository moved ask for its former path.
       if (![url, ...formerLocations].some((location) => isSameRepository({ kind, location }, new URL(location).origin + git.repository))) {
-        throw new Rejection(403, `This session has access to ${origin.name} only.`);
+        throw new Rejection(403, `This session has access to ${remote.name} only.`);
       }
-      const current = await origins.current(origin);
+      const current = await remotes.current(remote);
       if (current.kind === "folder") {
         if (git.action === "fetch-refs") await refresh(current);
         return serveMirror(git, current.mirror);
@@ -67,10 +67,10 @@ export class Remotes {
     };
     const answer = (git: GitRequest) =>
       serve(git).catch(async (error: unknown) => {
-        if (isPush(git)) await failures.set(origin.tenantId, sessionId, { reason: gitErrorMessage(error) });
+        if (isPush(git)) await failures.set(remote.tenantId, sessionId, { reason: gitErrorMessage(error) });
         throw error;
       });
-    const access = await proxy.open(sessionId, { isValid: () => this.serves(origin.tenantId, sessionId), answer });
+    const access = await proxy.open(sessionId, { isValid: () => this.serves(remote.tenantId, sessionId), answer });
     return { url, environment: gitEnvironment(access.url, url, formerLocations), secrets: [access.key], gitProxy: access.listener };
   }
 
@@ -78,14 +78,14 @@ export class Remotes {
    * Calls a function with access for git that the gateway runs; never give it to programs of a repository. Git may push any ref. For
    * submodules it may also read other repositories of the server, with a token only if the tenant has registered them.
    */
-  async forGateway<Result>(origin: Origin, work: (remote: Remote) => Promise<Result>): Promise<Result> {
-    const url = origin.location;
-    if (origin.kind === "folder") return work({ url, environment: { GIT_ALLOW_PROTOCOL: "file" }, secrets: [] });
-    const { proxy, origins } = this.#options;
+  async forGateway<Result>(remote: Remote, work: (access: RemoteAccess) => Promise<Result>): Promise<Result> {
+    const url = remote.location;
+    if (remote.kind === "folder") return work({ url, environment: { GIT_ALLOW_PROTOCOL: "file" }, secrets: [] });
+    const { proxy, remotes } = this.#options;
     const [holder, server] = [randomUUID(), new URL(url).origin];
     const targetOf = async (location: string): Promise<Target> => {
-      if (isSameRepository(origin, location)) return { ...(await this.#targetOf(origin)), push: { check: async () => null } };
-      const registered = (await origins.list(origin.tenantId)).find((other) => isSameRepository(other, location));
+      if (isSameRepository(remote, location)) return { ...(await this.#targetOf(remote)), push: { check: async () => null } };
+      const registered = (await remotes.list(remote.tenantId)).find((other) => isSameRepository(other, location));
       return registered === undefined ? { location, authorization: null } : this.#targetOf(registered);
     };
     const answer = async (git: GitRequest) => this.#relay.answer(git, await targetOf(server + git.repository));
@@ -99,9 +99,9 @@ export class Remotes {
     }
   }
 
-  /** See `Origins.token`. */
-  token(origin: Origin): Promise<string | null> {
-    return this.#options.origins.token(origin);
+  /** See `Remotes.token`. */
+  token(remote: Remote): Promise<string | null> {
+    return this.#options.remotes.token(remote);
   }
 
   /** Whether this gateway owns a session. */
@@ -118,15 +118,15 @@ export class Remotes {
     return this.#options.proxy.close();
   }
 
-  async #targetOf(origin: Origin): Promise<Target> {
-    let token = await this.token(origin);
-    const authorization = () => (token === null ? null : basicAuthorization(origin.kind, token));
+  async #targetOf(remote: Remote): Promise<Target> {
+    let token = await this.token(remote);
+    const authorization = () => (token === null ? null : basicAuthorization(remote.kind, token));
     return {
       // GitLab redirects URLs without the ending.
-      location: origin.kind === "git" ? origin.location : `${withoutEnding(origin.location)}.git`,
+      location: remote.kind === "git" ? remote.location : `${withoutEnding(remote.location)}.git`,
       authorization: authorization(),
       onRejected: async (rejected) => {
-        token = await this.#options.origins.nextToken(origin, { ...rejected, token });
+        token = await this.#options.remotes.nextToken(remote, { ...rejected, token });
         return authorization();
       },
     };
