@@ -13,7 +13,7 @@ export interface TenantAgent {
   readonly definition: AgentDefinition;
   /** Changes with every write. */
   readonly revision: string;
-  /** It has no `env`, which sandboxes would take for the operator's: the variables of the definition are provisions. */
+  /** It has no `env`, which sandboxes would take for the operator's: the variables of the definition are launch settings. */
   readonly entry: AcpAgent | EnsembleAgent;
   readonly limits: TenantLimits;
   /** Reason why it must not start on this gateway; null if it may. */

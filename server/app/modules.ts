@@ -99,18 +99,18 @@ export async function createModules(core: Core, port: number, connections: () =>
     isPermitted: hooks.permitsProject,
     hiddenPaths: () => hiddenPaths(config),
   });
-  parts.provisions.add(async () => ({ gatewayPort: port }));
-  parts.provisions.add(editorProjects.provide);
+  parts.launchSettings.add(async () => ({ gatewayPort: port }));
+  parts.launchSettings.add(editorProjects.provide);
   const jobs = jobsModule(contextOf("jobs"), { parts });
   const people = peopleModule(contextOf("people"), { parts, verifier, identity });
   const recorder = new ConfigurationRecorder({ storage, log });
   const settings = settingsModule(contextOf("settings"), { parts, recorder, clusterStore: shared?.configStore ?? null });
   const integrations = integrationsModule(contextOf("integrations"));
   const credentials = credentialsModule(contextOf("credentials"), { parts, people, settings });
-  // Before skills and credentials, whose provisions add to the files of the repository.
+  // Before skills and credentials, whose launch settings add to the files of the repository.
   const repositories = repositoriesModule(contextOf("repositories"), { parts, integrations, credentials });
   const skills = skillsModule(contextOf("skills"), { parts, settings });
-  parts.provisions.add(credentials.provide);
+  parts.launchSettings.add(credentials.provide);
   const agents = agentsModule(contextOf("agents"), { parts, credentials, billing });
   const developerTenant = config.devMode ? DEVELOPER.tenantId : null;
   const sessions = sessionsModule(contextOf("sessions"), { parts, people, settings, repositories, credentials, agents, developerTenant });

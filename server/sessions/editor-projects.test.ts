@@ -3,7 +3,7 @@ import { homedir, hostname, tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { AgentCatalogue } from "../agents/catalogue.ts";
-import { NO_PROVISIONS } from "../agents/runtime/agent-runtime.ts";
+import { NO_LAUNCH_SETTINGS } from "../agents/runtime/agent-runtime.ts";
 import { testCatalogues } from "../agents/testing/test-catalogues.ts";
 import { Layout } from "../core/storage/data-folder/layout.ts";
 import { EditorProjects } from "./editor-projects.ts";
@@ -58,7 +58,7 @@ test("an agent does not start in a project that is no longer permitted, or is go
   const about = { agentType: "claude", name: "", projectId: null, metadata: {}, createdBy: "ada" };
   const session = newRecord("id", { ...about, cwd: project, inPlaceFolder: project }, 0);
   const starting = { session, workspace: project, filesPlaced: async () => undefined, signal: new AbortController().signal };
-  const start = (tenantId: string) => projects.provide({ ...starting, tenantId }, NO_PROVISIONS);
+  const start = (tenantId: string) => projects.provide({ ...starting, tenantId }, NO_LAUNCH_SETTINGS);
   await expect(start("acme")).resolves.toHaveProperty("supportFolder");
   await expect(start("other")).rejects.toThrow("REPOSITORY_ROOTS");
   rmSync(project, { recursive: true });

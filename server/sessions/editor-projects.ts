@@ -8,7 +8,7 @@ import { knownAgentOf } from "../agents/known-agents.ts";
 import { AgentError } from "../agents/runtime/agent-runtime.ts";
 import type { Layout } from "../core/storage/data-folder/layout.ts";
 import { isWithin } from "../files/workspace/workspace-path.ts";
-import type { ProvisionSource } from "./agent/provisions.ts";
+import type { LaunchSettingsSource } from "./agent/launch-settings.ts";
 
 const ELSEWHERE =
   "The gateway does not have this folder: it runs on another machine or in a container. Run a gateway on this machine, or register " +
@@ -65,7 +65,7 @@ export class EditorProjects {
   }
 
   /** Checks the project again whenever its agent starts. Add it after the source of `isolation`. */
-  readonly provide: ProvisionSource = async ({ tenantId, session: { id, inPlaceFolder }, deletesIn }, { isolation }) => {
+  readonly provide: LaunchSettingsSource = async ({ tenantId, session: { id, inPlaceFolder }, deletesIn }, { isolation }) => {
     if (inPlaceFolder === null || deletesIn !== undefined) return {};
     const isPresent = (await realpath(inPlaceFolder).catch(() => null)) === inPlaceFolder;
     const problem = isPresent ? await this.#problemOf(tenantId, inPlaceFolder) : "The folder was moved or deleted. Start a new session.";

@@ -8,7 +8,7 @@ import type { SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
 import type { CreditLedger } from "../billing/credit-ledger.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
 import type { Uploads } from "../files/uploads/uploads.ts";
-import { type ProvisionSource, Provisions } from "./agent/provisions.ts";
+import { type LaunchSettingsSource, LaunchSettings } from "./agent/launch-settings.ts";
 import { Approvers } from "./approvers.ts";
 import { ActivityFeed } from "./directory/activity-feed.ts";
 import { agentOutdater, type OutdateAgents } from "./directory/outdate-agents.ts";
@@ -43,7 +43,7 @@ export interface SessionParts {
   list: SessionList;
   records: SessionRecords;
   activity: ActivityFeed;
-  provisions: Provisions;
+  launchSettings: LaunchSettings;
   mcpStore: McpServerStore;
   outdateAgents: OutdateAgents;
   hosts: AgentHosts;
@@ -85,10 +85,10 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
     },
     now,
   });
-  const provisions = new Provisions(catalogues);
+  const launchSettings = new LaunchSettings(catalogues);
   // The first source, because the others depend on it.
-  provisions.add(isolationSource(sandboxPolicy));
-  provisions.add(async () => ({ networks: config.webhookNetworks }));
+  launchSettings.add(isolationSource(sandboxPolicy));
+  launchSettings.add(async () => ({ networks: config.webhookNetworks }));
   const hosts = new AgentHosts(storage.layout.root, hooks.onProcesses, podium, cluster?.hosts, log);
   const sandboxes = new GitSandboxes({ layout: storage.layout, policy: sandboxPolicy, log });
   const checkpoints = new Checkpoints({ storage, sandboxes, log });
@@ -102,7 +102,7 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
     eventLog,
     broadcaster,
     catalogues,
-    provisions,
+    launchSettings,
     checkpoints,
     hosts,
     sandboxPolicy,
@@ -132,7 +132,7 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
     list,
     records,
     activity,
-    provisions,
+    launchSettings,
     mcpStore,
     outdateAgents: agentOutdater(directory, mcpStore, gateways, log),
     hosts,
@@ -141,7 +141,7 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
 }
 
 /** Gives a session the rules of its sandbox. Nothing starts in one whose hosts cannot be enforced. */
-function isolationSource(policy: Pick<SandboxPolicy, "isolationOf">): ProvisionSource {
+function isolationSource(policy: Pick<SandboxPolicy, "isolationOf">): LaunchSettingsSource {
   return async ({ tenantId, session: { agentType, restrictions } }) => {
     const isolation = policy.isolationOf(agentType, restrictions?.hosts, tenantId);
     if (isolation !== undefined || restrictions?.hosts === undefined) return { isolation };

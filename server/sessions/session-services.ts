@@ -6,7 +6,7 @@ import type { ModuleContext } from "../core/modules/module.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import type { HydratedSession } from "../core/storage/projections/session-database.ts";
 import type { Uploads } from "../files/uploads/uploads.ts";
-import type { Provisions } from "./agent/provisions.ts";
+import type { LaunchSettings } from "./agent/launch-settings.ts";
 import type { Approvers } from "./approvers.ts";
 import type { Checkpoints } from "./git/checkpoints.ts";
 import type { AgentHosts } from "./hosting/agent-hosts.ts";
@@ -20,7 +20,7 @@ export interface SessionServices extends Pick<ModuleContext, "storage" | "gate" 
   readonly broadcaster: Broadcaster;
   readonly catalogues: Catalogues;
   readonly sandboxPolicy: Pick<SandboxPolicy, "isolationOf">;
-  readonly provisions: Provisions;
+  readonly launchSettings: LaunchSettings;
   readonly hosts: AgentHosts;
   readonly checkpoints: Pick<Checkpoints, "beforeTurn" | "afterTurn" | "stop">;
   readonly uploads: Uploads;

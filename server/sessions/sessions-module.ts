@@ -69,12 +69,12 @@ export function sessionsModule({ storage, gateways, config, log, now }: ModuleCo
   const { parts, developerTenant, people, settings } = needs;
   const { repositories } = needs.repositories;
   const { store: credentials, personal, signIns: signInKeeper } = needs.credentials;
-  const { catalogues, podium, broadcaster, activity, credits, directory, list, owners, provisions } = parts;
+  const { catalogues, podium, broadcaster, activity, credits, directory, list, owners, launchSettings } = parts;
   const { layout } = storage;
   const catalogue = catalogues.operator;
   const checks = new AgentChecks({
     catalogues,
-    provisions,
+    launchSettings,
     ledger: credits,
     layout,
     now,
@@ -99,10 +99,10 @@ export function sessionsModule({ storage, gateways, config, log, now }: ModuleCo
     permitsCommands: config.devMode || parts.sandboxPolicy.support.launcher !== null,
   });
   const mcpServers = new McpServers({ ...forMcp, ofTenant: tenantServers, catalogues });
-  provisions.add(mcpServers.provide);
-  provisions.add(async ({ session }) => ({ placeholderFile: layout.keyPlaceholder(session.id) }));
-  provisions.add(homes.provide);
-  provisions.add(async ({ session }) => ({ instructions: session.instructions ?? "" }));
+  launchSettings.add(mcpServers.provide);
+  launchSettings.add(async ({ session }) => ({ placeholderFile: layout.keyPlaceholder(session.id) }));
+  launchSettings.add(homes.provide);
+  launchSettings.add(async ({ session }) => ({ instructions: session.instructions ?? "" }));
   const scopeOf = initialScope(personal, catalogue);
   const summaryFor = async (caller: Pick<Membership, "tenantId" | "userId" | "key">, agentType: string) =>
     caller.key === null ? personal.summary(caller, agentType) : null;

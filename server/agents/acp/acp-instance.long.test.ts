@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { NO_PROVISIONS } from "../runtime/agent-runtime.ts";
+import { NO_LAUNCH_SETTINGS } from "../runtime/agent-runtime.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
 import { RecordingOutput } from "../testing/recording-output.ts";
 import { startTestAgent, type TestAgent } from "./testing/start-test-agent.ts";
@@ -177,7 +177,7 @@ test("an agent sees nothing of the gateway's environment but what it is given", 
   process.env["DIMINUENDO_TEST_KEY"] = "key";
   const agent = await startTestAgent([], {
     entry: { env: { MODE: "test" }, passEnv: ["DIMINUENDO_TEST_KEY"], credentials: ["GITLAB_TOKEN"] },
-    context: { provisions: { ...NO_PROVISIONS, environment: { GITLAB_TOKEN: "token", GIT_TERMINAL_PROMPT: "0" } } },
+    context: { launchSettings: { ...NO_LAUNCH_SETTINGS, environment: { GITLAB_TOKEN: "token", GIT_TERMINAL_PROMPT: "0" } } },
   });
   const seen = (await answerTo(agent, "environment")) as Record<string, string>;
   delete process.env["DIMINUENDO_TEST_SECRET"];

@@ -116,13 +116,13 @@ export class AcpInstance implements AgentInstance, RequestContext {
     this.#mcpFailures = [...mcpFailures];
     this.terminals = new TerminalRequests(root, this.#terminals, environment);
     this.#command = entry.command;
-    this.#secrets = new ConfiguredSecrets(entry, process.env, context.provisions.secrets);
+    this.#secrets = new ConfiguredSecrets(entry, process.env, context.launchSettings.secrets);
     const clean = (text: string) => this.#secrets.remove(text);
     this.#lastOutput = new LastOutput(clean);
     this.#log = new AgentLog(context.warn, clean);
     this.#setup = new AgentSetup(context, knownAgentOf(entry));
     this.#reports = new SessionReports((title) => {
-      if (!showsAddition(title, context.provisions.instructions)) context.titleChanged?.(title);
+      if (!showsAddition(title, context.launchSettings.instructions)) context.titleChanged?.(title);
     }, clean);
     const failure = new PromptFailure({ known: () => this.known, cancel: () => this.#prompts.cancel(), clean });
     this.#stream = new AgentStream({
@@ -162,7 +162,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
       agent: this.#connection.agent,
       entry,
       setup: this.#setup,
-      isPersonal: context.provisions.isPersonal,
+      isPersonal: context.launchSettings.isPersonal,
     });
     const [connection, authentication] = [this.#connection, this.#authentication];
     this.#prompts = new AgentPrompts({
@@ -195,7 +195,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
   }
 
   get isInPlace(): boolean {
-    return this.#context.provisions.supportFolder !== undefined;
+    return this.#context.launchSettings.supportFolder !== undefined;
   }
 
   get readsMissingFilesAsEmpty(): boolean {
@@ -357,7 +357,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     rejectClearCommand(input.text, this.known);
     // A fork must see the new revision before the agent has the prompt.
     if (this.#session?.canFork) await this.#writer?.written;
-    const { supportFolder } = this.#context.provisions;
+    const { supportFolder } = this.#context.launchSettings;
     const blocks = await promptContent(input, this.#session?.promptCapabilities ?? {}, this.root, turn.output, supportFolder);
     if (turn.isCancelled || this.#restorer === null) return blocks;
     const mayDiscard = this.known?.discardsCommandContext === true && slashCommandOf(input.text) !== undefined;
@@ -449,7 +449,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     if (broken !== null) return broken.failure;
     if (exitStatus === null) return { code: "AGENT_FAILED", message: this.#explain("closed its standard output.") };
     if (exitStatus.exitCode === 0 && !this.#prompts.isPrompted) return null;
-    return { code: "AGENT_FAILED", message: this.#explain(explainExit(exitStatus, this.#context.provisions.isolation)) };
+    return { code: "AGENT_FAILED", message: this.#explain(explainExit(exitStatus, this.#context.launchSettings.isolation)) };
   }
 
   #explain(what: string): string {

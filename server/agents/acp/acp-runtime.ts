@@ -56,8 +56,8 @@ export class AcpRuntime implements AgentRuntime {
   async start(given: AgentContext): Promise<AgentInstance> {
     // The other half of the time remains for the agent.
     const probeMs = Math.floor((this.#entry.startMs ?? LIMITS.agentStartTimeout) / 2);
-    const { working, failures } = await probeServers(given, serverFetch(given.provisions), probeMs);
-    const context = { ...given, provisions: { ...given.provisions, mcpServers: working } };
+    const { working, failures } = await probeServers(given, serverFetch(given.launchSettings), probeMs);
+    const context = { ...given, launchSettings: { ...given.launchSettings, mcpServers: working } };
     const hadSession = await hasSession(context);
     try {
       return await this.#start(context, failures);
@@ -74,8 +74,8 @@ export class AcpRuntime implements AgentRuntime {
     const write = async (text: string) => {
       stored = text;
     };
-    const environment = { ...context.provisions.environment, ...knownAgentOf(this.#entry)?.checkEnv };
-    const own = { ...context, provisions: { ...context.provisions, environment }, memory: { read: async () => stored, write } };
+    const environment = { ...context.launchSettings.environment, ...knownAgentOf(this.#entry)?.checkEnv };
+    const own = { ...context, launchSettings: { ...context.launchSettings, environment }, memory: { read: async () => stored, write } };
     const instance = await this.#start(own, []);
     try {
       await sendTestPrompt(instance, context.signal);
@@ -108,7 +108,7 @@ export class AcpRuntime implements AgentRuntime {
   async #endCheck(instance: AcpInstance, context: AgentContext): Promise<void> {
     await instance.close();
     // A private home is removed with the workspace.
-    if (context.provisions.home !== undefined || context.provisions.isolation !== undefined) return;
+    if (context.launchSettings.home !== undefined || context.launchSettings.isolation !== undefined) return;
     const copies = { ...copiesOf(await readStoredSession(context.memory)), session: { id: context.sessionId, isDeleted: true } };
     if (copies.ids.length === 0 || instance.known?.checkEnv !== undefined) return;
     const outlasting = { ...context, workspace: tmpdir(), signal: AbortSignal.timeout(LIMITS.agentStartTimeout) };
@@ -120,7 +120,7 @@ export class AcpRuntime implements AgentRuntime {
   #environment(context: AgentContext): Environment {
     const { env, passEnv } = this.#entry;
     const forServers = sessionMcpServers(context).length === 0 ? {} : knownAgentOf(this.#entry)?.mcpEnvironment;
-    return { ...forServers, ...minimalEnvironment(process.env, passEnv), ...env, ...context.provisions.environment };
+    return { ...forServers, ...minimalEnvironment(process.env, passEnv), ...env, ...context.launchSettings.environment };
   }
 
   /** @param use the first requests to the agent. If they fail, it is killed. */
@@ -130,7 +130,7 @@ export class AcpRuntime implements AgentRuntime {
     use = (instance: AcpInstance) => instance.open(),
   ): Promise<AcpInstance> {
     const credentials = [...(this.#entry.credentials ?? []), ...modelKeyNames(this.#entry)];
-    const given = context.provisions.environment;
+    const given = context.launchSettings.environment;
     const withoutCredentials = Object.fromEntries(Object.entries(given).filter(([name]) => !credentials.includes(name)));
     const root = await realpath(context.workspace);
     const environment = { ...minimalEnvironment(process.env), ...withoutCredentials };

@@ -28,7 +28,7 @@ export interface HomeSituation {
   readonly isSandboxed: boolean;
   /** Whether the session may use a sign-in or a key in the operator's folders. */
   readonly sharesSignIn: boolean;
-  /** See `AgentProvisions.signInFolder`. */
+  /** See `AgentLaunchSettings.signInFolder`. */
   readonly signInFolder: string | undefined;
 }
 

@@ -34,7 +34,7 @@ export function mcpProblemsOf(entry: AgentConfig): string[] {
 }
 
 /** Returns all MCP servers of an agent. Those of an editor replace stored ones of the same name. Pure. */
-export function sessionMcpServers({ provisions, mcpServers }: Pick<AgentContext, "provisions" | "mcpServers">): McpServer[] {
-  const stored = (provisions.mcpServers ?? []).filter(({ name }) => !mcpServers.some((server) => server.name === name));
+export function sessionMcpServers({ launchSettings, mcpServers }: Pick<AgentContext, "launchSettings" | "mcpServers">): McpServer[] {
+  const stored = (launchSettings.mcpServers ?? []).filter(({ name }) => !mcpServers.some((server) => server.name === name));
   return [...stored, ...mcpServers];
 }

@@ -17,15 +17,15 @@ export interface ProbedServers {
  * @param timeoutMs maximum time for a server
  */
 export async function probeServers(
-  { provisions, sandbox, workspace, signal }: Pick<AgentContext, "provisions" | "sandbox" | "workspace" | "signal">,
+  { launchSettings, sandbox, workspace, signal }: Pick<AgentContext, "launchSettings" | "sandbox" | "workspace" | "signal">,
   fetch: StreamingFetch,
   timeoutMs: number,
 ): Promise<ProbedServers> {
-  const { mcpServers = [] } = provisions;
+  const { mcpServers = [] } = launchSettings;
   if (mcpServers.length === 0) return { working: [], failures: [] };
   // Loaded on demand, because most sessions have no servers.
   const { McpConnection } = await import("./mcp-connection.ts");
-  const place = { sandbox, root: workspace, environment: { ...minimalEnvironment(process.env), ...provisions.environment }, fetch };
+  const place = { sandbox, root: workspace, environment: { ...minimalEnvironment(process.env), ...launchSettings.environment }, fetch };
   const failures = await Promise.all(
     mcpServers.map((server) =>
       McpConnection.open(server, place, signal, timeoutMs).then(

@@ -37,15 +37,15 @@ export interface CreatedTools {
 /** Creates the tools of a model agent, and its modes. */
 export function createTools({ context, root, groups, contextTokens, state }: CreateToolsOptions): CreatedTools {
   const modes = new AgentModes();
-  const { host, sandbox, warn, provisions, keepFile, startInBackground } = context;
+  const { host, sandbox, warn, launchSettings, keepFile, startInBackground } = context;
   const servers = sessionMcpServers(context);
   const mcpFailures: McpFailure[] = [];
   const sources: ToolSource[] = [];
   if (groups.includes("files")) sources.push(fixed(fileTools(new WorkspaceFiles(root, host, context.tenantId))));
-  const environment = { ...minimalEnvironment(process.env), ...provisions.environment };
+  const environment = { ...minimalEnvironment(process.env), ...launchSettings.environment };
   if (groups.includes("run")) sources.push(fixed([commandTool({ sandbox, root, host, environment, warn, startInBackground })]));
   if (groups.includes("mcp") && servers.length > 0) {
-    const fetch = serverFetch(provisions, servers);
+    const fetch = serverFetch(launchSettings, servers);
     const onFailure = (failure: McpFailure) => void mcpFailures.push(failure);
     sources.push(new McpTools({ servers, sandbox, root, environment, fetch, keepFile, warn, onFailure }));
   }

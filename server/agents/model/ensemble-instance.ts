@@ -59,7 +59,7 @@ export class EnsembleInstance implements AgentInstance {
     const { tools: groups = TOOL_GROUPS } = entry;
     this.#contextTokens = selection.current.contextTokens;
     const { tools, modes, mcpFailures } = createTools({ context, root, groups, contextTokens: () => this.#contextTokens, state });
-    this.#tools = withoutSecrets(tools, new SecretValues(context.provisions.secrets));
+    this.#tools = withoutSecrets(tools, new SecretValues(context.launchSettings.secrets));
     this.#modes = modes;
     this.#history = new ModelHistory(context, state);
     this.#mcpFailures = mcpFailures;
@@ -175,7 +175,7 @@ export class EnsembleInstance implements AgentInstance {
   #instructions(): string {
     const { entry, context } = this.#options;
     const { tools = TOOL_GROUPS, instructions = "" } = entry;
-    const parts = [gatewayInstructions(tools), instructions, context.provisions.instructions, this.#repositoryInstructions];
+    const parts = [gatewayInstructions(tools), instructions, context.launchSettings.instructions, this.#repositoryInstructions];
     return parts.filter((part) => part !== "").join("\n\n");
   }
 
@@ -190,7 +190,7 @@ export class EnsembleInstance implements AgentInstance {
     const { entry, context, root } = this.#options;
     const { tools = TOOL_GROUPS } = entry;
     if (!tools.includes("files") && !tools.includes("run")) return "";
-    const secrets = new SecretValues(context.provisions.secrets);
+    const secrets = new SecretValues(context.launchSettings.secrets);
     return secrets.removeFrom(await read(new WorkspaceFiles(root, context.host, context.tenantId)));
   }
 

@@ -51,7 +51,7 @@ export class EnsembleRuntime implements AgentRuntime {
     }
   }
 
-  #select({ provisions: { apiKey, headerCredentials = {}, tenantLimits } }: AgentContext): Promise<ModelSelection> {
+  #select({ launchSettings: { apiKey, headerCredentials = {}, tenantLimits } }: AgentContext): Promise<ModelSelection> {
     const entry = this.#entry;
     const credentials = new Map(Object.entries(headerCredentials));
     const endpoint = modelEndpoint(entry, (name) => (name === entry.apiKey ? apiKey : credentials.get(name)), tenantLimits);

@@ -24,10 +24,10 @@ const FINGERPRINT_LENGTH = 8;
 export async function openInstance(
   { agent, config = {}, credentials = [] }: PodiumAgent,
   { client, records }: PodiumAccess,
-  { memory, provisions, sessionId }: AgentContext,
+  { memory, launchSettings, sessionId }: AgentContext,
   signal: AbortSignal,
 ): Promise<OpenedInstance> {
-  const secrets = provisions.environment;
+  const secrets = launchSettings.environment;
   const deploymentId = agent.includes(":") ? agent : `${agent}:${DEFAULT_VERSION}`;
   const identity = JSON.stringify([deploymentId, config, credentials.map((name) => secrets[name])]);
   const fingerprint = createHash("sha256").update(identity).digest("hex").slice(0, FINGERPRINT_LENGTH);

@@ -178,7 +178,7 @@ export class PodiumInstance implements AgentInstance {
   }
 
   async #prepareOnce(input: TurnInput, output: TurnOutput, signal: AbortSignal): Promise<object> {
-    const { workspace, conversation, provisions } = this.#options.context;
+    const { workspace, conversation, launchSettings } = this.#options.context;
     await this.connect(signal);
     const isReceived = !this.#isStale || (await this.#download(false));
     if (this.#isWorking && isReceived) {
@@ -196,7 +196,7 @@ export class PodiumInstance implements AgentInstance {
     const prompt = [text?.type === "text" ? text.text : "", ...paths.map((path) => `Attached file: ${path}`)].join("\n");
     // Without a connection, the agent would never end the turn.
     if (!this.#connection?.isOpen) throw failure("AGENT_UNAVAILABLE", "The connection to Podium was lost.");
-    return processMessage(prompt, earlierMessages(provisions.instructions, newest));
+    return processMessage(prompt, earlierMessages(launchSettings.instructions, newest));
   }
 
   /** Reports once for each instance how it knows the earlier conversation. */

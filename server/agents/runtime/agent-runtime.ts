@@ -120,7 +120,7 @@ export interface TurnOutput {
 }
 
 /** Things that an agent receives from its tenant when it starts, beside its entry in the catalogue. */
-export interface AgentProvisions {
+export interface AgentLaunchSettings {
   /** Variables for the environment of the agent's process. */
   readonly environment: Readonly<Record<string, string>>;
   /** The tenant's own key for the agent's model; null if it has none. */
@@ -158,7 +158,7 @@ export interface AgentProvisions {
   readonly supportFolder?: string | undefined;
 }
 
-export const NO_PROVISIONS: AgentProvisions = { environment: {}, apiKey: null, secrets: [], instructions: "" };
+export const NO_LAUNCH_SETTINGS: AgentLaunchSettings = { environment: {}, apiKey: null, secrets: [], instructions: "" };
 
 /** State of a command shortly after its start in the background. */
 export interface BackgroundResult {
@@ -173,7 +173,7 @@ export interface AgentContext {
   readonly sessionId: string;
   /** Tenants take turns in shared threads. Omitted in an agent host, which has its own. */
   readonly tenantId?: string | undefined;
-  readonly provisions: AgentProvisions;
+  readonly launchSettings: AgentLaunchSettings;
   /** MCP servers of the editor that has opened the session. They may contain secrets. */
   readonly mcpServers: readonly McpServer[];
   /** File and terminal access provided by the client of the running turn. Null if the gateway provides it. */

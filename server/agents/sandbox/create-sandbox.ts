@@ -6,7 +6,7 @@ import type { Isolation } from "../process/isolation.ts";
 import { NoSandbox } from "../process/no-sandbox.ts";
 import { withGatewayNetwork } from "../process/process-environment.ts";
 import type { Sandbox } from "../process/sandbox.ts";
-import type { AgentContext, AgentEvent, AgentProvisions } from "../runtime/agent-runtime.ts";
+import type { AgentContext, AgentEvent, AgentLaunchSettings } from "../runtime/agent-runtime.ts";
 import { hasModelKeys, proxiedHosts, replacedVariables } from "./keys/key-plan.ts";
 import { KeyProxy } from "./keys/key-proxy.ts";
 import type { RequestMeter } from "./keys/request-meter.ts";
@@ -21,7 +21,7 @@ export interface SandboxOptions
     Pick<SessionNetworkOptions, "mcpServers" | "reportsAllHosts" | "withhold"> {
   /** The agent's entry in the catalogue; undefined for programs of the gateway itself. */
   readonly entry: AgentConfig | undefined;
-  readonly provisions: AgentProvisions;
+  readonly launchSettings: AgentLaunchSettings;
   /** Account for requests to models. Without it, the key proxy rejects them. */
   readonly meter?: RequestMeter | undefined;
   /** Starts a program if the session has no isolation; by default as a child of this process. */
@@ -34,7 +34,7 @@ export interface SandboxOptions
 
 /** Creates the sandbox of a session. It uses no resources before its first program. The caller closes it. */
 export function createSandbox(options: SandboxOptions): Sandbox {
-  const { isolation, home } = options.provisions;
+  const { isolation, home } = options.launchSettings;
   const sandbox = isolation === undefined ? new NoSandbox(options.startUnisolated) : createIsolated(options, isolation);
   options.share?.sharing.ports.set(options.share.role, sandbox.ports);
   return withSignIns(sandbox, home, options.warn);
@@ -50,11 +50,11 @@ function createIsolated(options: SandboxOptions, isolation: Isolation): RunnerSa
   if (isolation.sharesNetwork) parts.push(hostNetwork(isolation, process.env));
   else parts.push(new SessionNetwork({ ...options, isolation, isReplaced, proxiedHosts: proxiedHosts(keys) }));
   if (share?.role !== "terminals" && hasModelKeys(keys)) parts.push(new KeyProxy(keys));
-  return new RunnerSandbox({ ...options, entry: mountedEntry(options), isolation, home: options.provisions.home, parts }, share);
+  return new RunnerSandbox({ ...options, entry: mountedEntry(options), isolation, home: options.launchSettings.home, parts }, share);
 }
 
 /** Returns the entry whose paths the sandbox contains. Those that a tenant names could lead to the operator's keys. */
-function mountedEntry({ entry, provisions: { tenantLimits } }: SandboxOptions): AgentConfig | undefined {
+function mountedEntry({ entry, launchSettings: { tenantLimits } }: SandboxOptions): AgentConfig | undefined {
   return entry?.runtime === "acp" && tenantLimits?.mountsPaths === false ? { ...entry, command: basename(entry.command), args: [] } : entry;
 }
 

@@ -26,7 +26,7 @@ echo $n`;
  * @throws AgentError that names the hook, what it lacks, and the remedy
  */
 export async function checkHooks(
-  { sandbox, workspace, provisions: { home, isolation } }: Pick<AgentContext, "sandbox" | "workspace" | "provisions">,
+  { sandbox, workspace, launchSettings: { home, isolation } }: Pick<AgentContext, "sandbox" | "workspace" | "launchSettings">,
   env: Environment,
 ): Promise<void> {
   const needs = home?.hookNeeds ?? [];

@@ -21,7 +21,7 @@ test("the next owner of a session starts its agent with its MCP servers and its 
   (await agents.next()).complete();
   expect(await ended).toMatchObject({ type: "turn_complete" });
   const server = { command: "new", env: [{ name: "TOKEN", value: body.env.TOKEN }] };
-  expect(agents.context?.provisions.mcpServers).toMatchObject([
+  expect(agents.context?.launchSettings.mcpServers).toMatchObject([
     { name: "docs", ...server },
     { name: "tickets", ...server },
   ]);

@@ -39,7 +39,7 @@ test("an MCP server that a tenant deletes through one gateway leaves a running a
     const ended = client.runTurn(sessionId, "Go");
     (await agents.next()).complete();
     await ended;
-    return agents.context?.provisions.mcpServers;
+    return agents.context?.launchSettings.mcpServers;
   };
   expect(await serversOfTurn()).toMatchObject([{ name: "docs" }]);
   expect((await other.request("DELETE", "/api/v1/mcp-servers/docs")).status).toBe(204);

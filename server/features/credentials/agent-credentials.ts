@@ -8,7 +8,7 @@ import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
 import { parsedRecord } from "../../core/util/json.ts";
 import { isRecord } from "../../core/util/objects.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
-import type { ProvisionSource, StartingSession } from "../../sessions/agent/provisions.ts";
+import type { LaunchSettingsSource, StartingSession } from "../../sessions/agent/launch-settings.ts";
 import { listFiles } from "../../sessions/sign-ins/sign-in-home.ts";
 import type { Credentials } from "./credentials.ts";
 import type { PersonalCredentials, PersonalSecrets } from "./personal-credentials.ts";
@@ -27,7 +27,7 @@ export interface AgentCredentialsOptions {
 }
 
 /** Creates the source of the credentials and the sign-in that an agent receives: those of the session's creator, else the shared ones. */
-export function agentCredentials({ credentials, personal, signIns, claim, ...options }: AgentCredentialsOptions): ProvisionSource {
+export function agentCredentials({ credentials, personal, signIns, claim, ...options }: AgentCredentialsOptions): LaunchSettingsSource {
   return async (starting) => {
     const { tenantId, session, tenantCatalogue } = starting;
     const catalogue = tenantCatalogue ?? options.catalogue;

@@ -2,7 +2,7 @@ import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import type { Person } from "../../core/request/membership.ts";
 import type { SealedRecords } from "../../core/security/sealed-secrets.ts";
 import type { People } from "../../identity/people/people-module.ts";
-import type { ProvisionSource, StartingSession } from "../../sessions/agent/provisions.ts";
+import type { LaunchSettingsSource, StartingSession } from "../../sessions/agent/launch-settings.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import { agentCredentials } from "./agent-credentials.ts";
@@ -76,5 +76,5 @@ export function credentialsModule(context: ModuleContext, needs: Needs) {
       ),
     ],
     onMemberRemoval: async (_tenantId, userId) => [deleteCredentialsOf(userId), ...signIns.scheduleRemoval(userId)],
-  } satisfies Module & { store: Credentials; personal: PersonalSecretsLookup; signIns: StoredSignIns; provide: ProvisionSource };
+  } satisfies Module & { store: Credentials; personal: PersonalSecretsLookup; signIns: StoredSignIns; provide: LaunchSettingsSource };
 }

@@ -62,7 +62,7 @@ test("an agent does not start without the credentials of its catalogue entry, an
     await call(gateway, "PUT", PATH, { body: { value } });
     const ended = started();
     const turn = await agents.next();
-    expect(agents.context?.provisions).toMatchObject({ environment: { GITLAB_TOKEN: value }, secrets: [value] });
+    expect(agents.context?.launchSettings).toMatchObject({ environment: { GITLAB_TOKEN: value }, secrets: [value] });
     turn.complete();
     expect((await ended).type).toBe("turn_complete");
   }

@@ -133,7 +133,7 @@ test("operators replace the key of a gateway step by step, while agents use thei
       const ended = client.runTurn(sessionId, "go");
       (await agents.next()).complete();
       expect((await ended).type).toBe("turn_complete");
-      return agents.context?.provisions.environment;
+      return agents.context?.launchSettings.environment;
     };
     return { gateway, call, started };
   };

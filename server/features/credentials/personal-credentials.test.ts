@@ -24,7 +24,7 @@ async function open() {
     const ended = client.runTurn(sessionId, "go");
     (await agents.next()).complete();
     await ended;
-    return agents.context?.provisions.environment["TOKEN"];
+    return agents.context?.launchSettings.environment["TOKEN"];
   };
   const store = (token: string, value: string) => call(token, "PUT", "me/credentials/TOKEN", { value });
   const storeForTenant = () => call(ADA, "PUT", "credentials/TOKEN", { value: "of-the-tenant" });

@@ -11,10 +11,10 @@ interface Needs {
 }
 
 export function skillsModule({ storage: { layout }, gateways, log, now }: ModuleContext, needs: Needs) {
-  const { records, catalogues, provisions } = needs.parts;
+  const { records, catalogues, launchSettings } = needs.parts;
   const { settings } = needs;
   const skills = new SkillsService({ store: settings.configStore, changes: gateways.queue("skills"), layout, log, now });
-  provisions.add(skillsProvision({ skills, layout, catalogue: catalogues.operator, log }));
+  launchSettings.add(skillsProvision({ skills, layout, catalogue: catalogues.operator, log }));
   return {
     skills,
     operations: { skills: new SkillsOperations({ skills, sessions: records, settings }) },

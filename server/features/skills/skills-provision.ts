@@ -2,7 +2,7 @@ import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { readPlacedSkills } from "../../files/workspace/placed-skills.ts";
-import type { ProvisionSource } from "../../sessions/agent/provisions.ts";
+import type { LaunchSettingsSource } from "../../sessions/agent/launch-settings.ts";
 import { SKILL_FILE } from "./file-rules.ts";
 import { placeSkills } from "./placement.ts";
 import type { SkillsService } from "./skills-service.ts";
@@ -17,7 +17,7 @@ export interface SkillsProvisionOptions extends Pick<ModuleContext, "log"> {
  * Creates the source that places the enabled skills of a session in its workspace, and describes them to agents that do not look for them.
  * If it fails, the agent starts with the skills that it had before.
  */
-export function skillsProvision({ skills, layout, catalogue, log }: SkillsProvisionOptions): ProvisionSource {
+export function skillsProvision({ skills, layout, catalogue, log }: SkillsProvisionOptions): LaunchSettingsSource {
   return async ({ tenantId, session, isTerminal, tenantCatalogue }, { supportFolder }) => {
     if (isTerminal) return {};
     const { id: sessionId, agentType, projectId } = session;

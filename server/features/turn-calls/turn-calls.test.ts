@@ -128,7 +128,7 @@ test("instructions are part of the session, and of its fork", async () => {
   expect(fork).toMatchObject({ instructions });
   await run(gateway, { sessionId: String(fork["id"]), text: "Go" }, AT_ONCE);
   await agents.next();
-  expect(agents.context?.provisions.instructions).toBe(instructions);
+  expect(agents.context?.launchSettings.instructions).toBe(instructions);
 });
 
 test.each<[Partial<TurnRequest>, string, string]>([

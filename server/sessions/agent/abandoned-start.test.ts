@@ -3,10 +3,10 @@ import { scriptedSettings } from "../../agents/testing/scripted-agents.ts";
 import { openTestSessions } from "../testing/test-sessions.ts";
 
 test("a start that was abandoned while its workspace was prepared starts no agent, and does not affect the next one", async () => {
-  const { session, agents, provisions, accept } = await openTestSessions();
+  const { session, agents, launchSettings, accept } = await openTestSessions();
   const [slow, preparing] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   let starts = 0;
-  provisions.add(async () => {
+  launchSettings.add(async () => {
     starts++;
     preparing.resolve();
     if (starts === 1) await slow.promise;
@@ -17,7 +17,7 @@ test("a start that was abandoned while its workspace was prepared starts no agen
   await session.turn.stop("ada");
   await session.agent.activate();
   slow.resolve();
-  // The first start continues after its provisions, and first stores the versions of the files.
+  // The first start continues after its launch settings, and first stores the versions of the files.
   await new Promise(setImmediate);
   await session.filesPlaced("");
   await new Promise(setImmediate);

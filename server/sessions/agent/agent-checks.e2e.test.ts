@@ -11,7 +11,7 @@ import { formOf, skillText, uploadSkill } from "../../features/skills/testing/sk
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { AgentChecks } from "./agent-checks.ts";
-import { Provisions } from "./provisions.ts";
+import { LaunchSettings } from "./launch-settings.ts";
 
 const CATALOGUE = new AgentCatalogue({
   works: testAgentEntry(),
@@ -50,7 +50,7 @@ test.each([
   onTestFinished(async () => void (await Promise.all([catalogue.close(), endpoint.close()])));
   const checks = new AgentChecks({
     catalogues: testCatalogues(catalogue),
-    provisions: new Provisions(),
+    launchSettings: new LaunchSettings(),
     layout: new Layout(await temporaryFolder()),
     now: Date.now,
     log: testLog(),
@@ -67,7 +67,7 @@ test("an agent that hangs is reported after the timeout", async () => {
   });
   const checks = new AgentChecks({
     catalogues: testCatalogues(catalogue),
-    provisions: new Provisions(),
+    launchSettings: new LaunchSettings(),
     layout,
     now: Date.now,
     log: testLog(),

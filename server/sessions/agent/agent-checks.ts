@@ -18,7 +18,7 @@ import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { newRecord } from "../session-record.ts";
 import { agentFailure } from "./agent-failure.ts";
-import type { Provisions, StartingSession } from "./provisions.ts";
+import type { LaunchSettings, StartingSession } from "./launch-settings.ts";
 import { ProxyMeter } from "./proxy-meter.ts";
 import { RejectedHosts } from "./sandbox-reports.ts";
 import { scratchSessionId } from "./scratch-sessions.ts";
@@ -31,7 +31,7 @@ const CHECKS_AT_ONCE = 4;
 
 export interface AgentChecksOptions extends Pick<ModuleContext, "log" | "now"> {
   readonly catalogues: Catalogues;
-  readonly provisions: Pick<Provisions, "collect">;
+  readonly launchSettings: Pick<LaunchSettings, "collect">;
   /** Without it, the key proxy rejects the requests of a check. */
   readonly ledger?: CheckLedger;
   readonly layout: Layout;
@@ -62,7 +62,7 @@ export class AgentChecks {
   }
 
   async #check(agentType: string, { tenantId, userId, key, deletesIn }: Caller, test: typeof checkRuntime): Promise<AgentCheck> {
-    const { catalogues, provisions, ledger, layout, now, log, timeoutMs = CHECK_MS } = this.#options;
+    const { catalogues, launchSettings, ledger, layout, now, log, timeoutMs = CHECK_MS } = this.#options;
     const startedAt = performance.now();
     const duration = () => ({ durationMs: Math.round(performance.now() - startedAt) });
     const signal = AbortSignal.timeout(timeoutMs);
@@ -79,14 +79,14 @@ export class AgentChecks {
     };
     try {
       await mkdir(workspace, { recursive: true });
-      const provided = await provisions.collect({ tenantId, session, workspace, signal, deletesIn, filesPlaced: async () => undefined });
+      const provided = await launchSettings.collect({ tenantId, session, workspace, signal, deletesIn, filesPlaced: async () => undefined });
       secrets = new SecretValues(provided.secrets);
       const { runtime, entry } = (await catalogues.of(tenantId, agentType)).driven(agentType);
       charges = ledger && checkCharges(ledger, { tenantId, userId }, session.id, entry?.pricing);
       sandbox = createSandbox({
         entry,
         meter: charges?.meter,
-        provisions: provided,
+        launchSettings: provided,
         workspace,
         report: (event) => hosts.filter(event),
         withhold: (notice) => {
@@ -95,7 +95,7 @@ export class AgentChecks {
         // The caller does not see the causes of failures of the sandbox.
         warn: (message, detail) => log.warn({ detail }, message),
       });
-      const context = checkContext({ sessionId: session.id, provisions: provided, sandbox, workspace, signal, settingsChanged });
+      const context = checkContext({ sessionId: session.id, launchSettings: provided, sandbox, workspace, signal, settingsChanged });
       await untilAborted(test(runtime, context), signal, () => notReady(timeoutMs));
       return { ready: true, ...reported, ...duration() };
     } catch (error) {
@@ -103,18 +103,18 @@ export class AgentChecks {
     } finally {
       await sandbox?.close();
       await charges?.settle();
-      // Provisions can have written to the folder of the session, too.
+      // LaunchSettings can have written to the folder of the session, too.
       await removeTree(layout.session(session.id));
     }
   }
 }
 
 async function checkWithServers(...[runtime, context]: Parameters<typeof checkRuntime>): Promise<void> {
-  await checkServers(context, serverFetch(context.provisions), CHECK_MS / 2);
+  await checkServers(context, serverFetch(context.launchSettings), CHECK_MS / 2);
   await checkRuntime(runtime, context);
 }
 
-type GivenContext = Pick<AgentContext, "sessionId" | "provisions" | "sandbox" | "workspace" | "signal" | "settingsChanged">;
+type GivenContext = Pick<AgentContext, "sessionId" | "launchSettings" | "sandbox" | "workspace" | "signal" | "settingsChanged">;
 
 /** Returns the context of an agent that nobody uses. */
 function checkContext(given: GivenContext): AgentContext {

@@ -334,7 +334,7 @@ export class AgentDriver {
       const environment = await this.#options.prepareWorkspace(starting.signal);
       // Another start may have begun since this one was abandoned.
       if (starting.signal.aborted) throw late();
-      this.#secrets = new SecretValues(environment.provisions.secrets);
+      this.#secrets = new SecretValues(environment.launchSettings.secrets);
       stopWaiting();
       stopWaiting = startTimeout(startMs, abort);
       const started = this.#startWithSettings(environment, starting.signal);

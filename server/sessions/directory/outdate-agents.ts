@@ -3,7 +3,7 @@ import type { Gateways } from "../../core/util/gateways.ts";
 import { onAllGateways } from "../../core/util/gateways.ts";
 import type { SessionDirectory } from "./session-directory.ts";
 
-/** Agents whose provisions have changed. */
+/** Agents whose launch settings have changed. */
 export interface OutdatedAgents {
   /** All tenants by default. */
   readonly tenantId?: string;

@@ -3,7 +3,7 @@ import { mkdir, stat } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import type { Isolation } from "../../agents/process/isolation.ts";
 import type { Sandbox } from "../../agents/process/sandbox.ts";
-import { type AgentProvisions, NO_PROVISIONS } from "../../agents/runtime/agent-runtime.ts";
+import { type AgentLaunchSettings, NO_LAUNCH_SETTINGS } from "../../agents/runtime/agent-runtime.ts";
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
 import { mountsOtherFolders } from "../../agents/sandbox/launchers/command-words.ts";
 import type { SandboxPolicy } from "../../agents/sandbox/policy/sandbox-policy.ts";
@@ -86,7 +86,7 @@ export class GitSandboxes {
   async use<Result>(
     tenantId: string,
     session: GitSession,
-    given: Pick<AgentProvisions, "gitProxy">,
+    given: Pick<AgentLaunchSettings, "gitProxy">,
     work: (place: GitPlace) => Promise<Result>,
   ): Promise<Result> {
     const place = await this.#open(session.id, await this.#plan(tenantId, session), given);
@@ -145,7 +145,7 @@ export class GitSandboxes {
     return { workspace, mirror, isolation, ignoreRules, inode: (await stat(workspace).catch(nullIfAbsent))?.ino };
   }
 
-  async #open(sessionId: string, plan: Plan, given: Pick<AgentProvisions, "gitProxy">): Promise<GitPlace> {
+  async #open(sessionId: string, plan: Plan, given: Pick<AgentLaunchSettings, "gitProxy">): Promise<GitPlace> {
     const { layout, log } = this.#options;
     const { workspace, mirror, isolation, ignoreRules } = plan;
     const scratch = resolve(layout.session(sessionId), `git-${randomUUID()}`);
@@ -158,7 +158,7 @@ export class GitSandboxes {
       entry: undefined,
       startUnisolated: startBySpawner,
       workspace,
-      provisions: { ...NO_PROVISIONS, ...given, isolation, home: { path: scratch, mounts } },
+      launchSettings: { ...NO_LAUNCH_SETTINGS, ...given, isolation, home: { path: scratch, mounts } },
       report(event) {
         log.warn({ sessionId, event }, "the sandbox of git reported an event");
         keep(event);

@@ -18,7 +18,7 @@ import { findHomeSources, formerAgentFolders } from "../../agents/home/home-sour
 import { cacheEnvironment, PackageCaches } from "../../agents/home/package-caches.ts";
 import { knownAgentNamed, knownAgentOf } from "../../agents/known-agents.ts";
 import type { Environment } from "../../agents/process/process-environment.ts";
-import type { AgentProvisions } from "../../agents/runtime/agent-runtime.ts";
+import type { AgentLaunchSettings } from "../../agents/runtime/agent-runtime.ts";
 import { prefersSignIn } from "../../agents/sandbox/keys/inherited-config.ts";
 import { hasProxiedKey, operatorEnvironment } from "../../agents/sandbox/keys/key-plan.ts";
 import { mountsOtherFolders } from "../../agents/sandbox/launchers/command-words.ts";
@@ -27,7 +27,7 @@ import { findUserSetup, NO_SETUP, type SetupSituation, type UserSetup } from "..
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
-import type { ProvisionSource, StartingSession } from "../agent/provisions.ts";
+import type { LaunchSettingsSource, StartingSession } from "../agent/launch-settings.ts";
 import { removeScratchSessions } from "../agent/scratch-sessions.ts";
 import type { SessionDirectory } from "../directory/session-directory.ts";
 import { prepareHome, prepareHomeForTerminal } from "./prepare-home.ts";
@@ -58,7 +58,7 @@ export class SessionHomes {
   }
 
   /** Follows the sources of the sandbox, of credentials and of sign-ins. */
-  readonly provide: ProvisionSource = async (starting, earlier) => {
+  readonly provide: LaunchSettingsSource = async (starting, earlier) => {
     const { layout, catalogue, env } = this.#options;
     const { session, deletesIn, tenantCatalogue } = starting;
     const { entry } = (tenantCatalogue ?? catalogue).driven(session.agentType);
@@ -102,7 +102,7 @@ export class SessionHomes {
   /**
    * Whether an agent in a sandbox would use the operator's sign-in, although its entry has a key.
    *
-   * @param signInFolder see `AgentProvisions.signInFolder`
+   * @param signInFolder see `AgentLaunchSettings.signInFolder`
    */
   async prefersSignIn(entry: AgentConfig, isRequired: boolean, signInFolder: string | undefined): Promise<boolean> {
     const { env, inheritsHome } = this.#options;
@@ -136,7 +136,7 @@ export class SessionHomes {
     }
   }
 
-  async #needsHome(entry: AgentConfig, { tenantId, session, deletesIn }: StartingSession, earlier: AgentProvisions): Promise<boolean> {
+  async #needsHome(entry: AgentConfig, { tenantId, session, deletesIn }: StartingSession, earlier: AgentLaunchSettings): Promise<boolean> {
     const { layout, developerTenant, inheritsHome, directory } = this.#options;
     if (entry.runtime === "podium" || (entry.runtime === "demo" && entry.script === "echo")) return false;
     if (earlier.isolation !== undefined || earlier.tenantLimits !== undefined || typeof deletesIn === "object") return true;
@@ -149,7 +149,7 @@ export class SessionHomes {
   }
 
   /** Returns the folders of an entry that its agent may write to, by variable. */
-  #shareable(entry: AgentConfig, { deletesIn }: StartingSession, { isolation }: AgentProvisions): Environment {
+  #shareable(entry: AgentConfig, { deletesIn }: StartingSession, { isolation }: AgentLaunchSettings): Environment {
     const named = namedFolders(entry, this.#options.env);
     if (isolation === undefined) return shareableFolders(named, []);
     if (!mountsOtherFolders(isolation.launcher) || (isolation.isRequired && deletesIn !== "shared")) return {};
@@ -183,7 +183,7 @@ export class SessionHomes {
     home: string,
     shared: Environment,
     { deletesIn }: StartingSession,
-    earlier: AgentProvisions,
+    earlier: AgentLaunchSettings,
   ): Promise<HomePlan> {
     const { env, inheritsHome } = this.#options;
     const { isolation, signInFolder } = earlier;
@@ -205,7 +205,7 @@ export class SessionHomes {
     entry: AgentConfig,
     places: Pick<SetupSituation, "home" | "environment" | "shared">,
     { workspace, deletesIn }: StartingSession,
-    { isolation, tenantLimits }: AgentProvisions,
+    { isolation, tenantLimits }: AgentLaunchSettings,
   ): Promise<UserSetup> {
     if (entry.runtime !== "acp" || deletesIn !== undefined || tenantLimits !== undefined) return NO_SETUP;
     const { env } = this.#options;
@@ -216,7 +216,7 @@ export class SessionHomes {
   async #openCache(
     entry: AgentConfig,
     { tenantId, session, deletesIn }: StartingSession,
-    { isPersonal }: AgentProvisions,
+    { isPersonal }: AgentLaunchSettings,
   ): Promise<string> {
     const owner = isPersonal ? { userId: session.createdBy } : "shared";
     // Such a deletion can write to the gateway's home, so its program must not come from a cache that members can change.

@@ -36,7 +36,10 @@ export type ToHost = Exclude<ToAgentHost, StartHostedAgent> | StartOrder;
 export type Call = Pick<HostCall, "id" | "method" | "args">;
 
 /** The part of `AgentEnvironment` that is data. */
-export type SentEnvironment = Pick<AgentEnvironment, "workspace" | "provisions" | "chosenSettings">;
+export interface SentEnvironment extends Pick<AgentEnvironment, "workspace" | "chosenSettings"> {
+  /** The launch settings, under the name that hosts of all versions know. */
+  readonly provisions: AgentEnvironment["launchSettings"];
+}
 
 /** Returns the JSON of a `HostInput` whose input is already serialized. */
 export function inputMessage(sessionId: string, n: number, json: string): string {

@@ -315,8 +315,8 @@ export class HostedSession {
 
   async #prepare(signal: AbortSignal): Promise<AgentEnvironment> {
     const { sessionId, layout } = this.#options;
-    const { workspace, provisions, chosenSettings } = (await this.#call("prepareWorkspace", [], signal)) as SentEnvironment;
-    this.#isolation = isolationDigest(provisions.isolation);
+    const { workspace, provisions: launchSettings, chosenSettings } = (await this.#call("prepareWorkspace", [], signal)) as SentEnvironment;
+    this.#isolation = isolationDigest(launchSettings.isolation);
     const ask =
       (method: keyof Conversation) =>
       (...args: unknown[]) =>
@@ -328,7 +328,7 @@ export class HostedSession {
     const conversation = { count: ask("count"), newest: ask("newest"), events: ask("events"), cost: ask("cost"), file } as Conversation;
     return {
       sessionId,
-      provisions,
+      launchSettings,
       workspace,
       chosenSettings,
       signal,

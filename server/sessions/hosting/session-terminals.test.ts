@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { NoSandbox } from "../../agents/process/no-sandbox.ts";
-import { NO_PROVISIONS } from "../../agents/runtime/agent-runtime.ts";
+import { NO_LAUNCH_SETTINGS } from "../../agents/runtime/agent-runtime.ts";
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { SessionTerminals } from "./session-terminals.ts";
@@ -26,7 +26,7 @@ test("a process shows a host that was rejected before its terminal had opened", 
     process: { id: "process", command: "true", createdBy: "ada", createdAt: 1 },
     entry: { runtime: "acp", command: "true" },
     workspace: await temporaryFolder(),
-    provisions: NO_PROVISIONS,
+    launchSettings: NO_LAUNCH_SETTINGS,
     columns: 80,
     rows: 24,
   });

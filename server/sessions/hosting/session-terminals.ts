@@ -11,7 +11,7 @@ import type {
 } from "../../../generated/gateway/types.ts";
 import { minimalEnvironment } from "../../agents/process/process-environment.ts";
 import type { Sandbox } from "../../agents/process/sandbox.ts";
-import type { AgentEvent, AgentProvisions } from "../../agents/runtime/agent-runtime.ts";
+import type { AgentEvent, AgentLaunchSettings } from "../../agents/runtime/agent-runtime.ts";
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
 import { PtyProcess } from "../../agents/sandbox/runner/pty-process.ts";
 import { SandboxSharing, TERMINAL_MARKER } from "../../agents/sandbox/sandbox-sharing.ts";
@@ -41,7 +41,8 @@ export interface ProcessOrder extends Size {
   readonly process: SessionProcess;
   readonly entry: AgentConfig;
   readonly workspace: string;
-  readonly provisions: AgentProvisions;
+  /** The launch settings, under the name that hosts of all versions know. */
+  readonly provisions: AgentLaunchSettings;
 }
 
 /** Methods that the gateway calls. */
@@ -188,17 +189,17 @@ export class SessionTerminals {
     if (hasChanged) this.#gateway.send(this.summary);
   }
 
-  #open({ process: { id: processId, command }, entry, workspace, provisions, columns, rows }: ProcessOrder): Promise<PtyProcess> {
+  #open({ process: { id: processId, command }, entry, workspace, provisions: launchSettings, columns, rows }: ProcessOrder): Promise<PtyProcess> {
     const [sessionId, { send, drained }] = [this.#sessionId, this.#gateway];
     const warn = (message: string, detail: unknown) => send({ type: "warn", sessionId, message, detail });
     const share = { sharing: this.sharing, role: "terminals" } as const;
-    const report = (event: AgentEvent) => this.#report(new SecretValues(provisions.secrets).removeFrom(event));
-    this.#sandbox ??= createSandbox({ entry, workspace, provisions, share, warn, report, reportsAllHosts: true });
+    const report = (event: AgentEvent) => this.#report(new SecretValues(launchSettings.secrets).removeFrom(event));
+    this.#sandbox ??= createSandbox({ entry, workspace, launchSettings, share, warn, report, reportsAllHosts: true });
     return PtyProcess.start({
       sandbox: this.#sandbox,
-      isolation: provisions.isolation,
+      isolation: launchSettings.isolation,
       cwd: resolve(workspace),
-      env: { LANG: "C.UTF-8", ...minimalEnvironment(process.env), ...provisions.environment, ...TERMINAL_VARIABLES },
+      env: { LANG: "C.UTF-8", ...minimalEnvironment(process.env), ...launchSettings.environment, ...TERMINAL_VARIABLES },
       command,
       columns,
       rows,

@@ -35,7 +35,7 @@ async function stage({ config, ...options }: SharedGatewayOptions = {}) {
     await during();
     started.complete();
     expect(await running).toMatchObject({ type: "turn_complete" });
-    return agents.context?.provisions.mcpServers?.map(({ name }) => name);
+    return agents.context?.launchSettings.mcpServers?.map(({ name }) => name);
   };
   return { gateway, agents, client, call, create, turn };
 }
@@ -58,7 +58,7 @@ test("servers survive a rewind, a restart and a fork, and their secrets stay enc
   expect(await turn(sessionId)).toEqual(["docs", "tickets"]);
   expect((await call("DELETE", `sessions/${sessionId}`)).status).toBe(204);
   await turn(fork.id);
-  expect(agents.context?.provisions).toMatchObject({
+  expect(agents.context?.launchSettings).toMatchObject({
     secrets: [SECRET, SECRET],
     mcpServers: [
       { name: "docs", type: "http", url: REMOTE.url, headers: [{ name: "Authorization", value: `Bearer ${SECRET}` }] },
@@ -145,7 +145,7 @@ test("servers outlast their author and a rotation of keys, lend their secrets to
 
   const { gateway, agents, turn } = await stage({ dataDir, config: { encryptionKeys: [next], operators: ["olga"] } });
   await turn(sessionId);
-  expect(agents.context?.provisions.mcpServers).toMatchObject([{ url: "http://127.0.0.1:9/bob", headers: [] }, { args: PROGRAM.args }]);
+  expect(agents.context?.launchSettings.mcpServers).toMatchObject([{ url: "http://127.0.0.1:9/bob", headers: [] }, { args: PROGRAM.args }]);
   expect((await new TransferClient(gateway).export()).problems).toEqual([
     "warning agents/scripted/ MCP servers are not exported. Set them again after an import: docs.",
     `warning sessions/${sessionId}/ MCP servers are not exported. Set them again after an import: docs, zqtickets.`,
@@ -172,7 +172,7 @@ test("an agent has its servers again after an idle exit, and is asked for its se
   await expect.poll(() => client.eventsOf(sessionId).at(-1)).toMatchObject({ status: "inactive" });
   expect([await turn(sessionId), agents.started]).toEqual([["docs", "tickets"], 2]);
   expect((await call("GET", "agents/scripted/settings")).status).toBe(200);
-  expect(agents.context?.provisions.mcpServers).toEqual([]);
+  expect(agents.context?.launchSettings.mcpServers).toEqual([]);
 });
 
 test("a session has the servers of the tenant that it names, as they are when its agent starts", async () => {
@@ -187,7 +187,7 @@ test("a session has the servers of the tenant that it names, as they are when it
   expect(await client.runTurn(sessionId, "Go")).toMatchObject({ message: expect.stringContaining("needs the credential DOCS_TOKEN") });
   await call("PUT", "credentials/DOCS_TOKEN", { value: "of-the-tenant" });
   expect(await turn(sessionId)).toEqual(["docs"]);
-  expect(agents.context?.provisions).toMatchObject({
+  expect(agents.context?.launchSettings).toMatchObject({
     secrets: expect.arrayContaining(["of-the-tenant"]),
     mcpServers: [{ headers: [{ name: "Authorization", value: "Bearer of-the-tenant" }] }],
   });
@@ -224,7 +224,7 @@ test("a change of a tenant's server or of its credential reaches the next turn, 
   ] as const) {
     expect((await call("PUT", path, body)).ok).toBe(true);
     await turn(sessionId);
-    expect(agents.context?.provisions.mcpServers).toMatchObject([expected]);
+    expect(agents.context?.launchSettings.mcpServers).toMatchObject([expected]);
   }
   await call("DELETE", "credentials/DOCS_TOKEN");
   expect(await client.runTurn(sessionId, "Go")).toMatchObject({ message: expect.stringContaining("needs the credential DOCS_TOKEN") });

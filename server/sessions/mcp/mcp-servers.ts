@@ -21,7 +21,7 @@ import { GatewayError, invalidField } from "../../core/request/gateway-error.ts"
 import { checkServerFields } from "../../core/request/known-fields.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import type { ProvisionSource } from "../agent/provisions.ts";
+import type { LaunchSettingsSource } from "../agent/launch-settings.ts";
 import { deleteServer, type McpOwner, type McpServerStore, putServer, type SealedServer, TENANT } from "./mcp-server-store.ts";
 import type { TenantMcpServers } from "./tenant-mcp-servers.ts";
 
@@ -59,7 +59,7 @@ export class McpServers {
     this.#options = options;
   }
 
-  readonly provide: ProvisionSource = async ({ tenantId, session: { id: sessionId, agentType }, isTerminal }) => {
+  readonly provide: LaunchSettingsSource = async ({ tenantId, session: { id: sessionId, agentType }, isTerminal }) => {
     if (isTerminal) return {};
     const found = await this.#find(tenantId, { agentType, sessionId });
     const opened = await Promise.all(found.map(async ({ view, open }) => ({ name: view.name, ...(await open()) })));

@@ -4,7 +4,7 @@ import { LIVE_SESSION_STATUS } from "../../../generated/gateway/state-machines.t
 import type { SessionProcess } from "../../../generated/gateway/types.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
-import { AgentError, type AgentProvisions, type BackgroundResult } from "../../agents/runtime/agent-runtime.ts";
+import { AgentError, type AgentLaunchSettings, type BackgroundResult } from "../../agents/runtime/agent-runtime.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type Actor, BY_GATEWAY, eventEntry } from "../../core/storage/journal-entry.ts";
@@ -27,7 +27,7 @@ const BACKGROUND_SIZE = { columns: 120, rows: 30 };
 
 export interface ProcessStarterOptions
   extends Pick<ModuleContext, "storage">,
-    Pick<SessionParts, "catalogues" | "hosts" | "provisions" | "sandboxPolicy"> {
+    Pick<SessionParts, "catalogues" | "hosts" | "launchSettings" | "sandboxPolicy"> {
   readonly isDevelopment: boolean;
 }
 
@@ -67,11 +67,11 @@ export class ProcessStarter {
     try {
       await admit?.();
       const workspace = workspaceOf(storage.layout, record);
-      const provisions = await this.#provide(tenantId, session, workspace);
+      const launchSettings = await this.#provide(tenantId, session, workspace);
       const link = await hosts.forProcess(record.id, LIVE_SESSION_STATUS.has(session.state.status));
       checkOpen(session);
       session.hadProcesses = true;
-      await link.call(record.id, "start", { tenantId, process, entry, workspace, provisions, ...size });
+      await link.call(record.id, "start", { tenantId, process, entry, workspace, provisions: launchSettings, ...size });
     } catch (error) {
       throw error instanceof AgentError && error.isSafe ? new GatewayError("AGENT_UNAVAILABLE", error.failure.message) : error;
     } finally {
@@ -107,13 +107,13 @@ export class ProcessStarter {
     throw new GatewayError("INVALID_STATE", `The tenant has the maximum of ${LIMITS.tenantProcesses} terminals. Close one first.`);
   }
 
-  async #provide(tenantId: string, session: SessionRuntime, workspace: string): Promise<AgentProvisions> {
-    const { provisions, storage } = this.#options;
+  async #provide(tenantId: string, session: SessionRuntime, workspace: string): Promise<AgentLaunchSettings> {
+    const { launchSettings, storage } = this.#options;
     await mkdir(storage.layout.workspace(session.record.id), { recursive: true });
     const signal = AbortSignal.timeout(CLONE_MS);
     const filesPlaced = (folder: string) => session.filesPlaced(folder);
     const starting = { tenantId, session: session.record, workspace, filesPlaced, signal, isTerminal: true };
-    const { home, ...provided } = await provisions.collect(starting).catch((error: unknown) => {
+    const { home, ...provided } = await launchSettings.collect(starting).catch((error: unknown) => {
       if (signal.aborted) throw new GatewayError("INVALID_STATE", "The repository is still being cloned. Try again when it is ready.");
       throw error instanceof AgentError ? new GatewayError("AGENT_UNAVAILABLE", error.failure.message) : error;
     });

@@ -67,7 +67,7 @@ export class AgentControl {
     await log.whenPersisted();
   }
 
-  /** Shuts the agent down as soon as no turn runs, so that the next turn starts it with its current provisions. */
+  /** Shuts the agent down as soon as no turn runs, so that the next turn starts it with its current launch settings. */
   outdate(): void {
     const { loop, driver } = this.#options;
     driver.outdate?.();

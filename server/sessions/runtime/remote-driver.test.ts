@@ -38,9 +38,9 @@ test.each([
   [{ home: {} }, false, "error"],
   [{}, false, "value"],
   [{ isolation: {}, home: {} }, true, "value"],
-])("a start with %j in a host that can isolate (%s) gets a result with %s", async (provisions, canIsolate, expected) => {
+])("a start with %j in a host that can isolate (%s) gets a result with %s", async (launchSettings, canIsolate, expected) => {
   const sent = Promise.withResolvers<object>();
-  const options = { log: { id: randomUUID() }, workspace: { prepare: async () => ({ provisions }) } } as unknown as RemoteDriverOptions;
+  const options = { log: { id: randomUUID() }, workspace: { prepare: async () => ({ launchSettings }) } } as unknown as RemoteDriverOptions;
   const driver = new RemoteDriver(options);
   const send = ({ outcome }: { outcome?: object }) => outcome && sent.resolve(outcome);
   driver.resume({ agent: {}, link: { listen: () => undefined, send, canIsolate } } as unknown as FormerAgent);

@@ -267,11 +267,11 @@ export class RemoteDriver implements SessionDriver, HostListener {
     const { services, workspace, charges, turnHosts } = this.#options;
     switch (method) {
       case "prepareWorkspace": {
-        const { workspace: folder, provisions, chosenSettings } = await workspace.prepare(signal);
-        this.isUnisolated = provisions.isolation === undefined;
-        const needsIsolation = provisions.isolation !== undefined || provisions.home !== undefined;
+        const { workspace: folder, launchSettings, chosenSettings } = await workspace.prepare(signal);
+        this.isUnisolated = launchSettings.isolation === undefined;
+        const needsIsolation = launchSettings.isolation !== undefined || launchSettings.home !== undefined;
         if (needsIsolation && !this.#link?.canIsolate) throw new AgentError(HOST_OUTDATED, { isSafe: true });
-        return { workspace: folder, provisions, chosenSettings };
+        return { workspace: folder, provisions: launchSettings, chosenSettings };
       }
       case "conversation":
         return askConversation(new EarlierConversation(services.storage, this.#sessionId), args);

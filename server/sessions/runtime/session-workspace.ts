@@ -32,20 +32,20 @@ export class SessionWorkspace {
   /** Creates the workspace, and collects all that the agent starts with. */
   async prepare(signal: AbortSignal): Promise<AgentEnvironment> {
     const { services, session, files, logger } = this.#options;
-    const { storage, provisions } = services;
+    const { storage, launchSettings } = services;
     const { layout } = storage;
     const { tenantId, id: sessionId } = session.log;
     const workspace = workspaceOf(layout, session.record);
     await mkdir(layout.workspace(sessionId), { recursive: true });
     const filesPlaced = (folder: string) => files.captureBaseline(folder, signal);
-    const provided = await provisions.collect({ tenantId, session: session.record, workspace, filesPlaced, signal });
+    const provided = await launchSettings.collect({ tenantId, session: session.record, workspace, filesPlaced, signal });
     // Without a baseline, the first turn reports the files as created.
     await files.prepareForAgent(signal).catch((error: unknown) => logger.warn({ error }, "storing the first versions of files failed"));
     const warn = (message: string, error: unknown) => logger.warn({ error }, message);
     return {
       sessionId,
       tenantId,
-      provisions: provided,
+      launchSettings: provided,
       workspace,
       signal,
       memory: new MemoryFile(layout, sessionId),

@@ -10,7 +10,7 @@ import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import { ALONE } from "../../core/util/gateways.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { AgentChecks } from "../agent/agent-checks.ts";
-import { Provisions } from "../agent/provisions.ts";
+import { LaunchSettings } from "../agent/launch-settings.ts";
 import { AgentSignIns, type AgentSignInsOptions } from "./agent-sign-ins.ts";
 import { runSignIn } from "./run-sign-in.ts";
 
@@ -40,7 +40,7 @@ async function open(given: Partial<AgentSignInsOptions> = {}) {
     new AgentChecks({
       ...options,
       catalogues: testCatalogues(options.catalogue),
-      provisions: new Provisions(),
+      launchSettings: new LaunchSettings(),
       log: surroundings.log,
     }).check("agent", ADA);
   return { signIns, start, check, folder };

@@ -3,7 +3,7 @@ import { join, resolve } from "node:path";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { modelKeyNames } from "../../agents/entry-secrets.ts";
 import { knownAgentOf } from "../../agents/known-agents.ts";
-import { AgentError, type AgentEvent, type AgentProvisions, NO_PROVISIONS, signInRuntime } from "../../agents/runtime/agent-runtime.ts";
+import { AgentError, type AgentEvent, type AgentLaunchSettings, NO_LAUNCH_SETTINGS, signInRuntime } from "../../agents/runtime/agent-runtime.ts";
 import type { SignInContext, SignInFiles } from "../../agents/runtime/sign-in-context.ts";
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
 import type { SandboxPolicy } from "../../agents/sandbox/policy/sandbox-policy.ts";
@@ -46,8 +46,8 @@ export async function runSignIn(options: SignInRunOptions, run: SignInRun): Prom
   const workspace = layout.workspace(id);
   let notice = "";
   try {
-    const provisions = await provide(options, run, id);
-    const { environment, home } = provisions;
+    const launchSettings = await provide(options, run, id);
+    const { environment, home } = launchSettings;
     if (isPersonal && entry !== undefined && knownAgentOf(entry) === undefined && environment["HOME"] !== home.path) throw notPrivate();
     const scratch = await SignInHome.open(home.path);
     const report = (event: AgentEvent) => {
@@ -55,7 +55,7 @@ export async function runSignIn(options: SignInRunOptions, run: SignInRun): Prom
     };
     const sandbox = createSandbox({
       entry,
-      provisions,
+      launchSettings,
       workspace,
       report,
       warn: (message, detail) => log.warn({ agentType, ...detail }, message),
@@ -87,11 +87,11 @@ async function provide(
   const starting = { tenantId: caller.tenantId, session, workspace, signal, filesPlaced: async () => undefined };
   const isolation = sandboxPolicy.isolationOf(agentType, undefined, caller.tenantId);
   const signInFolder = join(layout.session(id), "no-sign-in");
-  const given = await homes.provide(starting, { ...NO_PROVISIONS, isolation, isPersonal: true, signInFolder });
+  const given = await homes.provide(starting, { ...NO_LAUNCH_SETTINGS, isolation, isPersonal: true, signInFolder });
   const withoutKeys = Object.fromEntries(modelKeyNames(catalogue.driven(agentType).entry).map((name) => [name, ""]));
-  const environment: AgentProvisions["environment"] = { HOME: path, ...given.environment, ...withoutKeys };
+  const environment: AgentLaunchSettings["environment"] = { HOME: path, ...given.environment, ...withoutKeys };
   // Without `signIns`, the files stay in the home when the sandbox closes.
-  return { ...NO_PROVISIONS, isolation, environment, home: { path, mounts: given.home?.mounts ?? [] } };
+  return { ...NO_LAUNCH_SETTINGS, isolation, environment, home: { path, mounts: given.home?.mounts ?? [] } };
 }
 
 function notPrivate(): AgentError {

@@ -81,7 +81,7 @@ export type Input =
   /** The process of the agent has exited. `failure` is null after a regular exit. */
   | { readonly kind: "agent_exited"; readonly failure: TurnFailure | null }
   | { readonly kind: "idle" }
-  /** The provisions of the agent have changed. */
+  /** The launch settings of the agent have changed. */
   | { readonly kind: "outdated" }
   | { readonly kind: "close"; readonly reason: ClosingReason }
   | { readonly kind: "drain" }

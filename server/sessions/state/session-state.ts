@@ -73,7 +73,7 @@ export interface SessionState {
   readonly activations: number;
   /** Whether the agent that is starting was requested independently of a turn. */
   readonly isAgentWanted: boolean;
-  /** Whether the provisions of the agent have changed since its start. It then gets no further turn. */
+  /** Whether the launch settings of the agent have changed since its start. It then gets no further turn. */
   readonly isAgentOutdated: boolean;
   /** Latest settings reported by the agent; null if there were none since the session was loaded. */
   readonly settings: AgentSettings | null;

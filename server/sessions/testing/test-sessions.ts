@@ -9,7 +9,7 @@ import { NO_TRACING } from "../../core/observability/tracing.ts";
 import { TenantGate } from "../../core/platform/tenant-gate.ts";
 import { openTestStorage, storedEvents, type TestStorage } from "../../core/storage/testing/test-storage.ts";
 import { Uploads } from "../../files/uploads/uploads.ts";
-import { Provisions } from "../agent/provisions.ts";
+import { LaunchSettings } from "../agent/launch-settings.ts";
 import { Approvers } from "../approvers.ts";
 import { SessionDirectory } from "../directory/session-directory.ts";
 import { AgentHosts } from "../hosting/agent-hosts.ts";
@@ -38,7 +38,7 @@ export interface TestSessions extends TestStorage {
   uploads: Uploads;
   agents: ScriptedAgents;
   directory: SessionDirectory;
-  provisions: Provisions;
+  launchSettings: LaunchSettings;
   /** A session with the agent `scripted`. */
   session: SessionRuntime;
   /** Accepts a turn of a user without starting it. */
@@ -54,7 +54,7 @@ export async function openTestSessions(): Promise<TestSessions> {
   const stored = await openTestStorage();
   const agents = new ScriptedAgents();
   const uploads = new Uploads({ storage: stored.storage, quotaOf: async () => Number.MAX_SAFE_INTEGER, log: testLog(), now: Date.now });
-  const provisions = new Provisions();
+  const launchSettings = new LaunchSettings();
   const directory = new SessionDirectory({
     hooks: NO_HOOKS,
     approvers: new Approvers(NO_HOOKS),
@@ -65,7 +65,7 @@ export async function openTestSessions(): Promise<TestSessions> {
     broadcaster: new Broadcaster(),
     sandboxPolicy: { isolationOf: () => undefined },
     catalogues: testCatalogues(agents.catalogue),
-    provisions,
+    launchSettings,
     checkpoints: { beforeTurn: () => null, afterTurn: async () => undefined, stop: async () => undefined },
     hosts: new AgentHosts(stored.storage.layout.root, NO_HOOKS.onProcesses),
     credits: { forSession: () => FREE, releaseOrphans: async () => undefined },
@@ -93,7 +93,7 @@ export async function openTestSessions(): Promise<TestSessions> {
     uploads,
     agents,
     directory,
-    provisions,
+    launchSettings,
     session,
     accept: (userId = "ada", whenBusy = "reject") =>
       session.accept({ type: "run_turn", sessionId: session.record.id, text: "go", whenBusy }, userId),

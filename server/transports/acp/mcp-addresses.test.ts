@@ -24,7 +24,7 @@ test("dev mode permits an MCP server on loopback", async () => {
   const { editor, agents } = await scriptedSession();
   const mcpServers = [at("http://localhost:3000/mcp")];
   await editor.agent.request(methods.agent.session.new, { cwd: CWD, mcpServers, _meta: { agentType: "scripted" } });
-  expect(agents.context).toMatchObject({ mcpServers, provisions: { networks: ["127.0.0.0/8", "::1"] } });
+  expect(agents.context).toMatchObject({ mcpServers, launchSettings: { networks: ["127.0.0.0/8", "::1"] } });
 });
 
 test("production rejects it wherever a session opens, and creates no session", async () => {
@@ -43,5 +43,5 @@ test("keys of _meta that the spec does not define give a session neither servers
   const { editor, agents } = await scriptedSession();
   const _meta = { agentType: "scripted", mcpServers: { tools: { command: "x" } }, settings: { mode: 5 } };
   await editor.agent.request(methods.agent.session.new, { cwd: CWD, mcpServers: [], _meta });
-  expect([agents.started, agents.context?.provisions.mcpServers]).toEqual([2, []]);
+  expect([agents.started, agents.context?.launchSettings.mcpServers]).toEqual([2, []]);
 });

@@ -3,7 +3,7 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { HistoryMessage } from "../../../../generated/gateway/types.ts";
 import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import { AgentCatalogue } from "../../catalogue.ts";
-import { type AgentEvent, type AgentMemory, type MessageHistory, NO_PROVISIONS } from "../../runtime/agent-runtime.ts";
+import { type AgentEvent, type AgentMemory, type MessageHistory, NO_LAUNCH_SETTINGS } from "../../runtime/agent-runtime.ts";
 import { checkLog } from "../../testing/session-log.ts";
 import { testAgentEntry } from "../testing/start-test-agent.ts";
 import { SessionWriter } from "./agent-memory.ts";
@@ -41,7 +41,7 @@ function restorerOf(session: Partial<OpenSession> = {}, conversation: MessageHis
   };
   const warn = (message: string) => notes.push(message);
   const restorer = new ContextRestorer(
-    { conversation, provisions: { ...NO_PROVISIONS, instructions }, warn },
+    { conversation, launchSettings: { ...NO_LAUNCH_SETTINGS, instructions }, warn },
     opened,
     new SessionWriter({ memory, warn }, opened.stored),
   );

@@ -12,7 +12,7 @@ const MAX_ATTEMPTS = 5;
 
 type ContextRestored = Extract<AgentEvent, { type: "context.restored" }>;
 
-type RestorerContext = Pick<AgentContext, "provisions" | "warn"> & { readonly conversation: MessageHistory };
+type RestorerContext = Pick<AgentContext, "launchSettings" | "warn"> & { readonly conversation: MessageHistory };
 
 /** Additions to the first prompt of an agent's process. */
 interface Restoration {
@@ -94,7 +94,7 @@ export class ContextRestorer {
   }
 
   #withInstructions(prompt: ContentBlock[]): ContentBlock[] {
-    const { instructions } = this.#context.provisions;
+    const { instructions } = this.#context.launchSettings;
     const hash = createHash("sha256").update(instructions).digest("hex");
     if (instructions === "" || hash === this.#knownInstructions) return prompt;
     this.#sentInstructions = hash;

@@ -71,7 +71,7 @@ export async function openSession(
   agent: ClientContext,
   authentication: Authentication,
   root: string,
-  { memory, conversation, warn, signal, provisions, mcpServers, sandbox }: AgentContext,
+  { memory, conversation, warn, signal, launchSettings, mcpServers, sandbox }: AgentContext,
   knownAgent: () => KnownAgent | undefined,
 ): Promise<OpenSession> {
   try {
@@ -84,7 +84,7 @@ export async function openSession(
     const canFork = announcesSessionMethod(initialized, "fork") && fork.staysInFolder !== true;
     const abilities = { promptCapabilities, canSteer: announcesSteering(initialized), canFork };
     const meta = sessionMeta === undefined ? {} : { _meta: sessionMeta };
-    const servers = usableServers({ provisions, mcpServers, warn }, initialized);
+    const servers = usableServers({ launchSettings, mcpServers, warn }, initialized);
     const opening = { cwd: root, mcpServers: servers.map((server) => sandbox.adaptServer?.(server) ?? server), ...meta };
     const stored = await readStoredSession(memory);
     let reason = stored === null ? "The agent was started here for the first time." : "The agent does not support reopening sessions.";
@@ -189,7 +189,7 @@ export function authMethodIds({ authMethods }: InitializeResponse): string[] {
  * @throws AgentError if the agent does not support a server that users have set
  */
 function usableServers(
-  context: Pick<AgentContext, "provisions" | "mcpServers" | "warn">,
+  context: Pick<AgentContext, "launchSettings" | "mcpServers" | "warn">,
   { agentCapabilities }: InitializeResponse,
 ): McpServer[] {
   const capabilities: unknown = isRecord(agentCapabilities) ? agentCapabilities["mcpCapabilities"] : undefined;

@@ -5,7 +5,7 @@ import { onTestFinished } from "vitest";
 import type { AcpAgent } from "../../../../generated/gateway/types.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { NoSandbox } from "../../process/no-sandbox.ts";
-import { type AgentContext, type AgentInstance, NO_PROVISIONS, NO_TRANSCRIPTS } from "../../runtime/agent-runtime.ts";
+import { type AgentContext, type AgentInstance, NO_LAUNCH_SETTINGS, NO_TRANSCRIPTS } from "../../runtime/agent-runtime.ts";
 import { AcpRuntime } from "../acp-runtime.ts";
 
 /** An entry of the gateway's log. */
@@ -40,7 +40,7 @@ export async function testContext(fields: Partial<AgentContext> = {}): Promise<{
   let remembered: string | null = null;
   const context: AgentContext = {
     sessionId: "00000000-0000-4000-8000-000000000000",
-    provisions: NO_PROVISIONS,
+    launchSettings: NO_LAUNCH_SETTINGS,
     sandbox: new NoSandbox(),
     workspace,
     memory: {

@@ -1,6 +1,6 @@
 import { onTestFinished } from "vitest";
 import { type Note, testContext } from "../../acp/testing/start-test-agent.ts";
-import { type AgentContext, type AgentMemory, NO_PROVISIONS } from "../../runtime/agent-runtime.ts";
+import { type AgentContext, type AgentMemory, NO_LAUNCH_SETTINGS } from "../../runtime/agent-runtime.ts";
 import type { TurnHost } from "../../runtime/turn-host.ts";
 import { RecordingOutput } from "../../testing/recording-output.ts";
 import { AgentState } from "../agent-state.ts";
@@ -33,9 +33,9 @@ export interface TestToolsOptions {
 /** Tools of a model agent with a real workspace, and a turn that records their events. */
 export async function testTools(options: TestToolsOptions = {}): Promise<TestTools> {
   const { mode, groups = ["files", "run", "mcp"], contextTokens = 128_000, host = null, mcpServers = [], environment = {} } = options;
-  const provisions = { ...NO_PROVISIONS, environment, networks: ["127.0.0.1"] };
+  const launchSettings = { ...NO_LAUNCH_SETTINGS, environment, networks: ["127.0.0.1"] };
   const { context, notes } = await testContext({
-    provisions,
+    launchSettings,
     mcpServers,
     host: () => host,
     ...(options.memory === undefined ? {} : { memory: options.memory }),

@@ -2,7 +2,7 @@ import type { AgentConfig } from "../../../../generated/gateway/types.ts";
 import { type KeyProvider, knownAgentOf } from "../../known-agents.ts";
 import { entryMcpServers } from "../../mcp/agent-servers.ts";
 import { type Environment, minimalEnvironment } from "../../process/process-environment.ts";
-import type { AgentProvisions } from "../../runtime/agent-runtime.ts";
+import type { AgentLaunchSettings } from "../../runtime/agent-runtime.ts";
 import { KEY_PROVIDERS, KEY_VARIABLES, type KeyProviderSettings } from "./key-providers.ts";
 
 /** Shorter keys are replaced only in their own variable, because they occur in ordinary text. */
@@ -36,7 +36,7 @@ export interface Upstream {
 
 export interface KeySources {
   readonly entry: AgentConfig | undefined;
-  readonly provisions: Pick<AgentProvisions, "environment" | "mcpServers">;
+  readonly launchSettings: Pick<AgentLaunchSettings, "environment" | "mcpServers">;
   /** Environment of the gateway. */
   readonly gateway: Readonly<NodeJS.ProcessEnv>;
 }
@@ -182,12 +182,12 @@ export function operatorEnvironment(entry: AgentConfig | undefined, gateway: Key
 }
 
 /** Returns the operator's variables, all those of the agent, and those of each MCP server. */
-function environmentsOf({ entry, provisions, gateway }: KeySources): [Environment, Environment, ...Environment[]] {
+function environmentsOf({ entry, launchSettings, gateway }: KeySources): [Environment, Environment, ...Environment[]] {
   const operators = operatorEnvironment(entry, gateway);
-  const ofServers = (provisions.mcpServers ?? []).flatMap((server) =>
+  const ofServers = (launchSettings.mcpServers ?? []).flatMap((server) =>
     "env" in server ? [Object.fromEntries(server.env.map(({ name, value }) => [name, value]))] : [],
   );
-  return [operators, { ...operators, ...provisions.environment }, ...ofServers];
+  return [operators, { ...operators, ...launchSettings.environment }, ...ofServers];
 }
 
 /** A model agent sends its requests from outside of the sandbox, so it has none. */

@@ -9,7 +9,7 @@ import type { AcpAgent, ModelUsage } from "../../../../generated/gateway/types.t
 import { eventually } from "../../../../scripts/test/eventually.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { readHomeFile, writeHomeFile } from "../../home/home-files.ts";
-import { type AgentEvent, type AgentProvisions, NO_PROVISIONS } from "../../runtime/agent-runtime.ts";
+import { type AgentEvent, type AgentLaunchSettings, NO_LAUNCH_SETTINGS } from "../../runtime/agent-runtime.ts";
 import { prefersSignIn } from "./inherited-config.ts";
 import { hasProxiedKey, proxiedHosts } from "./key-plan.ts";
 import { KeyProxy, planKeys } from "./key-proxy.ts";
@@ -19,14 +19,14 @@ const KEY = "made-up-key-of-the-operator";
 const TENANT_KEY = "made-up-key-of-the-tenant";
 
 /** Opens a proxy on this machine's loopback, and returns what the agent's program receives. */
-async function open(fields: Partial<AcpAgent>, provided: Partial<AgentProvisions> = {}) {
+async function open(fields: Partial<AcpAgent>, provided: Partial<AgentLaunchSettings> = {}) {
   const entry: AcpAgent = { runtime: "acp", command: "agent", ...fields };
-  const provisions = { ...NO_PROVISIONS, ...provided };
+  const launchSettings = { ...NO_LAUNCH_SETTINGS, ...provided };
   const [used, notices] = [[] as (readonly ModelUsage[])[], [] as AgentEvent[]];
   const routes: string[] = [];
   const proxy = new KeyProxy({
     entry,
-    provisions,
+    launchSettings,
     gateway: {},
     meter: { admit: async () => (usage) => void used.push(usage), setRoute: (route) => void routes.push(route) },
     report: (event) => void notices.push(event),
@@ -40,7 +40,7 @@ async function open(fields: Partial<AcpAgent>, provided: Partial<AgentProvisions
     command: entry.command,
     args: entry.args ?? [],
     cwd: "/",
-    env: { ...entry.env, ...provisions.environment },
+    env: { ...entry.env, ...launchSettings.environment },
     shell: false,
   };
   const { env, args } = proxy.adapt(given);
@@ -232,7 +232,7 @@ test.each([
   const url = "https://own.invalid";
   const home = await homeWith({ [path]: text.replaceAll("$URL", url) });
   const entry: AcpAgent = { runtime: "acp", command, env: { [key]: KEY, OWN: url } };
-  const sources = { entry, gateway: {}, provisions: NO_PROVISIONS };
+  const sources = { entry, gateway: {}, launchSettings: NO_LAUNCH_SETTINGS };
   expect((await planKeys(sources, home, "secret")).plan.upstreams).toMatchObject([{ url: url + expected, isTrusted: true }]);
   const unused = { path: home.path, mounts: [], otherSettings: home.operatorSettings };
   await expect(planKeys(sources, unused, "secret")).rejects.toThrow(`does not use the base URL in ${path}`);
@@ -298,6 +298,6 @@ test("an agent is metered if it has a key of its own provider, and no sign-in of
 });
 
 test("only the hosts of providers with a key count as reached through the proxy", () => {
-  const provisions = { environment: { ANTHROPIC_API_KEY: "made-up", OPENAI_API_KEY: "" } };
-  expect(proxiedHosts({ entry: undefined, provisions, gateway: {} })).toEqual(["api.anthropic.com"]);
+  const launchSettings = { environment: { ANTHROPIC_API_KEY: "made-up", OPENAI_API_KEY: "" } };
+  expect(proxiedHosts({ entry: undefined, launchSettings, gateway: {} })).toEqual(["api.anthropic.com"]);
 });

@@ -9,7 +9,7 @@ import { knownAgentOf } from "../../known-agents.ts";
 import type { PrivateHome } from "../../process/isolation.ts";
 import type { Environment } from "../../process/process-environment.ts";
 import type { Command } from "../../process/process-group.ts";
-import { AgentError, type AgentEvent, type AgentProvisions } from "../../runtime/agent-runtime.ts";
+import { AgentError, type AgentEvent, type AgentLaunchSettings } from "../../runtime/agent-runtime.ts";
 import { proxySources } from "../network/proxy-variables.ts";
 import type { OpenSandbox, SandboxPart } from "../sandbox-part.ts";
 import { baseUrlsOf, type InheritedConfig, readConfigs, usesSignIn } from "./inherited-config.ts";
@@ -25,7 +25,7 @@ const MAX_NOTICES = 10;
 const PLACEHOLDER_SECRET = /^[0-9a-f]{32}$/;
 
 export interface KeyProxyOptions extends KeySources {
-  readonly provisions: AgentProvisions;
+  readonly launchSettings: AgentLaunchSettings;
   /** Without it, requests that use tokens are rejected. */
   readonly meter?: RequestMeter | undefined;
   readonly report: (event: AgentEvent) => void;
@@ -50,9 +50,9 @@ export class KeyProxy implements SandboxPart {
   }
 
   async open(sandbox: OpenSandbox): Promise<void> {
-    const { entry, provisions, meter = NO_ACCOUNT } = this.#options;
-    const { home } = provisions;
-    this.#planned ??= await planKeys(this.#options, home, await placeholderSecret(provisions.placeholderFile));
+    const { entry, launchSettings, meter = NO_ACCOUNT } = this.#options;
+    const { home } = launchSettings;
+    this.#planned ??= await planKeys(this.#options, home, await placeholderSecret(launchSettings.placeholderFile));
     const { plan, configs } = this.#planned;
     const known = entry && knownAgentOf(entry);
     // An agent for many providers can have a sign-in for another one.
@@ -93,8 +93,8 @@ export class KeyProxy implements SandboxPart {
   }
 
   async #request(upstream: Upstream, url: URL, options: RequestOptions): Promise<ClientRequest> {
-    const { entry, gateway, provisions } = this.#options;
-    const { tenantLimits } = provisions;
+    const { entry, gateway, launchSettings } = this.#options;
+    const { tenantLimits } = launchSettings;
     const isTrusted = tenantLimits === undefined ? upstream.isTrusted : upstream.url === upstream.provider?.defaultUrl;
     if (isTrusted) return this.#outgoing.request(url, options);
     const routeTo = permittedRoute(tenantLimits?.networks ?? [], undefined, proxySources(entry, gateway));
@@ -123,9 +123,9 @@ export async function planKeys(
   home: PrivateHome | undefined,
   secret: string,
 ): Promise<{ plan: KeyPlan; configs: InheritedConfig[] }> {
-  const { entry, gateway, provisions } = sources;
+  const { entry, gateway, launchSettings } = sources;
   const operators = operatorEnvironment(entry, gateway);
-  const configs = await readConfigs({ entry, home, operators, environment: { ...operators, ...provisions.environment } });
+  const configs = await readConfigs({ entry, home, operators, environment: { ...operators, ...launchSettings.environment } });
   const urls = configuredBaseUrls(configs);
   // An unknown program may read none of these settings. If it does, they lead it to the proxy by themselves.
   const isRedirected = ({ agent }: InheritedConfig) => (agent.providerConfig ?? agent.variablesFile?.field) !== undefined;

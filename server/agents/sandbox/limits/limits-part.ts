@@ -24,7 +24,7 @@ const MAX_NICE = 19;
 const OOM_SCORE = "1000";
 const PRLIMIT_MS = 5_000;
 
-interface LimitsOptions extends Pick<AgentContext, "workspace" | "provisions" | "warn"> {
+interface LimitsOptions extends Pick<AgentContext, "workspace" | "launchSettings" | "warn"> {
   /** The agent's entry in the catalogue; undefined for programs of the gateway itself. */
   readonly entry: AgentConfig | undefined;
   readonly report: (event: AgentEvent) => void;
@@ -44,7 +44,7 @@ export class LimitsPart implements SandboxPart {
 
   async open(opened: OpenSandbox): Promise<void> {
     const { launcher, limits } = this.#isolation;
-    const { workspace, provisions, warn } = this.#options;
+    const { workspace, launchSettings, warn } = this.#options;
     const own = await readTree(opened.pid, Number.POSITIVE_INFINITY);
     if (!own.some(({ pid }) => isNamespaceInit(pid))) warn("limits hold only for the visible descendants of the launcher", { ...limits });
     const runner = own.at(-1);
@@ -59,7 +59,7 @@ export class LimitsPart implements SandboxPart {
     for (const { pid } of own) lowerPriority(pid);
     // Other launchers need not create a user namespace.
     if (launcher.kind === "bubblewrap") await limitThreads(runner.pid, sandbox.maxThreads);
-    const { home } = provisions;
+    const { home } = launchSettings;
     const shared = (home?.mounts ?? []).filter((mount) => mount.isWritable).map((mount) => mount.source);
     const disks = await DiskCheck.forFolders(sandbox, home === undefined ? [workspace] : [workspace, home.path], shared);
     const meter = new MemoryMeter(runner.pid);

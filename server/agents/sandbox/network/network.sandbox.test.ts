@@ -4,7 +4,7 @@ import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import { buffer } from "node:stream/consumers";
 import { expect, onTestFinished, test } from "vitest";
-import { NO_PROVISIONS } from "../../runtime/agent-runtime.ts";
+import { NO_LAUNCH_SETTINGS } from "../../runtime/agent-runtime.ts";
 import { testIsolation, testSandbox } from "../testing/test-sandbox.ts";
 import { SessionNetwork } from "./session-network.ts";
 
@@ -21,9 +21,9 @@ const saying = (text: string) => serve((_request, response) => response.end(text
 test("a port of the machine is relayed only for the entry that names it, never for a credential or the gateway's own port", async () => {
   const [model, other, gatewayPort] = await Promise.all([saying("model"), saying("other"), saying("gateway")]);
   const env = { MODEL_URL: `http://localhost:${model}`, GATEWAY_URL: `http://127.0.0.1:${gatewayPort}` };
-  const provisions = { gatewayPort, environment: { CREDENTIAL: `http://127.0.0.1:${other}` } };
+  const launchSettings = { gatewayPort, environment: { CREDENTIAL: `http://127.0.0.1:${other}` } };
   const isolation = { hosts: ["public"] };
-  const named = await testSandbox({ entry: { runtime: "acp", command: "agent", env }, isolation, provisions });
+  const named = await testSandbox({ entry: { runtime: "acp", command: "agent", env }, isolation, launchSettings });
   const script = `for port in ${model} ${other} ${gatewayPort}; do curl -sf localhost:$port; curl -sf --noproxy '' 127.0.0.1:$port; done`;
   expect((await named.run(script)).stdout).toBe("model");
 
@@ -49,7 +49,7 @@ test("programs reach a host through the operator's proxy, without its address or
   const network = new SessionNetwork({
     entry: { runtime: "acp", command: "agent", passEnv: Object.keys(env) },
     isolation: testIsolation({ hosts: ["far.invalid"] }),
-    provisions: NO_PROVISIONS,
+    launchSettings: NO_LAUNCH_SETTINGS,
     gateway: env,
     resolve: async () => [],
     report: () => undefined,

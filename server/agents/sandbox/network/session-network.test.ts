@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import { type AgentEvent, NO_PROVISIONS } from "../../runtime/agent-runtime.ts";
+import { type AgentEvent, NO_LAUNCH_SETTINGS } from "../../runtime/agent-runtime.ts";
 import { testIsolation } from "../testing/test-sandbox.ts";
 import { serverFetch } from "./server-fetch.ts";
 import { SessionNetwork, type SessionNetworkOptions } from "./session-network.ts";
@@ -41,7 +41,7 @@ async function openNetwork(hosts: string[], options: Partial<SessionNetworkOptio
   const network = new SessionNetwork({
     entry: undefined,
     isolation: testIsolation({ hosts }),
-    provisions: NO_PROVISIONS,
+    launchSettings: NO_LAUNCH_SETTINGS,
     gateway: {},
     resolve: async (host) => (host === "site.example" ? [{ address: "127.0.0.1", family: 4 }] : []),
     report: (event) => void events.push(event),
@@ -163,7 +163,7 @@ test("the relay to the git proxy follows its port, and closing ends the connecti
   const folder = await temporaryFolder();
   const [file, former, current] = [join(folder, "git-proxy"), await listen(createServer()), lateEcho()];
   await writeFile(file, JSON.stringify({ port: await listen(current) }));
-  const { network, open } = await openNetwork(["none"], { provisions: { ...NO_PROVISIONS, gitProxy: { port: former, file } } });
+  const { network, open } = await openNetwork(["none"], { launchSettings: { ...NO_LAUNCH_SETTINGS, gitProxy: { port: former, file } } });
   expect(await readAll(open(former).end("push"))).toBe("got push");
 
   const ended = readAll(open(former));
@@ -175,8 +175,8 @@ test("the relay to the git proxy follows its port, and closing ends the connecti
 test("the gateway's own requests to MCP servers obey the session's rules", async () => {
   const url = `http://127.0.0.1:${await listen(createHttpServer(mirror))}/mcp`;
   const servers = [{ type: "http" as const, name: "a", url, headers: [] }];
-  const provisions = { ...NO_PROVISIONS, isolation: testIsolation() };
-  await expect(serverFetch(provisions, servers)(url)).rejects.toThrow("SANDBOX_HOSTS=127.0.0.1:");
-  const response = await serverFetch({ ...provisions, networks: ["127.0.0.1"] }, servers)(url, { method: "POST", body: "hi" });
+  const launchSettings = { ...NO_LAUNCH_SETTINGS, isolation: testIsolation() };
+  await expect(serverFetch(launchSettings, servers)(url)).rejects.toThrow("SANDBOX_HOSTS=127.0.0.1:");
+  const response = await serverFetch({ ...launchSettings, networks: ["127.0.0.1"] }, servers)(url, { method: "POST", body: "hi" });
   expect(await response.json()).toMatchObject({ url: "/mcp", body: "hi" });
 });

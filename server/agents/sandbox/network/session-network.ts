@@ -10,7 +10,7 @@ import { parsedJson } from "../../../core/util/json.ts";
 import { knownAgentOf } from "../../known-agents.ts";
 import type { Isolation } from "../../process/isolation.ts";
 import type { Command } from "../../process/process-group.ts";
-import type { AgentContext, AgentEvent, AgentProvisions } from "../../runtime/agent-runtime.ts";
+import type { AgentContext, AgentEvent, AgentLaunchSettings } from "../../runtime/agent-runtime.ts";
 import type { OpenSandbox, SandboxPart } from "../sandbox-part.ts";
 import { closeSignal, splice } from "./connections.ts";
 import { namedEndpoints } from "./named-endpoints.ts";
@@ -25,7 +25,7 @@ const MAX_LOGGED = 20;
 export interface SessionNetworkOptions extends Pick<AgentContext, "warn"> {
   readonly entry: AgentConfig | undefined;
   readonly isolation: Isolation;
-  readonly provisions: AgentProvisions;
+  readonly launchSettings: AgentLaunchSettings;
   /** MCP servers of the editor that has opened the session. */
   readonly mcpServers?: readonly McpServer[];
   readonly report: (event: AgentEvent) => void;
@@ -53,21 +53,21 @@ export class SessionNetwork implements SandboxPart {
   #port = 0;
 
   constructor(options: SessionNetworkOptions) {
-    const { entry, isolation, provisions, mcpServers = [], isReplaced, gateway = process.env, resolve } = options;
+    const { entry, isolation, launchSettings, mcpServers = [], isReplaced, gateway = process.env, resolve } = options;
     this.#options = options;
     this.#gateway = gateway;
     this.#policy = new NetworkPolicy({
-      ...provisions,
+      ...launchSettings,
       ...isolation,
-      named: provisions.tenantLimits === undefined ? namedEndpoints(entry, gateway, isReplaced) : [],
-      servers: [...(provisions.mcpServers ?? []), ...mcpServers],
+      named: launchSettings.tenantLimits === undefined ? namedEndpoints(entry, gateway, isReplaced) : [],
+      servers: [...(launchSettings.mcpServers ?? []), ...mcpServers],
       proxySources: proxySources(entry, gateway),
       resolve,
     });
   }
 
   async open(sandbox: OpenSandbox): Promise<void> {
-    const { gitProxy } = this.#options.provisions;
+    const { gitProxy } = this.#options.launchSettings;
     const relays = new Map(this.#policy.loopbackRoutes().map((route) => [route.endpoint.port, async () => route]));
     if (gitProxy !== undefined) relays.set(gitProxy.port, () => routeByFile(gitProxy.file));
     // The relays come first, because their ports are fixed.

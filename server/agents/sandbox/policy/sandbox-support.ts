@@ -8,7 +8,7 @@ import { sharesNetwork } from "../../../core/security/host-rules.ts";
 import { findProgram } from "../../agent-problems.ts";
 import type { Isolation, Launcher } from "../../process/isolation.ts";
 import { minimalEnvironment } from "../../process/process-environment.ts";
-import { NO_PROVISIONS } from "../../runtime/agent-runtime.ts";
+import { NO_LAUNCH_SETTINGS } from "../../runtime/agent-runtime.ts";
 import { createSandbox } from "../create-sandbox.ts";
 import { SandboxOpenError } from "../sandbox-run.ts";
 import { type Explanation, explainBubblewrap, FAILURES } from "./explanations.ts";
@@ -62,7 +62,7 @@ function failed(explanation: Explanation, detail = ""): SandboxSupport {
 async function runProgram(isolation: Isolation): Promise<void> {
   const workspace = await mkdtemp(join(tmpdir(), "diminuendo-test-"));
   const ignore = () => undefined;
-  const sandbox = createSandbox({ entry: undefined, provisions: { ...NO_PROVISIONS, isolation }, workspace, report: ignore, warn: ignore });
+  const sandbox = createSandbox({ entry: undefined, launchSettings: { ...NO_LAUNCH_SETTINGS, isolation }, workspace, report: ignore, warn: ignore });
   try {
     const command = { command: ": > written", args: [], shell: true, cwd: workspace, env: minimalEnvironment(process.env) };
     const ended = sandbox.start(command).then((program) => {

@@ -5,14 +5,14 @@ import type { Isolation } from "../../process/isolation.ts";
 import { type Environment, minimalEnvironment } from "../../process/process-environment.ts";
 import type { ExitStatus, RunningProcess } from "../../process/process-group.ts";
 import type { Sandbox } from "../../process/sandbox.ts";
-import { type AgentEvent, type AgentProvisions, NO_PROVISIONS } from "../../runtime/agent-runtime.ts";
+import { type AgentEvent, type AgentLaunchSettings, NO_LAUNCH_SETTINGS } from "../../runtime/agent-runtime.ts";
 import { createSandbox, type SandboxOptions } from "../create-sandbox.ts";
 import { RunnerSandbox } from "../runner-sandbox.ts";
 import type { SandboxPart } from "../sandbox-part.ts";
 
 export interface TestSandboxOptions extends Partial<Pick<SandboxOptions, "entry" | "workspace">> {
   readonly isolation?: Partial<Isolation>;
-  readonly provisions?: Partial<AgentProvisions>;
+  readonly launchSettings?: Partial<AgentLaunchSettings>;
   /** Replaces the parts that `createSandbox` chooses. */
   readonly parts?: readonly SandboxPart[];
 }
@@ -45,17 +45,17 @@ export function testIsolation(changes: Partial<Isolation> = {}): Isolation {
 export async function testSandbox({ entry, parts, ...given }: TestSandboxOptions = {}): Promise<TestSandbox> {
   const workspace = given.workspace ?? (await temporaryFolder());
   const isolation = testIsolation(given.isolation);
-  const provisions = { ...NO_PROVISIONS, isolation, ...given.provisions };
+  const launchSettings = { ...NO_LAUNCH_SETTINGS, isolation, ...given.launchSettings };
   const events: AgentEvent[] = [];
   const warnings: string[] = [];
   const warn = (message: string, detail?: object) => void warnings.push(`${message} ${JSON.stringify(detail)}`);
   const sandbox =
     parts === undefined
-      ? createSandbox({ entry, workspace, provisions, warn, report: (event) => void events.push(event) })
-      : new RunnerSandbox({ entry, workspace, isolation, home: provisions.home, warn, parts });
+      ? createSandbox({ entry, workspace, launchSettings, warn, report: (event) => void events.push(event) })
+      : new RunnerSandbox({ entry, workspace, isolation, home: launchSettings.home, warn, parts });
   onTestFinished(() => sandbox.close());
   const start: TestSandbox["start"] = (command, extra) => {
-    const env = { ...minimalEnvironment(process.env), ...provisions.environment, ...extra };
+    const env = { ...minimalEnvironment(process.env), ...launchSettings.environment, ...extra };
     return sandbox.start({ command, args: [], cwd: workspace, env, shell: true });
   };
   const run: TestSandbox["run"] = async (script, env) => {

@@ -26,7 +26,7 @@ import { setIndexEntries } from "../../repositories/deliveries/trees.ts";
 import { affectsSetup, type SetupInputs, watchInputs } from "./setup-inputs.ts";
 import type { TestRunRequest } from "./test-run.ts";
 
-export interface RunServices extends Pick<SessionParts, "provisions" | "catalogues">, Pick<ModuleContext, "log"> {
+export interface RunServices extends Pick<SessionParts, "launchSettings" | "catalogues">, Pick<ModuleContext, "log"> {
   readonly git: Pick<SessionParts["git"], "sandboxes">;
   readonly layout: Layout;
   readonly filler: Pick<WorkspaceFiller, "fill">;
@@ -128,17 +128,17 @@ export class RunWorkspace {
 
   /** Runs a command with what a terminal of the session receives, which includes no credentials. */
   async run(command: RepositoryCommand): Promise<CommandExit> {
-    const { provisions, catalogues, log } = this.#services;
+    const { launchSettings, catalogues, log } = this.#services;
     const [tenantId, session, workspace] = [this.#tenantId, this.#session, this.#workspace];
     const filesPlaced = async () => undefined;
-    const given = await provisions.collect({ tenantId, session, workspace, filesPlaced, signal: command.signal, isTerminal: true });
+    const given = await launchSettings.collect({ tenantId, session, workspace, filesPlaced, signal: command.signal, isTerminal: true });
     const environment = { ...given.environment, npm_config_update_notifier: "false", ...(command.name === "test" && TEST_ENVIRONMENT) };
     // An agent may have written its key to a file.
     const secrets = [
       ...given.secrets,
       ...[...catalogues.operator.entries.keys()].flatMap((agentType) => catalogues.operator.secrets(agentType)),
     ];
-    return runCommand({ entry: undefined, workspace, provisions: { ...given, environment, secrets }, log }, command);
+    return runCommand({ entry: undefined, workspace, launchSettings: { ...given, environment, secrets }, log }, command);
   }
 
   /** Writes the workspace as `.` and the home as `~`. Their paths reveal the data folder, and do not exist after the run. */

@@ -38,13 +38,13 @@ export class TestRunner {
     { storage, config, log }: RunnerContext,
     {
       git,
-      provisions,
+      launchSettings,
       catalogues,
       sandboxPolicy,
-    }: Pick<RunServices, "git"> & Pick<SessionParts, "provisions" | "catalogues" | "sandboxPolicy">,
+    }: Pick<RunServices, "git"> & Pick<SessionParts, "launchSettings" | "catalogues" | "sandboxPolicy">,
     { filler, repositories }: Pick<RunServices, "filler" | "repositories">,
   ) {
-    this.#services = { layout: storage.layout, git, provisions, catalogues, filler, repositories, log };
+    this.#services = { layout: storage.layout, git, launchSettings, catalogues, filler, repositories, log };
     this.#policy = sandboxPolicy;
     this.#isDevelopment = config.devMode;
   }

@@ -57,8 +57,8 @@ test("an agent works in a clone, fetches and pushes 20 MB, reaches no other repo
   await client.join(session.id);
   const { turnId = "" } = await client.request({ type: "run_turn", sessionId: session.id, text: "go" }, "ack");
   const turn = await agents.next();
-  const { workspace = "", provisions } = agents.context ?? {};
-  const env = { ...minimalEnvironment(process.env), ...provisions?.environment };
+  const { workspace = "", launchSettings } = agents.context ?? {};
+  const env = { ...minimalEnvironment(process.env), ...launchSettings?.environment };
   const git = (...args: string[]) => run("git", args, { cwd: workspace, env });
   expect(await fileNames(workspace)).toEqual([".git", "README.md", "src"]);
   expect((await git("remote", "get-url", "--all", "origin")).stdout).toContain("127.0.0.1");
@@ -73,7 +73,7 @@ test("an agent works in a clone, fetches and pushes 20 MB, reaches no other repo
   expect(pushed).toMatch(/^\S+@?\S* Add a large file$/m);
   await git("fetch", "-q", "origin");
 
-  const base = /http:\/\/127\.0\.0\.1:\d+\/git\/[\w-]+/.exec(JSON.stringify(provisions?.environment))?.[0];
+  const base = /http:\/\/127\.0\.0\.1:\d+\/git\/[\w-]+/.exec(JSON.stringify(launchSettings?.environment))?.[0];
   await expect(git("clone", "-q", `${base}/acme/secrets`, "other")).rejects.toThrow("access to acme/website only");
   expect((await fetch(`${base}/acme/secrets/info/refs?service=git-upload-pack`)).status).toBe(403);
   for (const path of ["info/refs", "HEAD", "objects/info/packs", "git-upload-archive"]) {

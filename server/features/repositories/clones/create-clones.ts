@@ -11,7 +11,7 @@ import { WorkspaceFiller } from "./workspace-filler.ts";
 /** Creates the service for the clones of sessions, and the hooks that its module has to call. */
 export function createClones(
   { storage, gateways, config, log }: ModuleContext,
-  { directory, owners, provisions, catalogues, git }: SessionParts,
+  { directory, owners, launchSettings, catalogues, git }: SessionParts,
   given: Pick<SessionClonesOptions, "remotes" | "mirrors" | "gitAccess" | "github">,
 ) {
   const [{ layout }, isDevelopment] = [storage, config.devMode];
@@ -30,9 +30,9 @@ export function createClones(
     };
     resumeAll().catch((error: unknown) => log.warn({ error }, "continuing with repositories failed"));
   });
-  provisions.add((starting) => clones.provide(starting));
-  provisions.add(readOnlyGit);
-  provisions.addLast(clones.complete);
+  launchSettings.add((starting) => clones.provide(starting));
+  launchSettings.add(readOnlyGit);
+  launchSettings.addLast(clones.complete);
   return {
     service: clones,
     filler,

@@ -9,7 +9,7 @@ import { SecretValues } from "../../../core/security/secret-values.ts";
 import { reportAsLines } from "../../../sessions/agent/sandbox-reports.ts";
 import type { SetupOutput } from "./setup-output.ts";
 
-export interface CommandPlace extends Pick<SandboxOptions, "entry" | "workspace" | "provisions"> {
+export interface CommandPlace extends Pick<SandboxOptions, "entry" | "workspace" | "launchSettings"> {
   readonly log: Logger;
 }
 
@@ -34,16 +34,16 @@ const SUPERVISOR = 'exec 3<&0 </dev/null; ( (read -r line <&3; kill -9 0) >/dev/
 
 /** Runs a command of a repository in a new sandbox. Resolves when all of its processes have ended. */
 export async function runCommand(
-  { entry, workspace, provisions, log }: CommandPlace,
+  { entry, workspace, launchSettings, log }: CommandPlace,
   { name, command, timeLimitMs, output, signal }: RepositoryCommand,
 ): Promise<CommandExit> {
-  const { home, environment } = provisions;
-  const secrets = new SecretValues(provisions.secrets);
+  const { home, environment } = launchSettings;
+  const secrets = new SecretValues(launchSettings.secrets);
   const sandbox = createSandbox({
     entry,
     workspace,
     // The command needs no sign-in of the agent.
-    provisions: { ...provisions, home: home && { path: home.path, mounts: home.mounts } },
+    launchSettings: { ...launchSettings, home: home && { path: home.path, mounts: home.mounts } },
     report: reportAsLines((line) => output.add(`\n${secrets.remove(line)}\n`)),
     reportsAllHosts: true,
     warn: (message, detail) => log.warn({ ...detail }, message),

@@ -1,12 +1,12 @@
 import { mkdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
-import { type AgentProvisions, NO_PROVISIONS } from "../../../agents/runtime/agent-runtime.ts";
+import { type AgentLaunchSettings, NO_LAUNCH_SETTINGS } from "../../../agents/runtime/agent-runtime.ts";
 import { testLog } from "../../../core/observability/testing/test-log.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { openTestStorage } from "../../../core/storage/testing/test-storage.ts";
-import type { StartingSession } from "../../../sessions/agent/provisions.ts";
+import type { StartingSession } from "../../../sessions/agent/launch-settings.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { insertSession } from "../../../sessions/session-store.ts";
@@ -63,12 +63,12 @@ test("an agent starts without an origin that is gone, and failures of git reach 
 
 test("a sandbox can only read the objects of the mirror, and a terminal runs no set-up command", async () => {
   const { clones, layout, setups } = await startService();
-  const isolated: AgentProvisions = { ...NO_PROVISIONS, isolation: {} as never };
+  const isolated: AgentLaunchSettings = { ...NO_LAUNCH_SETTINGS, isolation: {} as never };
   expect(await clones.complete(starting(), isolated)).toEqual({ instructions: "Report" });
   const objects = join(layout.mirror("acme", "site"), "objects");
   await mkdir(objects, { recursive: true });
-  expect(await clones.complete(starting(), NO_PROVISIONS)).toEqual({ instructions: "Report" });
-  expect(await clones.complete(starting(atGithub("ready")), NO_PROVISIONS)).toEqual({ instructions: "Report" });
+  expect(await clones.complete(starting(), NO_LAUNCH_SETTINGS)).toEqual({ instructions: "Report" });
+  expect(await clones.complete(starting(atGithub("ready")), NO_LAUNCH_SETTINGS)).toEqual({ instructions: "Report" });
   expect(await clones.complete(starting({ source: null }), isolated)).toEqual({});
 
   const mount = { source: objects, target: objects, isWritable: false };
@@ -123,7 +123,7 @@ test("a session stays loaded while it is cloned, and the clones of active tenant
   };
   const { service, ...module } = createClones(
     { storage, gateways: { id: "one", others: [], onGone }, config: {}, log: testLog() } as never,
-    { directory, owners: { define: vi.fn() }, provisions: { add: vi.fn(), addLast: vi.fn() }, catalogues: {}, git: {} } as never,
+    { directory, owners: { define: vi.fn() }, launchSettings: { add: vi.fn(), addLast: vi.fn() }, catalogues: {}, git: {} } as never,
     {} as never,
   );
   const kept = () => ["a", "b"].filter((id) => keepWhile.mock.lastCall?.[0](id));

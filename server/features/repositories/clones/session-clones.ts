@@ -4,10 +4,10 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { LIVE_SESSION_STATUS } from "../../../../generated/gateway/state-machines.ts";
 import type { RepositoryReference, SessionRepository, SessionSource, SourceReference } from "../../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../../packages/async/timeout.ts";
-import { AgentError, type AgentProvisions } from "../../../agents/runtime/agent-runtime.ts";
+import { AgentError, type AgentLaunchSettings } from "../../../agents/runtime/agent-runtime.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import type { ProvisionSource, StartingSession } from "../../../sessions/agent/provisions.ts";
+import type { LaunchSettingsSource, StartingSession } from "../../../sessions/agent/launch-settings.ts";
 import type { SessionKey } from "../../../sessions/directory/owner-calls.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import { existingMirror } from "../../../sessions/git/session-base.ts";
@@ -98,7 +98,7 @@ export class SessionClones implements SessionRepositories {
   }
 
   /** Gives an agent that starts access to the remote of its session, once the clone is in the workspace. */
-  async provide({ tenantId, session, signal }: StartingSession): Promise<Partial<AgentProvisions>> {
+  async provide({ tenantId, session, signal }: StartingSession): Promise<Partial<AgentLaunchSettings>> {
     const { queue, storage } = this.#options;
     if (await needsClone(storage.layout, session)) {
       const late = () => unavailable("The agent did not start in time: its repository is still being cloned.");
@@ -110,7 +110,7 @@ export class SessionClones implements SessionRepositories {
   }
 
   /** Mounts the mirror, and runs the set-up command. Follows all other sources, because the command needs the home and the credentials. */
-  readonly complete: ProvisionSource = async (starting, earlier) => {
+  readonly complete: LaunchSettingsSource = async (starting, earlier) => {
     const home = await this.#homeWithMirror(starting, earlier);
     if ((starting.session.source ?? starting.session.repository) === null) return {};
     if (starting.isTerminal) return { home };
@@ -124,7 +124,7 @@ export class SessionClones implements SessionRepositories {
     await Promise.all([queue.close(), ...setups.running.map((sessionId) => setups.end(sessionId))]);
   }
 
-  async #homeWithMirror({ tenantId, session }: StartingSession, { isolation, home }: AgentProvisions): Promise<AgentProvisions["home"]> {
+  async #homeWithMirror({ tenantId, session }: StartingSession, { isolation, home }: AgentLaunchSettings): Promise<AgentLaunchSettings["home"]> {
     const { layout } = this.#options.storage;
     const mirror = await existingMirror(layout, tenantId, session);
     if (isolation === undefined || mirror === null) return home;

@@ -1,9 +1,9 @@
 import { mkdir } from "node:fs/promises";
 import { expect, test, vi } from "vitest";
-import { type AgentProvisions, NO_PROVISIONS } from "../../../agents/runtime/agent-runtime.ts";
+import { type AgentLaunchSettings, NO_LAUNCH_SETTINGS } from "../../../agents/runtime/agent-runtime.ts";
 import { testLog } from "../../../core/observability/testing/test-log.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
-import type { StartingSession } from "../../../sessions/agent/provisions.ts";
+import type { StartingSession } from "../../../sessions/agent/launch-settings.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { planSetup, readSetup, SetupCommands, writeSetup } from "./setup-commands.ts";
 import { recordOf, useLimits } from "./testing/clone-records.ts";
@@ -20,10 +20,10 @@ async function startSetup(command: string, { isDevelopment = true, runsCommands 
   const directory = { find: async () => ({ append: (added: typeof events) => events.push(...added) }) } as never;
   const setups = new SetupCommands({ layout, directory, catalogue: catalogueOf(runsCommands), isDevelopment, log: testLog() });
   const filesPlaced = vi.fn(async (_folder: string) => undefined);
-  const run = (starting: Partial<StartingSession> = {}, provisions: Partial<AgentProvisions> = {}) =>
+  const run = (starting: Partial<StartingSession> = {}, launchSettings: Partial<AgentLaunchSettings> = {}) =>
     setups.run(
       { tenantId: "acme", session: recordOf("a"), workspace, filesPlaced, signal: new AbortController().signal, ...starting },
-      { ...NO_PROVISIONS, ...provisions },
+      { ...NO_LAUNCH_SETTINGS, ...launchSettings },
     );
   return { setups, layout, events, filesPlaced, run };
 }

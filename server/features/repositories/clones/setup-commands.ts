@@ -2,14 +2,14 @@ import { randomUUID } from "node:crypto";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ProcessExited } from "../../../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../../../agents/catalogue.ts";
-import { AgentError, type AgentProvisions } from "../../../agents/runtime/agent-runtime.ts";
+import { AgentError, type AgentLaunchSettings } from "../../../agents/runtime/agent-runtime.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { SecretValues } from "../../../core/security/secret-values.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { replaceFile } from "../../../core/util/durable-files.ts";
 import { readIfExists } from "../../../core/util/files.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
-import type { StartingSession } from "../../../sessions/agent/provisions.ts";
+import type { StartingSession } from "../../../sessions/agent/launch-settings.ts";
 import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
 import { runCommand } from "./run-command.ts";
 import { SetupOutput } from "./setup-output.ts";
@@ -48,17 +48,17 @@ export class SetupCommands {
   /**
    * Runs the command, unless it has ended before. Its failure does not prevent the start: the agent may be able to fix it.
    *
-   * @param provisions all that the agent receives
+   * @param launch settings all that the agent receives
    * @returns instructions for the agent
    * @throws AgentError if it is stopped
    */
-  run(starting: StartingSession, provisions: AgentProvisions): Promise<string> {
+  run(starting: StartingSession, launchSettings: AgentLaunchSettings): Promise<string> {
     const { id } = starting.session;
     return this.#runs.run(id, async () => {
       const stop = new AbortController();
       this.#stops.set(id, stop);
       const signal = AbortSignal.any([starting.signal, stop.signal]);
-      return this.#runOnce({ ...starting, signal }, provisions).finally(() => this.#stops.delete(id));
+      return this.#runOnce({ ...starting, signal }, launchSettings).finally(() => this.#stops.delete(id));
     });
   }
 
@@ -68,7 +68,7 @@ export class SetupCommands {
     await this.#runs.run(sessionId, async () => undefined);
   }
 
-  async #runOnce(starting: StartingSession, provisions: AgentProvisions): Promise<string> {
+  async #runOnce(starting: StartingSession, launchSettings: AgentLaunchSettings): Promise<string> {
     const { layout, directory } = this.#options;
     const { tenantId, session, signal, filesPlaced } = starting;
     const record = await readSetup(layout, session.id);
@@ -79,13 +79,13 @@ export class SetupCommands {
     if (record.processId !== undefined) {
       runtime.append([{ type: "process.exited", processId: record.processId, exitCode: null, message: "The gateway was restarted." }]);
     }
-    const [{ command }, processId, secrets] = [record, randomUUID(), new SecretValues(provisions.secrets)];
+    const [{ command }, processId, secrets] = [record, randomUUID(), new SecretValues(launchSettings.secrets)];
     await writeSetup(layout, session.id, { command, processId });
     runtime.append([{ type: "process.started", processId, purpose: "setup", command: secrets.remove(command) }]);
     const output = new SetupOutput();
     const send = (isLast: boolean) => runtime.append(output.take(isLast).map((data) => ({ type: "process.output", processId, data })));
     const sending = setInterval(() => send(false), OUTPUT_MS);
-    const exit = await this.#execute(command, starting, provisions, output).finally(() => clearInterval(sending));
+    const exit = await this.#execute(command, starting, launchSettings, output).finally(() => clearInterval(sending));
     send(true);
     if (signal.aborted) {
       await writeSetup(layout, session.id, { command });
@@ -102,7 +102,7 @@ export class SetupCommands {
   async #execute(
     command: string,
     { session, workspace, signal, tenantCatalogue }: StartingSession,
-    given: AgentProvisions,
+    given: AgentLaunchSettings,
     output: SetupOutput,
   ): Promise<Exit> {
     const { isDevelopment, log } = this.#options;
@@ -111,7 +111,7 @@ export class SetupCommands {
     if (given.isolation === undefined && !isDevelopment && !catalogue.runsCommands(session.agentType)) {
       return { exitCode: null, message: "The set-up command needs a sandbox, or an agent that runs commands on the gateway's machine." };
     }
-    const place = { entry, workspace, provisions: given, log: log.child({ sessionId: session.id }) };
+    const place = { entry, workspace, launchSettings: given, log: log.child({ sessionId: session.id }) };
     const { isLate: _isLate, ...exit } = await runCommand(place, {
       name: "set-up",
       command,

@@ -27,7 +27,7 @@ test("an agent and a pull request push to branches that their session has create
     (await agents.next()).complete();
     const options = {
       cwd: agents.context?.workspace,
-      env: { ...minimalEnvironment(process.env), ...agents.context?.provisions.environment },
+      env: { ...minimalEnvironment(process.env), ...agents.context?.launchSettings.environment },
     };
     const git = async (...args: string[]) => (await run("git", args, options)).stdout.trim();
     /** Commits, and returns the branch of the pull request. */

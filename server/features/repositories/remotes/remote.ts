@@ -28,6 +28,6 @@ export interface RemoteAccess {
   readonly environment: Readonly<Record<string, string>>;
   /** Values in `environment` that must not be shown. */
   readonly secrets: readonly string[];
-  /** For the provisions of a sandbox. */
+  /** For the launch settings of a sandbox. */
   readonly gitProxy?: ProxyAccess["listener"];
 }

@@ -84,11 +84,11 @@ test("a fork has the files from before the first turn, with the content that the
 });
 
 test("files that are placed, changed and removed between turns are not changes of a turn, which starts from their newest state", async () => {
-  const { session, agents, provisions, storage, accept, events } = await openTestSessions();
+  const { session, agents, launchSettings, storage, accept, events } = await openTestSessions();
   const workspace = storage.layout.workspace(session.record.id);
   const skill = join(workspace, "skills/review/SKILL.md");
   let place: () => Promise<unknown> = async () => undefined;
-  provisions.add(async ({ filesPlaced }) => {
+  launchSettings.add(async ({ filesPlaced }) => {
     await mkdir(dirname(skill), { recursive: true });
     await place();
     await filesPlaced("skills");

@@ -116,13 +116,13 @@ async function readOffer(runtime: AgentRuntime, context: AgentContext, defaults:
   const listening: AgentContext = {
     ...context,
     // They do not affect the settings, and a slow one would exceed the time limit.
-    provisions: { ...context.provisions, mcpServers: [] },
+    launchSettings: { ...context.launchSettings, mcpServers: [] },
     settingsChanged: (reported) => restorer.settingsChanged(reported),
     commandsChanged: (commands) => {
       settings = { ...settings, commands: [...commands] };
     },
   };
-  const redacted = redactedContext(listening, new SecretValues(context.provisions.secrets));
+  const redacted = redactedContext(listening, new SecretValues(context.launchSettings.secrets));
   const instance = await restorer.start(
     () => runtime.start(redacted),
     context.signal,

@@ -7,7 +7,7 @@ import { SandboxPolicy } from "../../../../agents/sandbox/policy/sandbox-policy.
 import { testCatalogues } from "../../../../agents/testing/test-catalogues.ts";
 import { createLogger } from "../../../../core/observability/logger.ts";
 import { Layout } from "../../../../core/storage/data-folder/layout.ts";
-import { Provisions } from "../../../../sessions/agent/provisions.ts";
+import { LaunchSettings } from "../../../../sessions/agent/launch-settings.ts";
 import { Checkpoints } from "../../../../sessions/git/checkpoints.ts";
 import { GitSandboxes } from "../../../../sessions/git/git-sandboxes.ts";
 import { commitFiles, git, registerRepository, shellAgents } from "../../../../test/fixtures/git-repository.ts";
@@ -22,7 +22,7 @@ import { TestRunner } from "../test-runner.ts";
 export async function startRuns(repository: Omit<NewRepository, "kind">, env: Record<string, string> = {}) {
   // A gateway does not expose its parts, but a clone calls each of them.
   const spies = {
-    provisions: vi.spyOn(Provisions.prototype, "add"),
+    launchSettings: vi.spyOn(LaunchSettings.prototype, "add"),
     policy: vi.spyOn(SandboxPolicy.prototype, "isolationOf"),
     sandboxes: vi.spyOn(GitSandboxes.prototype, "use"),
     checkpoints: vi.spyOn(Checkpoints.prototype, "take"),
@@ -40,7 +40,7 @@ export async function startRuns(repository: Omit<NewRepository, "kind">, env: Re
     { storage: { layout: new Layout(gateway.dataDir) }, config: { devMode: true }, log: createLogger("warn") },
     {
       git: { sandboxes: part("sandboxes") },
-      provisions: part("provisions"),
+      launchSettings: part("launchSettings"),
       catalogues: testCatalogues(shellAgents()),
       sandboxPolicy: part("policy"),
     },

@@ -107,8 +107,8 @@ test("a session clones, fetches, pushes and gets a pull request, and neither key
   await client.join(sessionId);
   const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "go" }, "ack");
   const turn = await agents.next();
-  const { workspace = "", provisions } = agents.context ?? {};
-  const env = { ...minimalEnvironment(process.env), ...provisions?.environment };
+  const { workspace = "", launchSettings } = agents.context ?? {};
+  const env = { ...minimalEnvironment(process.env), ...launchSettings?.environment };
   const git = (...args: string[]) => run("git", args, { cwd: workspace, env });
   await commitFiles(workspace, { one: "1" });
   await expect(git("push", "origin", "HEAD:change")).rejects.toThrow("lacks the permission “contents: write”");

@@ -1,4 +1,4 @@
-import type { ProvisionSource } from "../../../../sessions/agent/provisions.ts";
+import type { LaunchSettingsSource } from "../../../../sessions/agent/launch-settings.ts";
 import { configVariables } from "../../../../sessions/git/git.ts";
 import { type BranchHolder, type BranchSources, mayPushTo, ownBranchOf, type SessionBranches } from "../session-branches.ts";
 import type { FailedPushes } from "../session-pushes.ts";
@@ -73,7 +73,7 @@ function branchName({ ref }: RefUpdate): string {
  * Keeps git in a read-only session from pushing with a login that it finds on the machine. A program can undo this, unlike the rejection
  * by the proxy. Follows the source that gives access to the remote.
  */
-export const readOnlyGit: ProvisionSource = async ({ session }, { environment }) => {
+export const readOnlyGit: LaunchSettingsSource = async ({ session }, { environment }) => {
   if (session.restrictions?.git !== "read") return {};
   const earlier = Array.from({ length: Number(environment["GIT_CONFIG_COUNT"] ?? 0) }, (_, index): [string, string] => [
     environment[`GIT_CONFIG_KEY_${index}`] ?? "",

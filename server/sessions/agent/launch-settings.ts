@@ -1,6 +1,6 @@
 import type { AgentCatalogue, Catalogues } from "../../agents/catalogue.ts";
 import { MISSING_AGENT } from "../../agents/driven-agent.ts";
-import { AgentError, type AgentProvisions, NO_PROVISIONS } from "../../agents/runtime/agent-runtime.ts";
+import { AgentError, type AgentLaunchSettings, NO_LAUNCH_SETTINGS } from "../../agents/runtime/agent-runtime.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import type { SessionRecord } from "../session-record.ts";
 
@@ -8,7 +8,7 @@ import type { SessionRecord } from "../session-record.ts";
 export interface StartingSession {
   readonly tenantId: string;
   readonly session: Readonly<SessionRecord>;
-  /** Set by `Provisions` if the tenant has added the agent: the catalogue that has it. All sources of one start see the same. */
+  /** Set by `LaunchSettings` if the tenant has added the agent: the catalogue that has it. All sources of one start see the same. */
   readonly tenantCatalogue?: AgentCatalogue;
   /** Absolute path of the workspace. It exists. */
   readonly workspace: string;
@@ -31,12 +31,12 @@ export interface StartingSession {
  * @param earlier result of the sources before this one
  * @throws AgentError if the agent cannot start without it
  */
-export type ProvisionSource = (starting: StartingSession, earlier: AgentProvisions) => Promise<Partial<AgentProvisions>>;
+export type LaunchSettingsSource = (starting: StartingSession, earlier: AgentLaunchSettings) => Promise<Partial<AgentLaunchSettings>>;
 
 /** Collects what the parts of the product give to an agent when it starts. */
-export class Provisions {
-  readonly #sources: ProvisionSource[] = [];
-  readonly #last: ProvisionSource[] = [];
+export class LaunchSettings {
+  readonly #sources: LaunchSettingsSource[] = [];
+  readonly #last: LaunchSettingsSource[] = [];
   readonly #catalogues: Catalogues | undefined;
 
   /** @param catalogues without them, no agent counts as one of a tenant */
@@ -45,17 +45,17 @@ export class Provisions {
   }
 
   /** Adds a source. Sources run one after the other, in this order: later ones see what earlier ones did in the workspace. */
-  add(source: ProvisionSource): void {
+  add(source: LaunchSettingsSource): void {
     this.#sources.push(source);
   }
 
   /** Adds a source that follows all those of `add`. */
-  addLast(source: ProvisionSource): void {
+  addLast(source: LaunchSettingsSource): void {
     this.#last.push(source);
   }
 
   /** @throws AgentError */
-  async collect(given: StartingSession): Promise<AgentProvisions> {
+  async collect(given: StartingSession): Promise<AgentLaunchSettings> {
     const { agentType } = given.session;
     const catalogue = await this.#catalogues?.of(given.tenantId, agentType);
     if (catalogue?.entries.has(agentType) === false) throw new AgentError(MISSING_AGENT);
@@ -63,14 +63,14 @@ export class Provisions {
     if (own?.problem) throw new AgentError({ code: "AGENT_UNAVAILABLE", message: own.problem }, { isSafe: true });
     const starting = catalogue && own ? { ...given, tenantCatalogue: catalogue } : given;
     let all = own
-      ? { ...NO_PROVISIONS, tenantLimits: own.limits, environment: given.isTerminal ? {} : (own.definition.env ?? {}) }
-      : NO_PROVISIONS;
+      ? { ...NO_LAUNCH_SETTINGS, tenantLimits: own.limits, environment: given.isTerminal ? {} : (own.definition.env ?? {}) }
+      : NO_LAUNCH_SETTINGS;
     for (const source of [...this.#sources, ...this.#last]) all = merged(all, await source(starting, all));
     return all;
   }
 }
 
-function merged(all: AgentProvisions, given: Partial<AgentProvisions>): AgentProvisions {
+function merged(all: AgentLaunchSettings, given: Partial<AgentLaunchSettings>): AgentLaunchSettings {
   const { environment = {}, apiKey = null, secrets = [], instructions = "", ...others } = given;
   return {
     ...all,

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { newRecord } from "../session-record.ts";
-import { Provisions, type StartingSession } from "./provisions.ts";
+import { LaunchSettings, type StartingSession } from "./launch-settings.ts";
 
 const STARTING: StartingSession = {
   tenantId: "acme",
@@ -11,19 +11,19 @@ const STARTING: StartingSession = {
 };
 
 test("an agent receives what all sources give, and later ones see what earlier ones did", async () => {
-  const provisions = new Provisions();
+  const launchSettings = new LaunchSettings();
   const steps: string[] = [];
-  provisions.add(async () => {
+  launchSettings.add(async () => {
     await new Promise(setImmediate);
     steps.push("cloned");
     return { environment: { A: "1", B: "1" }, apiKey: "key", secrets: ["1"], instructions: "Push often." };
   });
-  provisions.add(async () => {
+  launchSettings.add(async () => {
     steps.push("placed");
     return {};
   });
-  provisions.add(async ({ tenantId }) => ({ environment: { B: tenantId }, secrets: [tenantId], instructions: "Read the skills." }));
-  expect(await provisions.collect(STARTING)).toEqual({
+  launchSettings.add(async ({ tenantId }) => ({ environment: { B: tenantId }, secrets: [tenantId], instructions: "Read the skills." }));
+  expect(await launchSettings.collect(STARTING)).toEqual({
     environment: { A: "1", B: "acme" },
     apiKey: "key",
     secrets: ["1", "acme"],
@@ -33,8 +33,8 @@ test("an agent receives what all sources give, and later ones see what earlier o
 });
 
 test("without sources an agent receives nothing, and the failure of a source is that of the start", async () => {
-  const provisions = new Provisions();
-  expect(await provisions.collect(STARTING)).toEqual({ environment: {}, apiKey: null, secrets: [], instructions: "" });
-  provisions.add(() => Promise.reject(new Error("no such credential")));
-  await expect(provisions.collect(STARTING)).rejects.toThrow("no such credential");
+  const launchSettings = new LaunchSettings();
+  expect(await launchSettings.collect(STARTING)).toEqual({ environment: {}, apiKey: null, secrets: [], instructions: "" });
+  launchSettings.add(() => Promise.reject(new Error("no such credential")));
+  await expect(launchSettings.collect(STARTING)).rejects.toThrow("no such credential");
 });
