@@ -53,7 +53,7 @@ export interface App {
  *
  * @throws StartupError; system errors if the address cannot be used; LogError or StateError if the files cannot be used
  */
-export async function startApp(options: NodeOptions, log: Logger): Promise<App> {
+export async function startApp(options: NodeOptions, logger: Logger): Promise<App> {
   const requests = Promise.withResolvers<RequestListener>();
   const upgrades = Promise.withResolvers<UpgradeHandler>();
   const server = createServer(SERVER_OPTIONS);
@@ -77,7 +77,7 @@ export async function startApp(options: NodeOptions, log: Logger): Promise<App> 
     options,
     address,
     link,
-    log,
+    logger,
     onPersisted: (id) => node?.persisted(id),
     onFailure: (error) => node?.fail(error),
   }).catch((error: unknown) => {
@@ -88,7 +88,7 @@ export async function startApp(options: NodeOptions, log: Logger): Promise<App> 
   const { id, cluster } = opened.raft;
   const createdAt = opened.isNewCluster ? performance.now() : null;
   const repeats = new RepeatFilter();
-  const members = new MembersKeeper(options.dataDir, opened.raft, log);
+  const members = new MembersKeeper(options.dataDir, opened.raft, logger);
   const peers = new PeerNetwork({
     nodeId: id,
     cluster,
@@ -97,7 +97,7 @@ export async function startApp(options: NodeOptions, log: Logger): Promise<App> 
     onMessage: (message) => node?.receive(message),
     onUnreachable: (peer) => node?.unreachable(peer),
     onProblem: (peer, problem) => {
-      if (repeats.isDue(`${peer} ${problem}`)) log.warn({ peer, problem }, "peer connection failed");
+      if (repeats.isDue(`${peer} ${problem}`)) logger.warn({ peer, problem }, "peer connection failed");
     },
     onClaimed: (message) => {
       if (node !== undefined && hasLostFolder(node, message, createdAt)) node.memberElsewhere(message.term);
@@ -106,7 +106,7 @@ export async function startApp(options: NodeOptions, log: Logger): Promise<App> 
   const started = new ConcordanceNode({
     ...opened,
     peers,
-    log,
+    logger,
     onChanges: (changes) => hub.publish(changes),
     onRestored: () => hub.onStateReplaced(),
     onDataLost: () => members.store(),
@@ -137,17 +137,17 @@ export async function startApp(options: NodeOptions, log: Logger): Promise<App> 
   const calls = new StreamCalls({
     methods: { kv: entries, cluster: membership, watch: watches },
     unavailableError,
-    log,
+    logger,
     onAnswered: (method, code, ms) => metrics.answered("stream", method, code === "OK" ? null : code, ms),
   });
   const streams = new StreamServer(calls, hub);
-  const raftServer = new PeerServer(peers, log);
+  const raftServer = new PeerServer(peers, logger);
   const rest: HttpServerOptions = {
     keys,
     ...(isLocalDevNode(options) && { devKeyHosts: ["localhost", hostNameOf(address)] }),
     operations: restOperations({ node: started, entries: new ConditionalEntries(started, entries), membership, watches, metrics }),
     unavailableError,
-    log,
+    logger,
     onAnswered: (operation, status, ms) => metrics.answered("rest", operation, status < 400 ? null : String(status), ms),
   };
   started.start();
@@ -155,7 +155,7 @@ export async function startApp(options: NodeOptions, log: Logger): Promise<App> 
   upgrades.resolve(new UpgradeHandler({ keys, streams, peers: raftServer, unavailableError: () => started.failure }));
   const stopped = new AbortController();
   const { join, learner } = options;
-  void announce({ node: started, peers, address, join, learner, link, log, stopped: stopped.signal });
+  void announce({ node: started, peers, address, join, learner, link, logger, stopped: stopped.signal });
   // A single node becomes leader at once. Others may have to wait for each other.
   await started.waitForLeader(options.electionMs * 4);
   // A new leader has not applied its log yet, and would report the revision of its last checkpoint in its status.

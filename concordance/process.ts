@@ -26,10 +26,10 @@ export async function serve(args: readonly string[]): Promise<void> {
   // The environment has keys, and somebody may send a diagnostic report on.
   process.report.excludeEnv = true;
   const options = optionsOrExit(args);
-  const log = createLogger(options.logLevel, options.nodeId);
+  const logger = createLogger(options.logLevel, options.nodeId);
   const installation = new Installation();
   const stopped = new AbortController();
-  let app = await startOrExit(options, log);
+  let app = await startOrExit(options, logger);
   // From now on, collect garbage before the heap has grown by a third. It would otherwise double, and marking is fast, because
   // records are outside.
   setFlagsFromString("--heap-growing-percent=30");
@@ -39,34 +39,34 @@ export async function serve(args: readonly string[]): Promise<void> {
       return app.close();
     },
     options,
-    log,
+    logger,
   );
   for (;;) {
     process.stdout.write(`Concordance node ${app.nodeId} listens on http://${app.address} (cluster ${app.cluster})\n`);
     if (!isDiskFull(await app.writeFailure)) return;
-    log.warn("disk is full, the node continues when there is room");
+    logger.warn("disk is full, the node continues when there is room");
     await waitForDiskSpace(options.dataDir, stopped.signal);
     if (stopped.signal.aborted) return;
-    log.info("disk has space again, restarting the node");
+    logger.info("disk has space again, restarting the node");
     await app.close();
     if (installation.isReplaced()) {
       process.stderr.write("Another version was installed while the node was running. Start the node again.\n");
       process.exit(EXIT_FAILURE);
     }
     const port = Number(app.address.slice(app.address.lastIndexOf(":") + 1));
-    app = await startOrExit({ ...options, port }, log);
+    app = await startOrExit({ ...options, port }, logger);
   }
 }
 
-async function startOrExit(options: NodeOptions, log: Logger): Promise<App> {
+async function startOrExit(options: NodeOptions, logger: Logger): Promise<App> {
   try {
-    return await startApp(options, log);
+    return await startApp(options, logger);
   } catch (error) {
     if (error instanceof StartupError || OPERATOR_ERROR_CODES.includes((error as { code?: string }).code ?? ""))
       process.stderr.write(`${(error as Error).message}\n`);
     else if (isDiskFull(error as Error))
       process.stderr.write(`The disk of ${options.dataDir} is full. Make room, then start the node again.\n`);
-    else log.fatal({ error }, "startup failed");
+    else logger.fatal({ error }, "startup failed");
     return process.exit(EXIT_FAILURE);
   }
 }
@@ -81,17 +81,17 @@ function optionsOrExit(args: readonly string[]): NodeOptions {
   }
 }
 
-function shutDownOnSignal(close: () => Promise<void>, { untilStdinEnds }: NodeOptions, log: Logger): void {
+function shutDownOnSignal(close: () => Promise<void>, { untilStdinEnds }: NodeOptions, logger: Logger): void {
   let ending = false;
   const end = async (cause: NodeJS.Signals | "end of standard input") => {
     if (ending) return;
     ending = true;
-    log.info({ cause }, "shutting down");
+    logger.info({ cause }, "shutting down");
     setTimeout(() => {
-      log.warn("shutdown timed out");
+      logger.warn("shutdown timed out");
       process.exit(0);
     }, LIMITS.shutdown - SHUTDOWN_MARGIN_MS).unref();
-    await close().catch((error: unknown) => log.error({ error }, "shutdown failed"));
+    await close().catch((error: unknown) => logger.error({ error }, "shutdown failed"));
     process.exit(0);
   };
   const onSignal = (signal: NodeJS.Signals) => {

@@ -95,9 +95,9 @@ export function endWithError(error: ConcordanceError, socket: Duplex, status?: n
 }
 
 /** Converts any error to one of the spec. Unexpected errors are logged and become INTERNAL. */
-export function toKnownError(error: unknown, log: Logger, where: string): ConcordanceError {
+export function toKnownError(error: unknown, logger: Logger, where: string): ConcordanceError {
   if (error instanceof ConcordanceError) return error;
-  log.error({ error, where }, "unexpected error while handling a request");
+  logger.error({ error, where }, "unexpected error while handling a request");
   return new ConcordanceError("INTERNAL", "Internal error. See the log of the node.");
 }
 

@@ -54,7 +54,7 @@ beforeAll(async () => {
     keys: new Keys({ apiKey: "dev", agentKey: null, peerKey: "peer" }),
     operations: { kv, changes, operations } as unknown as Operations<HttpCall>,
     unavailableError: () => null,
-    log: createLogger("silent", null),
+    logger: createLogger("silent", null),
     onAnswered: () => undefined,
   };
   server.on("request", createRequestListener(options));

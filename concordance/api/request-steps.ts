@@ -17,7 +17,7 @@ export interface HttpServerOptions {
   readonly operations: Operations<HttpCall>;
   /** Returns the reason why the node rejects an operation, or null. Health, readiness and metrics are always served. */
   readonly unavailableError: (operation: string) => ConcordanceError | null;
-  readonly log: Logger;
+  readonly logger: Logger;
   readonly onAnswered: (operation: string, status: number, ms: number) => void;
 }
 

@@ -49,7 +49,7 @@ const options: HttpServerOptions = {
     operations: { metrics: async () => ({ status: 200, contentType: "text/plain", body: ["a"] }) },
   } as unknown as Operations<HttpCall>,
   unavailableError: () => null,
-  log: createLogger("silent", null),
+  logger: createLogger("silent", null),
   onAnswered: (operation, status) => answered.push(`${operation} ${status}`),
 };
 /** Accepts simple requests. The other server leaves all of them to Node. */

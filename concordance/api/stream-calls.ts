@@ -21,7 +21,7 @@ export interface StreamCallsOptions {
   readonly methods: StreamMethods<Subscriber>;
   /** Returns the reason why the node rejects calls of a method, or null. */
   readonly unavailableError: (method: string) => ConcordanceError | null;
-  readonly log: Logger;
+  readonly logger: Logger;
   /** @param code error code, or OK */
   readonly onAnswered: (method: string, code: string, ms: number) => void;
 }
@@ -72,7 +72,7 @@ export class StreamCalls {
   }
 
   #sendError(peer: StreamPeer, id: CallId | undefined, method: string, error: unknown, began: number): void {
-    const { code, rpcCode, message, data } = toKnownError(error, this.#options.log, method);
+    const { code, rpcCode, message, data } = toKnownError(error, this.#options.logger, method);
     if (id !== undefined) {
       peer.send(errorFrame(id, serializeStreamError({ code: rpcCode, message, data: { code, ...data } })));
     }

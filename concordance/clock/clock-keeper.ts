@@ -21,7 +21,7 @@ export class ClockKeeper {
   readonly clock: StoreClock;
   readonly #clocks: MachineClocks;
   readonly #file: ClockFile;
-  readonly #log: Logger;
+  readonly #logger: Logger;
   #timer: NodeJS.Timeout | undefined;
   /** Store time minus elapsed time, as stored last. */
   #stored = Number.NaN;
@@ -29,11 +29,11 @@ export class ClockKeeper {
   /** Difference that was reported last. */
   #reported = 0;
 
-  constructor(folder: string, clocks: MachineClocks, log: Logger) {
+  constructor(folder: string, clocks: MachineClocks, logger: Logger) {
     this.#clocks = clocks;
     this.#file = new ClockFile(folder, clocks);
     this.clock = new StoreClock(clocks, this.#file.read());
-    this.#log = log;
+    this.#logger = logger;
   }
 
   start(duty: () => ClockDuty): void {
@@ -55,8 +55,8 @@ export class ClockKeeper {
     const reported = Math.abs(differenceMs) > TOLERANCE_MS ? differenceMs : 0;
     if (Math.abs(reported - this.#reported) <= TOLERANCE_MS) return;
     this.#reported = reported;
-    if (reported === 0) this.#log.info({ differenceMs }, "clock agrees with the time of the store again");
-    else this.#log.warn({ differenceMs }, "clock differs from the time of the store, set the clock of this machine");
+    if (reported === 0) this.#logger.info({ differenceMs }, "clock agrees with the time of the store again");
+    else this.#logger.warn({ differenceMs }, "clock differs from the time of the store, set the clock of this machine");
   }
 
   #store(): void {
@@ -66,7 +66,7 @@ export class ClockKeeper {
     if (this.#isStoring) return;
     this.#isStoring = true;
     this.#stored = offset;
-    const failed = (error: unknown) => this.#log.warn({ error }, "time of the store could not be saved, the clock counts after a restart");
+    const failed = (error: unknown) => this.#logger.warn({ error }, "time of the store could not be saved, the clock counts after a restart");
     const over = () => {
       this.#isStoring = false;
     };

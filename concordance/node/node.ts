@@ -51,7 +51,7 @@ export interface NodeParts {
   readonly stateFile: StateFile;
   readonly clockKeeper: ClockKeeper;
   readonly peers: PeerNetwork;
-  readonly log: Logger;
+  readonly logger: Logger;
   /** Called with applied changes, in order, before the writes are answered. */
   readonly onChanges: (changes: readonly Change[]) => void;
   /** Called when the state was replaced by a later one of another node. */
@@ -95,7 +95,7 @@ export class ConcordanceNode {
   constructor(parts: NodeParts) {
     this.#parts = parts;
     this.#machine = parts.machine;
-    const { raft, logFile, peers, log } = parts;
+    const { raft, logFile, peers, logger } = parts;
     this.#logEnd = { index: raft.log.lastIndex, term: raft.log.lastTerm };
     this.#isReadable = isReadable(raft, this.#logEnd);
     this.#driver = new RaftDriver(raft, {
@@ -118,18 +118,18 @@ export class ConcordanceNode {
       },
       removed: () => {
         this.#wasRemoved = true;
-        log.warn({ reason: removedFromCluster(this.id).message }, "node removed from the cluster");
+        logger.warn({ reason: removedFromCluster(this.id).message }, "node removed from the cluster");
       },
       dataLost: (loss) => {
         parts.onDataLost();
-        log.fatal({ ...loss, reason: dataLost(this.id).message }, "acknowledged data lost, node stopped serving");
+        logger.fatal({ ...loss, reason: dataLost(this.id).message }, "acknowledged data lost, node stopped serving");
         this.#stopServing(() => dataLost(this.id));
       },
       transferred: (to, result) => this.#transferred(to, result),
       takeSnapshot: (snapshot) => void this.#takeSnapshot(snapshot),
       sendChunk: (message) => void this.#sendChunk(message),
       writeChunk: (snapshot, offset, data, done) => void this.#writeChunk(snapshot, offset, data as Buffer, done),
-      rejected: ({ from }, reason) => log.warn({ from, reason }, "rejected a peer message"),
+      rejected: ({ from }, reason) => logger.warn({ from, reason }, "rejected a peer message"),
     });
   }
 
@@ -213,7 +213,7 @@ export class ConcordanceNode {
 
   start(): void {
     const { clockKeeper } = this.#parts;
-    clockKeeper.clock.hold(Math.max(this.#machine.clock, lastProposedAt(this.#parts.raft.log)));
+    clockKeeper.clock.hold(Math.max(this.#machine.clock, lastProposedAt(this.#parts.raft.logger)));
     clockKeeper.start(() => {
       this.#releaseClock();
       return { leads: this.isLeader, expires: this.#machine.nextExpiry() !== null };
@@ -334,7 +334,7 @@ export class ConcordanceNode {
   /** Called when a disk write has failed. The node leaves the cluster traffic and rejects all requests. */
   fail(error: Error): void {
     if (this.#failure !== null) return;
-    this.#parts.log.fatal({ error }, "disk write failed, node stopped serving");
+    this.#parts.logger.fatal({ error }, "disk write failed, node stopped serving");
     this.#stopServing(isDiskFull(error) ? diskFull : storageFailed);
     this.#writeFailure.resolve(error);
   }
@@ -352,7 +352,7 @@ export class ConcordanceNode {
   async stop(): Promise<void> {
     if (this.isLeader && this.status.members.filter(({ role }) => role === "voter").length > 1) {
       await this.transferLeadership(null).catch((error: Error) =>
-        this.#parts.log.info({ reason: error.message }, "leadership transfer failed"),
+        this.#parts.logger.info({ reason: error.message }, "leadership transfer failed"),
       );
     }
     this.#end(shuttingDown);
@@ -447,7 +447,7 @@ export class ConcordanceNode {
   }
 
   #status(role: Role, term: number, leader: string | null): void {
-    this.#parts.log.info({ role, term, leader }, "Raft state changed");
+    this.#parts.logger.info({ role, term, leader }, "Raft state changed");
     if (leader !== null) {
       this.#hasLeader.resolve();
       if (leader === this.id) this.#newLeaderWaiters.rejectAll(transferTimedOut);
@@ -463,13 +463,13 @@ export class ConcordanceNode {
   /** Commits an empty command, so that expired entries are removed on all nodes by the leader's time. */
   #expire(): void {
     this.write([], STORE_ACTOR).catch((error: Error) => {
-      this.#parts.log.debug({ reason: error.message }, "expiry command failed");
+      this.#parts.logger.debug({ reason: error.message }, "expiry command failed");
       this.#scheduleExpiry();
     });
   }
 
   #transferred(to: string | null, result: "done" | "timed_out" | "refused"): void {
-    this.#parts.log.info({ to, result }, "leadership transfer finished");
+    this.#parts.logger.info({ to, result }, "leadership transfer finished");
     for (const { resolve, reject } of this.#transferRequests.splice(0)) {
       if (result === "done") resolve();
       else reject(result === "timed_out" ? transferTimedOut() : noTransferTarget());
@@ -478,14 +478,14 @@ export class ConcordanceNode {
 
   async #takeSnapshot(snapshot: SnapshotMeta): Promise<void> {
     const began = performance.now();
-    const { stateFile, log, raft } = this.#parts;
+    const { stateFile, logger, raft } = this.#parts;
     try {
       await stateFile.checkpoint(snapshot);
     } catch {
       // The state file reports the failure to `onFailure`.
       return;
     }
-    log.debug({ index: snapshot.index, ms: Math.round(performance.now() - began) }, "snapshot written");
+    logger.debug({ index: snapshot.index, ms: Math.round(performance.now() - began) }, "snapshot written");
     this.#driver.input({ kind: "snapshot_taken", index: snapshot.index });
     stateFile.keep(snapshotsInUse(raft));
   }
@@ -511,7 +511,7 @@ export class ConcordanceNode {
     }
     this.#isReadable ||= isReadable(this.#parts.raft, this.#logEnd);
     this.#learnTime();
-    this.#parts.log.info({ index: snapshot.index }, "snapshot installed");
+    this.#parts.logger.info({ index: snapshot.index }, "snapshot installed");
     this.#parts.onRestored();
     this.#stateWaiters.resolveAll();
     this.#scheduleExpiry();

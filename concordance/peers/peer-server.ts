@@ -11,13 +11,13 @@ import { MisdirectedMessageError, type PeerNetwork } from "./peer-network.ts";
 /** Accepts connections of peers on `GET /raft`. Their peer key has been checked. */
 export class PeerServer {
   readonly #network: PeerNetwork;
-  readonly #log: Logger;
+  readonly #logger: Logger;
   readonly #repeats = new RepeatFilter();
   readonly #webSockets = new WebSocketServer({ noServer: true, perMessageDeflate: false, maxPayload: LIMITS.peerFrameBytes });
 
-  constructor(network: PeerNetwork, log: Logger) {
+  constructor(network: PeerNetwork, logger: Logger) {
     this.#network = network;
-    this.#log = log;
+    this.#logger = logger;
   }
 
   upgrade(request: IncomingMessage, socket: Socket, head: Buffer): void {
@@ -30,7 +30,7 @@ export class PeerServer {
           this.#network.receive(data.toString(), wire);
         } catch (error) {
           const { message } = error as Error;
-          if (this.#repeats.isDue(message)) this.#log.warn({ address: socket.remoteAddress, reason: message }, "closed a peer connection");
+          if (this.#repeats.isDue(message)) this.#logger.warn({ address: socket.remoteAddress, reason: message }, "closed a peer connection");
           webSocket.close(error instanceof MisdirectedMessageError ? CLOSE_CODES.OTHER_CLUSTER : CLOSE_CODES.PROTOCOL_ERROR);
         }
       });

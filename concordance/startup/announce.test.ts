@@ -36,7 +36,7 @@ test("a running member corrects its address when an operator has given it that o
     join: null,
     learner: false,
     link: {} as LeaderLink,
-    log: {} as Logger,
+    logger: {} as Logger,
     stopped: stop.signal,
   });
   members[1] = { id: "n2", address: "127.0.0.1:4101" };

@@ -18,7 +18,7 @@ export interface AnnounceOptions {
   /** Join without a vote. */
   readonly learner: boolean;
   readonly link: LeaderLink;
-  readonly log: Logger;
+  readonly logger: Logger;
   readonly stopped: AbortSignal;
 }
 
@@ -37,9 +37,9 @@ const PATIENT_ATTEMPTS = 8;
  * a node that was removed.
  */
 export async function announce(options: AnnounceOptions): Promise<void> {
-  const { node, address, log, stopped } = options;
+  const { node, address, logger, stopped } = options;
   if (!isMemberAddress(address)) {
-    log.warn({ address }, "invalid address for other nodes, set --advertise");
+    logger.warn({ address }, "invalid address for other nodes, set --advertise");
     return;
   }
   let wasMember = node.hasBeenMember;
@@ -50,7 +50,7 @@ export async function announce(options: AnnounceOptions): Promise<void> {
     if ((await untilSilence(options)) || isWarned) continue;
     isWarned = true;
     // The operator of a new node looks at this log first.
-    log.warn({ address }, "the leader does not reach this node, check --advertise, the peer key and the network");
+    logger.warn({ address }, "the leader does not reach this node, check --advertise, the peer key and the network");
   }
 }
 
@@ -91,7 +91,7 @@ async function untilSilence({ node, address, stopped }: AnnounceOptions): Promis
 
 /** Returns true if there is nothing left to do. */
 async function register(options: AnnounceOptions, wasMember: boolean, attempt: number): Promise<boolean> {
-  const { node, peers, address, learner, link, log } = options;
+  const { node, peers, address, learner, link, logger } = options;
   if (node.isLeader) {
     if (!isListed(ownMembers(node), node.id, address)) await node.changeMembership({ kind: "add", id: node.id, address, as: "voter" });
     return true;
@@ -112,7 +112,7 @@ async function register(options: AnnounceOptions, wasMember: boolean, attempt: n
     return true;
   }
   await link.call(at, "cluster/join", { nodeId: node.id, address, learner });
-  log.info({ address }, "registered with the cluster");
+  logger.info({ address }, "registered with the cluster");
   return true;
 }
 

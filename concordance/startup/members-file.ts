@@ -66,7 +66,7 @@ export async function writeMembers(
 export class MembersKeeper {
   readonly #folder: string;
   readonly #raft: RaftState;
-  readonly #log: Logger;
+  readonly #logger: Logger;
   readonly #timer = setInterval(() => this.store(), STORE_INTERVAL_MS).unref();
   #storedVersion: number;
   #storedLoss: RaftState["dataLoss"];
@@ -75,10 +75,10 @@ export class MembersKeeper {
   #storing: Promise<void> = Promise.resolve();
   #isWaiting = false;
 
-  constructor(folder: string, raft: RaftState, log: Logger) {
+  constructor(folder: string, raft: RaftState, logger: Logger) {
     this.#folder = folder;
     this.#raft = raft;
-    this.#log = log;
+    this.#logger = logger;
     this.#storedVersion = raft.acknowledgements.version;
     this.#storedLoss = raft.dataLoss;
   }
@@ -110,7 +110,7 @@ export class MembersKeeper {
       this.#hasFailed = false;
     } catch (error) {
       // The other members know the same. Report a full disk once, not every second.
-      if (!this.#hasFailed) this.#log.warn({ error }, "storing the members' acknowledgements failed");
+      if (!this.#hasFailed) this.#logger.warn({ error }, "storing the members' acknowledgements failed");
       this.#hasFailed = true;
     }
   }

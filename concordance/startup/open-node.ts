@@ -33,7 +33,7 @@ export interface OpenNodeOptions {
   /** Address at which other nodes reach this one. */
   readonly address: string;
   readonly link: LeaderLink;
-  readonly log: Logger;
+  readonly logger: Logger;
   readonly onPersisted: (id: number) => void;
   readonly onFailure: (error: Error) => void;
 }
@@ -48,14 +48,14 @@ export class StartupError extends Error {
  *
  * @throws StartupError; LogError or StateError if the files are damaged or in use
  */
-export async function openNode({ options, address, link, log, onPersisted, onFailure }: OpenNodeOptions): Promise<OpenedNode> {
+export async function openNode({ options, address, link, logger, onPersisted, onFailure }: OpenNodeOptions): Promise<OpenedNode> {
   const { dataDir } = options;
   await mkdir(dataDir, { recursive: true });
   // Files of the state are opened after the log, which locks the folder. Its thread starts before, while this one reads the log.
   const openingLog = Promise.resolve().then(() => openLog(dataDir, { onPersisted, onFailure }));
   const openingState = openState(dataDir, { onFailure, logBase: openingLog.then(({ stored }) => stored.base) });
-  const [{ log: logFile, stored }, { state: stateFile, saved, machine }] = await Promise.all([openingLog, openingState]);
-  for (const notice of stored.notices) log.warn({ notice }, "log recovered after an unclean shutdown");
+  const [{ logger: logFile, stored }, { state: stateFile, saved, machine }] = await Promise.all([openingLog, openingState]);
+  for (const notice of stored.notices) logger.warn({ notice }, "log recovered after an unclean shutdown");
   let { identity } = stored;
   const isNewCluster = identity === null && options.bootstrap;
   let restored: Restored = { ...NOTHING_RESTORED, ...stored, ...(saved === null ? {} : { snapshot: saved }) };
@@ -76,7 +76,7 @@ export async function openNode({ options, address, link, log, onPersisted, onFai
     throw new StartupError(`The data folder belongs to the node ${id}. Remove --node-id, or use another folder.`);
   }
   restored = { ...restored, ...readMembers(dataDir, identity) };
-  const clockKeeper = new ClockKeeper(dataDir, machineClocks(), log);
+  const clockKeeper = new ClockKeeper(dataDir, machineClocks(), logger);
   return {
     raft: createRaft({ id, cluster, options: raftOptions(options) }, restored),
     machine,

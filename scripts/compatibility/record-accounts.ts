@@ -26,7 +26,7 @@ const identity = new OwnIdentity({
   mailFrom: "",
   isOpen: false,
   providerNetworks: [],
-  log: createLogger("warn"),
+  logger: createLogger("warn"),
   onEnded: () => undefined,
   answers: {
     ...WITHOUT_DIRECTORIES,

@@ -66,7 +66,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   if (core.cluster !== null) await (await import("../cluster/open-cluster.ts")).startCluster(core.cluster, parts.directory, core.gate);
   await transports.open();
   const deleteUnusedInstances = () =>
-    core.podium?.records.open().catch((error: unknown) => core.log.warn({ error }, "deleting unused instances on Podium failed"));
+    core.podium?.records.open().catch((error: unknown) => core.logger.warn({ error }, "deleting unused instances on Podium failed"));
   void deleteUnusedInstances();
   core.gateways.onGone(deleteUnusedInstances);
   const { identity = null, platform, unlessFenced } = core;
@@ -79,10 +79,10 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
   const daily = new DailySweep({ gateways: core.gateways, platform, sweep, now });
   // For commands on the same host.
   writeFact(platform, "publicUrl", identity?.publicUrl ?? null).catch((error: unknown) => {
-    core.log.warn({ error }, "storing a fact failed");
+    core.logger.warn({ error }, "storing a fact failed");
   });
   const logged = (work: Promise<void>) => {
-    work.catch((error: unknown) => core.log.warn({ error }, "a task in the background failed"));
+    work.catch((error: unknown) => core.logger.warn({ error }, "a task in the background failed"));
   };
   const opening = parts.directory
     .openAll()
@@ -91,7 +91,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
     .then(() => logged(tenants.purges.resumeAll()))
     .then(() => jobs.journalReaders.start())
     .then(() => jobs.runner.start())
-    .then(() => startTenants(all, parts.directory, core.log, closing.signal))
+    .then(() => startTenants(all, parts.directory, core.logger, closing.signal))
     // The registries of a cluster are never restored without the index.
     .then(async () => void (await (core.gateways.isCluster ? people.memberships.complete() : people.memberships.fill())))
     .then(() => daily.run());
@@ -141,7 +141,7 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
 async function startTenants(
   modules: readonly NamedModule[],
   directory: Pick<SessionDirectory, "tenants" | "isActive">,
-  log: Logger,
+  logger: Logger,
   closing: AbortSignal,
 ): Promise<void> {
   const starting = modules.filter(({ startTenant }) => startTenant !== undefined);
@@ -153,7 +153,7 @@ async function startTenants(
       if (!needs[index]?.has(tenantId) || !directory.isActive(tenantId)) continue;
       await module
         .startTenant?.(tenantId)
-        .catch((error: unknown) => log.warn({ tenantId, part: module.name, error }, "continuing the work of a tenant failed"));
+        .catch((error: unknown) => logger.warn({ tenantId, part: module.name, error }, "continuing the work of a tenant failed"));
     }
   }
 }

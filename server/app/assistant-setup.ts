@@ -9,14 +9,14 @@ const REMEDY = "Set ASSISTANT_PROVIDER to its provider, with that provider's key
 
 /** Adds the assistant to the catalogue, and records its provider. Call it before the gateway serves or runs automations. */
 export async function offerAssistant(core: Core, closing: AbortSignal): Promise<void> {
-  const { config, catalogue, storage, log } = core;
+  const { config, catalogue, storage, logger } = core;
   let recorded = await readOfferedAssistant(storage.layout);
   const record = async (offered: OfferedAssistant): Promise<void> => {
     if (isDeepStrictEqual(offered, recorded)) return;
     recorded = offered;
     // A gateway also starts on a full disk. In a cluster, another one may write the same record at the same time.
     await recordOfferedAssistant(storage.layout, offered).catch(async (error: unknown) => {
-      if (!isDeepStrictEqual(offered, await readOfferedAssistant(storage.layout))) log.warn({ error }, "recording the assistant failed");
+      if (!isDeepStrictEqual(offered, await readOfferedAssistant(storage.layout))) logger.warn({ error }, "recording the assistant failed");
     });
   };
   if (catalogue.entries.has(ASSISTANT)) return record(recorded ?? { provider: null });
@@ -24,11 +24,11 @@ export async function offerAssistant(core: Core, closing: AbortSignal): Promise<
   const source = chooseAssistant(config, earlier.provider);
   if (source === null) {
     if (config.choosesAssistant) return record({ provider: null });
-    if (earlier.provider !== null) log.warn({ provider: earlier.provider, remedy: REMEDY }, "the agent assistant is no longer offered");
+    if (earlier.provider !== null) logger.warn({ provider: earlier.provider, remedy: REMEDY }, "the agent assistant is no longer offered");
     return record(earlier);
   }
   const { provider } = source;
-  if (source.ignoresBaseUrl) log.warn({}, "OPENAI_BASE_URL is ignored without ASSISTANT_PROVIDER=openai");
+  if (source.ignoresBaseUrl) logger.warn({}, "OPENAI_BASE_URL is ignored without ASSISTANT_PROVIDER=openai");
   // The entries of a file come first in the choice of the default agent.
   const add = (model: AssistantModel): void => catalogue.add({ [ASSISTANT]: { ...assistant(model), default: config.agentsFile === null } });
   if ("model" in source) {
@@ -41,7 +41,7 @@ export async function offerAssistant(core: Core, closing: AbortSignal): Promise<
   const { findOllama } = await import("../agents/model/providers/ollama.ts");
   const offer = (found: AssistantModel): Promise<void> => {
     add(found);
-    log.info({ model: found.model }, "found a model of Ollama");
+    logger.info({ model: found.model }, "found a model of Ollama");
     return record({ provider, model: found.model });
   };
   // Only `closing` ends the search without a model.

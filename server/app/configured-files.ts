@@ -10,7 +10,7 @@ import { Layout } from "../core/storage/data-folder/layout.ts";
  *
  * @param log receives a warning for each unknown field
  */
-export async function configuredAgents(config: Config, log?: Pick<Logger, "warn">): Promise<AgentsFile> {
+export async function configuredAgents(config: Config, logger?: Pick<Logger, "warn">): Promise<AgentsFile> {
   const { agentsFile, podium } = config;
   if (agentsFile === null) return {};
   const { readAgentsFile } = await import("../agents/agents-file.ts");
@@ -20,7 +20,7 @@ export async function configuredAgents(config: Config, log?: Pick<Logger, "warn"
   }
   const { unknownFieldsOf } = await import("../agents/unknown-fields.ts");
   for (const [agentType, entry] of Object.entries(agents)) {
-    for (const field of unknownFieldsOf(entry)) log?.warn({ agentType, ...field }, "unknown field in AGENTS_FILE is ignored");
+    for (const field of unknownFieldsOf(entry)) logger?.warn({ agentType, ...field }, "unknown field in AGENTS_FILE is ignored");
   }
   const onPodium = Object.keys(agents).filter((agentType) => agents[agentType]?.runtime === "podium");
   if (podium !== null || onPodium.length === 0) return agents;

@@ -41,7 +41,7 @@ export interface CoreOptions {
   identity?: BuiltinIdentity | null;
   tracing: Tracing;
   metrics: Metrics;
-  log: Logger;
+  logger: Logger;
   /** Returns the time in Unix milliseconds. */
   now: () => number;
   /** Starts the storage threads. Default: as new worker threads. */
@@ -59,12 +59,12 @@ export interface Core extends CoreOptions, Omit<ModuleContext, keyof CoreOptions
  * @throws StorageError when the data folder cannot be used
  */
 export async function openCore(options: CoreOptions): Promise<Core> {
-  const { cluster = null, config, log } = options;
+  const { cluster = null, config, logger } = options;
   const storage = cluster?.storage ?? (await openStorage(options));
   const gate = new TenantGate();
   // Tenants keep working if `platform.db` is damaged.
   await loadClosedTenants(storage, gate).catch((error: unknown) => {
-    log.error({ error }, "reading the states of tenants failed, all tenants are admitted");
+    logger.error({ error }, "reading the states of tenants failed, all tenants are admitted");
   });
   const encryptionKeys = new EncryptionKeys(config.encryptionKeys, storage.layout.encryptionKeys);
   return {
@@ -76,23 +76,23 @@ export async function openCore(options: CoreOptions): Promise<Core> {
     gateways: cluster ?? ALONE,
     encryptionKeys,
     secrets: new SealedSecrets(encryptionKeys),
-    onFault: faultLogger(log),
+    onFault: faultLogger(logger),
     unlessFenced: (committing) => (cluster ? Promise.race([committing, cluster.fence.closed]) : committing),
   };
 }
 
-async function openStorage({ config, log, startThread }: CoreOptions): Promise<Storage> {
+async function openStorage({ config, logger, startThread }: CoreOptions): Promise<Storage> {
   await mkdir(config.dataDir, { recursive: true });
   const { storage, unreadableBytes } = await Storage.open({
     root: config.dataDir,
     migrations: MIGRATIONS,
     openDatabases: LIMITS.openDatabases,
     sync: config.dataSync,
-    onFault: faultLogger(log),
+    onFault: faultLogger(logger),
     startThread,
   });
   // Either a commit that was never acknowledged, or damage.
-  if (unreadableBytes > 0) log.warn({ unreadableBytes }, "skipped unreadable bytes at the end of the write-ahead log");
+  if (unreadableBytes > 0) logger.warn({ unreadableBytes }, "skipped unreadable bytes at the end of the write-ahead log");
   return storage;
 }
 
@@ -100,9 +100,9 @@ async function openStorage({ config, log, startThread }: CoreOptions): Promise<S
 export async function joinCluster({
   config,
   version,
-  log,
+  logger,
   startThread,
-}: Pick<CoreOptions, "config" | "version" | "log" | "startThread">): Promise<Cluster | null> {
+}: Pick<CoreOptions, "config" | "version" | "logger" | "startThread">): Promise<Cluster | null> {
   if (config.cluster === null) return null;
   const { openCluster } = await import("../cluster/open-cluster.ts");
   return openCluster({
@@ -110,13 +110,13 @@ export async function joinCluster({
     hasAccounts: config.builtinIdentity !== null,
     dataDir: config.dataDir,
     version,
-    log,
-    onFault: faultLogger(log),
+    logger,
+    onFault: faultLogger(logger),
     startThread,
   });
 }
 
-function faultLogger(log: Logger): FaultListener {
+function faultLogger(logger: Logger): FaultListener {
   return ({ sessionId, tenantId, error }) =>
-    log.error({ sessionId, tenantId, failure: error.failure, reason: error.message }, "storage operation failed");
+    logger.error({ sessionId, tenantId, failure: error.failure, reason: error.message }, "storage operation failed");
 }

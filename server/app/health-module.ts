@@ -19,7 +19,7 @@ interface HealthOperationsOptions {
   dependencies: () => readonly Dependency[];
   /** Returns the metrics in the text format of Prometheus. */
   metrics: () => Promise<string>;
-  log: Logger;
+  logger: Logger;
 }
 
 /** Maximum duration of a dependency check, in ms. */
@@ -31,7 +31,7 @@ const OK = { status: 200, body: { status: "ok" } } as const;
  * Serves the probes. Only storage is required: authenticated clients keep working without the token issuer, and sessions without the
  * configuration store.
  */
-export function healthModule({ storage, metrics, modules, log }: ModuleContext, { parts, settings, verifier, cluster, identity }: Needs) {
+export function healthModule({ storage, metrics, modules, logger }: ModuleContext, { parts, settings, verifier, cluster, identity }: Needs) {
   const { catalogues, podium, hosts, eventLog } = parts;
   const checkIssuer = verifier.check?.bind(verifier);
   const dependencies = (): Dependency[] => [
@@ -45,7 +45,7 @@ export function healthModule({ storage, metrics, modules, log }: ModuleContext, 
     ...(checkIssuer ? [{ name: "token issuer", required: cluster !== null && identity?.hasStarted === false, check: checkIssuer }] : []),
     ...modules.flatMap((module) => module.dependencies?.() ?? []),
   ];
-  return { operations: { operations: new HealthOperations({ dependencies, metrics: () => metrics.text(), log }) } } satisfies Module;
+  return { operations: { operations: new HealthOperations({ dependencies, metrics: () => metrics.text(), logger }) } } satisfies Module;
 }
 
 /** Returns the check of a service that agents use. */
@@ -69,7 +69,7 @@ class HealthOperations implements rest.OperationsOperations<Call> {
   }
 
   async ready() {
-    const checks = await Promise.all(this.#options.dependencies().map((dependency) => runCheck(dependency, this.#options.log)));
+    const checks = await Promise.all(this.#options.dependencies().map((dependency) => runCheck(dependency, this.#options.logger)));
     const failed = checks.some(({ required, status }) => required && status === "failed");
     const body = { status: failed ? "failed" : "ok", checks } as const;
     return failed ? ({ status: 503, body } as const) : ({ status: 200, body } as const);
@@ -88,14 +88,14 @@ class HealthOperations implements rest.OperationsOperations<Call> {
   }
 }
 
-async function runCheck({ name, required, check }: Dependency, log: Logger): Promise<DependencyCheck> {
+async function runCheck({ name, required, check }: Dependency, logger: Logger): Promise<DependencyCheck> {
   const start = performance.now();
   let status: DependencyCheck["status"] = "ok";
   let reason: string | undefined;
   try {
     await withTimeout(check(), CHECK_TIMEOUT_MS, () => new Error("The dependency did not answer in time."));
   } catch (error) {
-    log.warn({ dependency: name, error }, "dependency check failed");
+    logger.warn({ dependency: name, error }, "dependency check failed");
     status = "failed";
     if (error instanceof GatewayError) reason = error.message;
   }

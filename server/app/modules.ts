@@ -60,11 +60,11 @@ type AllMessages = Omit<Handlers<ClientCall>, "connection">;
  * @param connections returns the connections, which are created later
  */
 export async function createModules(core: Core, port: number, connections: () => GatewayConnections) {
-  const { storage, config, cluster, verifier, catalogue, podium = null, identity = null, predefinedRooms: predefined = {}, log } = core;
-  const shared = cluster && (await import("../cluster/module-parts.ts")).moduleParts(cluster, log, connections);
+  const { storage, config, cluster, verifier, catalogue, podium = null, identity = null, predefinedRooms: predefined = {}, logger } = core;
+  const shared = cluster && (await import("../cluster/module-parts.ts")).moduleParts(cluster, logger, connections);
   const sandboxPolicy = await openSandboxPolicy(core);
   const all: NamedModule[] = [];
-  const contextOf = (name: string): ModuleContext => ({ ...core, modules: all, log: log.child({ module: name }) });
+  const contextOf = (name: string): ModuleContext => ({ ...core, modules: all, logger: logger.child({ module: name }) });
 
   // Calls to modules that are created after their callers. No module may call one while it is being created.
   const hooks: CatalogueHooks & BillingHooks & UploadsHooks & SessionHooks = {
@@ -103,7 +103,7 @@ export async function createModules(core: Core, port: number, connections: () =>
   parts.launchSettings.add(editorProjects.provide);
   const jobs = jobsModule(contextOf("jobs"), { parts });
   const people = peopleModule(contextOf("people"), { parts, verifier, identity });
-  const recorder = new ConfigurationRecorder({ storage, log });
+  const recorder = new ConfigurationRecorder({ storage, logger });
   const settings = settingsModule(contextOf("settings"), { parts, recorder, clusterStore: shared?.configStore ?? null });
   const integrations = integrationsModule(contextOf("integrations"));
   const credentials = credentialsModule(contextOf("credentials"), { parts, people, settings });
@@ -183,7 +183,7 @@ export async function createModules(core: Core, port: number, connections: () =>
   const messages: EveryGroup<AllMessages> = merge(modules, "messages");
 
   if (cluster !== null && shared !== null) {
-    const followers = { ...people, ...tenants, flags: tenants.operations.flags, budgets: billing.budgets, gate: core.gate, log };
+    const followers = { ...people, ...tenants, flags: tenants.operations.flags, budgets: billing.budgets, gate: core.gate, logger };
     await shared.joinTenants(cluster, followers);
     cluster.serve<OperatorRequest>("operator", async (request) =>
       (await import("./commands/operator/cluster-host.ts")).answerOperator(cluster, core.platform, request),

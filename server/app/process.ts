@@ -33,11 +33,11 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
   const version = ownVersion();
   const metrics = new Metrics();
   const { tracing, logSink } = await orExit(() => telemetryFor(config, version, metrics));
-  const log = createLogger(config.logLevel, logSink && standardOutputAnd(logSink));
+  const logger = createLogger(config.logLevel, logSink && standardOutputAnd(logSink));
   const { unusedOtelVariables: variables } = config;
-  if (variables.length > 0) log.warn({ variables }, "unsupported OpenTelemetry variables");
+  if (variables.length > 0) logger.warn({ variables }, "unsupported OpenTelemetry variables");
   const podium = await podiumOf(config);
-  const agents = await orExit(() => configuredAgents(config, log));
+  const agents = await orExit(() => configuredAgents(config, logger));
   const catalogue = new AgentCatalogue(agents, podium, !config.devMode);
   const predefinedRooms = await orExit(() => configuredRooms(config));
   await orExit(() => checkSandboxSettings(config, agents));
@@ -45,19 +45,19 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
   // The test runs beside the rest of the start, unless its failure ends the process.
   if (config.sandbox.mode === "required") await sandboxSupport;
   const startupFailed = (error: unknown) => {
-    log.fatal({ error }, "startup failed");
+    logger.fatal({ error }, "startup failed");
     process.exit(EXIT_FAILURE);
   };
-  const cluster = await joinCluster({ config, version, log }).catch(startupFailed);
+  const cluster = await joinCluster({ config, version, logger }).catch(startupFailed);
   cluster?.onFenced((reason, error) => {
-    log.fatal({ reason, error }, "left the cluster");
+    logger.fatal({ reason, error }, "left the cluster");
     // After the other listeners, which end the agents.
     queueMicrotask(() => process.exit(EXIT_RESTART));
   });
-  if (cluster !== null) (await import("../cluster/guard/guard-agents.ts")).guardAgents(cluster, log);
-  await bundleAuthorities(config.dataDir).catch((error: unknown) => log.warn({ error }, "writing the certificate bundle failed"));
-  const identity = await identityFor(config, cluster ?? ALONE, log);
-  const verifier = identity ?? (await verifierFor(config, cluster ?? ALONE, log));
+  if (cluster !== null) (await import("../cluster/guard/guard-agents.ts")).guardAgents(cluster, logger);
+  await bundleAuthorities(config.dataDir).catch((error: unknown) => logger.warn({ error }, "writing the certificate bundle failed"));
+  const identity = await identityFor(config, cluster ?? ALONE, logger);
+  const verifier = identity ?? (await verifierFor(config, cluster ?? ALONE, logger));
   const app = await startApp({
     config,
     listener,
@@ -71,13 +71,13 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
     identity,
     tracing,
     metrics,
-    log,
+    logger,
   }).catch(startupFailed);
-  endOnSignals(app, config.dataDir, log);
+  endOnSignals(app, config.dataDir, logger);
   const { address, port } = app.address;
   const host = address.includes(":") ? `[${address}]` : address;
   const url = `http://${host}:${port}`;
-  await recordProcess(config.dataDir, { url, version }).catch((error: unknown) => log.warn({ error }, "recording the process failed"));
+  await recordProcess(config.dataDir, { url, version }).catch((error: unknown) => logger.warn({ error }, "recording the process failed"));
   const mode = config.devMode ? ' (dev mode: everyone is the owner of tenant "dev")' : "";
   // The gateway keeps running when the reader of its log is gone, as after a crash of journald.
   process.stdout.on("error", () => undefined);
@@ -94,20 +94,20 @@ async function podiumOf({ podium, dataDir, cluster }: Config): Promise<Podium | 
 async function identityFor(
   { builtinIdentity, dataDir, cluster }: Config,
   gateways: Gateways,
-  log: Logger,
+  logger: Logger,
 ): Promise<BuiltinIdentity | null> {
   if (builtinIdentity === null) return null;
   const { BuiltinIdentity } = await import("../identity/builtin/builtin-identity.ts");
   const { filesDir = dataDir, databaseUrl = null } = cluster ?? {};
-  return BuiltinIdentity.open({ config: builtinIdentity, filesDir, databaseUrl, gateways, log, now: Date.now });
+  return BuiltinIdentity.open({ config: builtinIdentity, filesDir, databaseUrl, gateways, logger, now: Date.now });
 }
 
-async function verifierFor(config: Config, gateways: Gateways, log: Logger): Promise<TokenVerifier> {
+async function verifierFor(config: Config, gateways: Gateways, logger: Logger): Promise<TokenVerifier> {
   const { authUrl, devMode } = config;
   if (devMode || authUrl === null) return devVerifier;
   const { openTokenVerifier } = await import("../identity/people/auth/token-verifier.ts");
   const dataDir = config.cluster?.filesDir ?? config.dataDir;
-  return openTokenVerifier({ issuer: authUrl, config, dataDir, gateways, log, isPrepared: true, now: Date.now });
+  return openTokenVerifier({ issuer: authUrl, config, dataDir, gateways, logger, isPrepared: true, now: Date.now });
 }
 
 async function telemetryFor({ otlp, serviceName }: Config, version: string, metrics: Metrics): Promise<Telemetry> {
@@ -116,7 +116,7 @@ async function telemetryFor({ otlp, serviceName }: Config, version: string, metr
   return openOtlp({ config: otlp, serviceName, version, metrics });
 }
 
-function endOnSignals(app: App, dataDir: string, log: Logger): void {
+function endOnSignals(app: App, dataDir: string, logger: Logger): void {
   let ending = false;
   const end = async (signal?: NodeJS.Signals) => {
     // A second signal forces an immediate exit.
@@ -124,13 +124,13 @@ function endOnSignals(app: App, dataDir: string, log: Logger): void {
     ending = true;
     const isRestart = signal === "SIGUSR2";
     const exit = isRestart ? startAgain : () => process.exit(0);
-    log.info({ signal }, isRestart ? "restarting" : "shutting down");
+    logger.info({ signal }, isRestart ? "restarting" : "shutting down");
     setTimeout(() => {
-      log.warn("shutdown timed out");
+      logger.warn("shutdown timed out");
       exit();
     }, LIMITS.shutdownTime - SHUTDOWN_MARGIN_MS).unref();
     const reason = isRestart ? "The gateway restarts." : "The gateway shuts down.";
-    await app.close(reason, isRestart).catch((error: unknown) => log.error({ error }, "shutdown failed"));
+    await app.close(reason, isRestart).catch((error: unknown) => logger.error({ error }, "shutdown failed"));
     exit();
   };
   process.on("SIGTERM", end);
@@ -139,8 +139,8 @@ function endOnSignals(app: App, dataDir: string, log: Logger): void {
     const problems = await configProblems();
     if (ending) return;
     if (problems === null) return end(signal);
-    log.error({ problems }, "restart rejected");
-    await recordRejectedRestart(dataDir, problems).catch((error: unknown) => log.warn({ error }, "recording the rejection failed"));
+    logger.error({ problems }, "restart rejected");
+    await recordRejectedRestart(dataDir, problems).catch((error: unknown) => logger.warn({ error }, "recording the rejection failed"));
   });
   process.on("SIGQUIT", () => app.drain.begin());
   void app.drain.done.then(() => (ending ? undefined : end()));

@@ -57,14 +57,14 @@ export async function sandboxPolicyOf(
 
 /** Builds the sandbox policy of a gateway whose data is open, and reports it in the log and the metrics. */
 export async function openSandboxPolicy(core: Core): Promise<SandboxPolicy> {
-  const { config, catalogue, storage, sandboxSupport, log } = core;
+  const { config, catalogue, storage, sandboxSupport, logger } = core;
   const hasTenants = core.gateways.isCluster && (await storage.registries()).length > 0;
   const [support, { blocks, bsize }, hasEarlierData] = await Promise.all([
     sandboxSupport ?? checkSandboxSupport(config),
     statfs(storage.layout.files),
     // A gateway also starts on a full disk.
     recordInstallation(storage.layout, hasTenants).catch((error: unknown) => {
-      log.warn({ error }, "recording the sandbox defaults failed");
+      logger.warn({ error }, "recording the sandbox defaults failed");
       return isEarlierInstallation(storage.layout, hasTenants);
     }),
   ]);
@@ -73,16 +73,16 @@ export async function openSandboxPolicy(core: Core): Promise<SandboxPolicy> {
   return policy;
 }
 
-function report(policy: SandboxPolicy, { config, catalogue, log, metrics }: Core): void {
+function report(policy: SandboxPolicy, { config, catalogue, logger, metrics }: Core): void {
   const { launcher, failure } = policy.support;
-  if (launcher !== null) log.info({ launcher: launcher.kind, mode: config.sandbox.mode }, "sessions run in sandboxes");
-  else if (failure !== null) log.warn({ ...failure, unenforced: policy.unenforcedSettings() }, "no sandbox is possible");
-  if (launcher?.kind === "bubblewrap" && isMachineRoot()) log.warn(ROOT_RISK, "programs in sandboxes have the file permissions of root");
+  if (launcher !== null) logger.info({ launcher: launcher.kind, mode: config.sandbox.mode }, "sessions run in sandboxes");
+  else if (failure !== null) logger.warn({ ...failure, unenforced: policy.unenforcedSettings() }, "no sandbox is possible");
+  if (launcher?.kind === "bubblewrap" && isMachineRoot()) logger.warn(ROOT_RISK, "programs in sandboxes have the file permissions of root");
   if (launcher === null && !config.devMode && catalogue.hasProcesses) {
-    log.warn("agents run as the gateway's system user, and can read its environment and data");
+    logger.warn("agents run as the gateway's system user, and can read its environment and data");
   }
   for (const { isExempt, ...exception } of groupExceptions(policy)) {
-    log.warn(exception, isExempt ? "agents run without a sandbox" : "sandboxes have an exception");
+    logger.warn(exception, isExempt ? "agents run without a sandbox" : "sandboxes have an exception");
   }
   metrics.addGauge("diminuendo_sandbox_active", "1 if this gateway starts sandboxes.", () => (launcher === null ? 0 : 1));
   metrics.addGauge("diminuendo_sandbox_exceptions", "Exceptions from sandboxes that the log names.", () => groupExceptions(policy).length);

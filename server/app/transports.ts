@@ -43,7 +43,7 @@ export interface Transports {
 }
 
 export async function createTransports(core: Core, modules: Modules, listener: HttpListener): Promise<Transports> {
-  const { config, version, tracing, metrics, log, now, storage, cluster } = core;
+  const { config, version, tracing, metrics, logger, now, storage, cluster } = core;
   const { broadcaster, directory, owners, history, sessions, streams } = modules.sessions;
   const { access, authenticator, members } = modules.people;
   const { configuration, configStore } = modules.settings;
@@ -55,7 +55,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
   const heartbeat = new Heartbeat(now);
   const admission = new Admission({ broadcaster, access, now });
   const proxies = new ReverseProxies(config);
-  const origins = new OriginPolicy({ devMode, allowedOrigins, proxies, log });
+  const origins = new OriginPolicy({ devMode, allowedOrigins, proxies, logger });
   const guard = new UpgradeGuard({ authenticator, gateways: core.gateways, lifecycle, devMode, origins, proxies });
   const loadAcp = async (served: Pick<AcpGatewayOptions, "lifecycle" | "routingFor">): Promise<AcpGateway> => {
     const { AcpGateway } = await import("../transports/acp/acp-gateway.ts");
@@ -74,7 +74,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
       ...served,
       server,
       devMode,
-      log,
+      logger,
       now,
       metrics,
       denials,
@@ -85,7 +85,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
   const acpSockets = new AcpWebSocketBinding({ gateway: () => acp.get(), guard, heartbeat });
   const connection = new ConnectionService({ authenticator, admission, broadcaster, events: storage.sessionEvents, now });
   const handlers = { ...modules.messages, connection };
-  const messages = { handlers, sessions: directory, tracing, log, metrics, denials };
+  const messages = { handlers, sessions: directory, tracing, logger, metrics, denials };
   const limits = new RequestLimits(config, new TenantLimits(configStore, now), now, core.gateways);
   const mcp = new McpOperations({ version: core.version, pipeline: () => relay?.requests ?? pipeline, limits, metrics });
   const pipeline: OperationPipeline = new OperationPipeline({
@@ -96,7 +96,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     sessions: directory,
     lifecycle,
     gate: core.gate,
-    idempotency: new Idempotency(storage, core.gateways, now, log),
+    idempotency: new Idempotency(storage, core.gateways, now, logger),
     denials,
     layout: storage.layout,
   });
@@ -113,7 +113,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
       lifecycle: relay.lifecycle,
       heartbeat,
       members,
-      log,
+      logger,
       http: acpHttp,
       loadGateway,
     });
@@ -129,7 +129,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     metrics,
   });
   const peers = cluster && new (await import("../cluster/rooms/socket-io-relay.ts")).SocketIoRelay(cluster);
-  const socketIo = new SocketIoEndpoint({ guard, rooms, access, gate: core.gate, lifecycle, denials, devMode, peers, log });
+  const socketIo = new SocketIoEndpoint({ guard, rooms, access, gate: core.gate, lifecycle, denials, devMode, peers, logger });
   const http = createHttpServer({
     server: listener.server,
     pipeline: relay?.requests ?? pipeline,
@@ -145,10 +145,10 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     answers: modules.notifications.answers,
     gateways: core.gateways,
     tracing,
-    log,
+    logger,
     webSockets: [sockets, acpSockets],
     socketIo,
-    previews: new PreviewServer({ ...modules.previews, log }),
+    previews: new PreviewServer({ ...modules.previews, logger }),
     metrics,
   });
   const closePublic = () => [sockets.closeAll(), acp.closeAll(), acpRequests.closeAll(), socketIo.closeAll()];

@@ -30,7 +30,7 @@ function chargesWith(credits: string, pricing: AgentPricing = PRICING) {
   const charges = new TurnCharges({
     credits: async () => ledger,
     onUnfunded: (turnId, { code }) => refused.push(`${turnId} ${code}`),
-    log: testLog(({ msg }) => expect.fail(msg)),
+    logger: testLog(({ msg }) => expect.fail(msg)),
   });
   /** Reports that the turn has used so many credits, one of them for the turn itself. */
   const report = (spent: number, more: Pick<TurnUsage, "meteredByProxy"> = {}) =>
@@ -223,7 +223,7 @@ test("a ledger that fails does not end a turn", async () => {
   const { ledger } = chargesWith("100");
   const warnings: string[] = [];
   const onUnfunded = () => warnings.push("unfunded");
-  const charges = new TurnCharges({ credits: async () => ledger, onUnfunded, log: testLog(({ msg }) => warnings.push(msg)) });
+  const charges = new TurnCharges({ credits: async () => ledger, onUnfunded, logger: testLog(({ msg }) => warnings.push(msg)) });
   await charges.reserve(TURN);
   const fail = () => Promise.reject(new Error("The disk is full."));
   Object.assign(ledger, { reserve: fail, release: fail });

@@ -80,7 +80,7 @@ interface Account extends ChargedTurn {
   startedByAgent: boolean;
 }
 
-export interface TurnChargesOptions extends Pick<ModuleContext, "log"> {
+export interface TurnChargesOptions extends Pick<ModuleContext, "logger"> {
   /** Returns the credits with the agent's current price. */
   readonly credits: () => Promise<TurnCredits>;
   /** Called when no more credits can be reserved for a running turn. */
@@ -145,9 +145,9 @@ export class TurnCharges {
     const account = this.#accounts.get(turnId);
     this.#accounts.delete(turnId);
     if (account === null) return;
-    const { credits, log } = this.#options;
+    const { credits, logger } = this.#options;
     const released = account?.credits.release(turnId) ?? credits().then((current) => current.release(turnId));
-    released.catch((error: unknown) => log.warn({ error }, "releasing the credits of a turn failed"));
+    released.catch((error: unknown) => logger.warn({ error }, "releasing the credits of a turn failed"));
   }
 
   /**
@@ -261,12 +261,12 @@ export class TurnCharges {
 
   /** Reserves credits. Calls `onUnfunded` if that is rejected. */
   async #unlessRejected(account: Account, reserve: () => Promise<void>): Promise<void> {
-    const { onUnfunded, log } = this.#options;
+    const { onUnfunded, logger } = this.#options;
     if (account.isUnfunded) return;
     try {
       await reserve();
     } catch (error) {
-      if (!(error instanceof GatewayError)) log.warn({ error }, "reserving more credits for a turn failed");
+      if (!(error instanceof GatewayError)) logger.warn({ error }, "reserving more credits for a turn failed");
       else if (this.has(account.turnId)) {
         account.isUnfunded = true;
         onUnfunded(account.turnId, error);

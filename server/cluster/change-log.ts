@@ -17,7 +17,7 @@ const CHANGED_CALL = "changed";
 /** Time limit of a call, in ms. */
 const CHANGED_CALL_MS = 5000;
 
-export interface ChangeLogOptions extends Pick<ModuleContext, "log"> {
+export interface ChangeLogOptions extends Pick<ModuleContext, "logger"> {
   readonly id: string;
   readonly database: Database;
   readonly fence: Fence;
@@ -254,7 +254,7 @@ export class ChangeLog {
     try {
       return call();
     } catch (error) {
-      this.#options.log.error({ error }, "handling a change of the cluster failed");
+      this.#options.logger.error({ error }, "handling a change of the cluster failed");
       return undefined;
     }
   }

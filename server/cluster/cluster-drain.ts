@@ -14,7 +14,7 @@ export interface GatewayConnections {
   evict(sessionId: string): void;
 }
 
-export interface ClusterDrainOptions extends Pick<ModuleContext, "log"> {
+export interface ClusterDrainOptions extends Pick<ModuleContext, "logger"> {
   readonly cluster: Cluster;
   readonly directory: SessionDirectory;
   /** See `DrainConfig.drainDelay`. */
@@ -44,9 +44,9 @@ export class ClusterDrain {
 
   /** Resolves when no work is left. */
   async finish(connections: GatewayConnections): Promise<void> {
-    const { cluster, directory, delayMs, log } = this.#options;
+    const { cluster, directory, delayMs, logger } = this.#options;
     await Promise.all([cluster.announceDrain(), delay(delayMs), cluster.resumed]);
-    const services = cluster.beginDrain().catch((error: unknown) => log.warn({ error }, "draining a service failed"));
+    const services = cluster.beginDrain().catch((error: unknown) => logger.warn({ error }, "draining a service failed"));
     // The last gateway keeps its clients: they could neither answer a question nor see the end of a turn elsewhere.
     while (cluster.successors().length === 0) {
       const isIdle = (await directory.drain()).every(({ state }) => state.active === null);
@@ -63,7 +63,7 @@ export class ClusterDrain {
   }
 
   async #moveSessions(connections: GatewayConnections): Promise<void> {
-    const { cluster, directory, log } = this.#options;
+    const { cluster, directory, logger } = this.#options;
     const begun = new Set<SessionRuntime>();
     let moving = 0;
     do {
@@ -72,7 +72,7 @@ export class ClusterDrain {
         begun.add(session);
         moving++;
         this.#move(session, connections)
-          .catch((error: unknown) => log.warn({ sessionId: session.record.id, error }, "moving a session failed"))
+          .catch((error: unknown) => logger.warn({ sessionId: session.record.id, error }, "moving a session failed"))
           .finally(() => moving--);
       }
       await delay(LOOK_MS);

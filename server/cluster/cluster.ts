@@ -26,7 +26,7 @@ import type { SharedStorage } from "./shared-storage.ts";
 import type { InheritedState } from "./succession.ts";
 
 /** The parts that `openCluster` has started. */
-export interface ClusterParts extends Pick<ModuleContext, "log"> {
+export interface ClusterParts extends Pick<ModuleContext, "logger"> {
   readonly id: string;
   readonly config: ClusterConfig;
   readonly database: Database;
@@ -79,7 +79,7 @@ export class Cluster implements Gateways {
   #resumed = Promise.resolve();
 
   constructor(parts: ClusterParts) {
-    const { id, database, fence, membership, peerServer, storage, log } = parts;
+    const { id, database, fence, membership, peerServer, storage, logger } = parts;
     const { changes } = storage;
     this.#parts = parts;
     this.id = id;
@@ -94,9 +94,9 @@ export class Cluster implements Gateways {
     this.hosts = parts.inheritance.hosts;
     const successor = () => (this.#isDraining ? this.successors()[0] : undefined);
     this.claims = new Claims(id, database, fence, successor, parts.inheritance.claims);
-    this.adoption = new ClaimAdopter(database, this.claims, () => storage.disk.hasRoom(), log);
+    this.adoption = new ClaimAdopter(database, this.claims, () => storage.disk.hasRoom(), logger);
     this.sessions = new SessionOwnership(this.claims, storage, this.hosts);
-    this.#calls = new PeerCalls({ id, server: peerServer, sync: () => changes.sync(), log });
+    this.#calls = new PeerCalls({ id, server: peerServer, sync: () => changes.sync(), logger });
     this.#counters = new Counters(database, (error) => this.#warn("counting for a rate limit failed", error));
     this.notifyPeers = peerNotifier(this, this.#calls);
     membership.onConfirmed(() => changes.poll());
@@ -295,6 +295,6 @@ export class Cluster implements Gateways {
   }
 
   #warn(message: string, error: unknown): void {
-    if (!this.#isClosed) this.#parts.log.warn({ error }, message);
+    if (!this.#isClosed) this.#parts.logger.warn({ error }, message);
   }
 }

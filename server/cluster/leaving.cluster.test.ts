@@ -21,8 +21,8 @@ test("a gateway that leaves does not take its own mark for a takeover, nor a lat
   expect(await database.query("SELECT gone FROM gateways")).toEqual([{ gone: true }]);
 
   const lines: string[] = [];
-  const log = createLogger("warn", { write: (line) => lines.push(line) });
-  const late = await cluster.database.query("SELECT 1", []).catch((error: unknown) => toGatewayError(error, () => log));
+  const logger = createLogger("warn", { write: (line) => lines.push(line) });
+  const late = await cluster.database.query("SELECT 1", []).catch((error: unknown) => toGatewayError(error, () => logger));
   expect(late).toMatchObject({ code: "OUTCOME_UNKNOWN" });
   expect(lines).toEqual([]);
 });

@@ -47,7 +47,7 @@ export function moduleParts(cluster: Cluster, logger: Logger, connections: () =>
       return new ClusterSessions({ peers, cluster, directory, list, feed: activity, broadcaster });
     },
     configStore: async () =>
-      (await import("./configuration/database-store.ts")).databaseStore({ database: cluster.database, gateways: cluster, log: logger }),
+      (await import("./configuration/database-store.ts")).databaseStore({ database: cluster.database, gateways: cluster, logger }),
     sessionStore: async () =>
       new (await import("./tenants/shared-session-store.ts")).SharedSessionStore(cluster.storage.layout, cluster.logs),
     searchIndexes: (context) => sharedIndexes(cluster, context),
@@ -60,9 +60,9 @@ export function moduleParts(cluster: Cluster, logger: Logger, connections: () =>
       hasLogs: async (tenantId) => (await roomTable(tenantId)).hasLogs(),
       purge: async (tenantId) => (await roomTable(tenantId)).purge(),
     },
-    gateway({ config, metrics, log }, directory, name) {
-      const moves = new ClusterDrain({ cluster, directory, delayMs: Math.max(config.drainDelay, ANSWER_MS), log });
-      const drain = new Drain(() => moves.finish(connections()), config.drainTime, log);
+    gateway({ config, metrics, logger }, directory, name) {
+      const moves = new ClusterDrain({ cluster, directory, delayMs: Math.max(config.drainDelay, ANSWER_MS), logger });
+      const drain = new Drain(() => moves.finish(connections()), config.drainTime, logger);
       const register = new ClusterRegister(cluster, { runningTurns: () => countRunningTurns(directory), drain: () => drain.begin() });
       const health = new ClusterHealth(cluster, metrics);
       const dependencies = [

@@ -30,7 +30,7 @@ import { moveSessions } from "./sessions/session-moves.ts";
 import { SharedStorage } from "./shared-storage.ts";
 import { succeedFormer } from "./succession.ts";
 
-export interface OpenClusterOptions extends Pick<ModuleContext, "log" | "onFault"> {
+export interface OpenClusterOptions extends Pick<ModuleContext, "logger" | "onFault"> {
   readonly config: ClusterConfig;
   /** Whether the database also has to hold accounts; false by default. */
   readonly hasAccounts?: boolean;
@@ -53,13 +53,13 @@ export async function openCluster({
   hasAccounts = false,
   dataDir,
   version,
-  log,
+  logger,
   onFault,
   startThread,
 }: OpenClusterOptions): Promise<Cluster> {
   const id = randomUUID();
   const { databaseUrl, listenUrl, takeoverMs, filesDir } = config;
-  const onAway = (error: unknown) => (error === null ? log.info("PostgreSQL answers again") : log.error({ error }, "PostgreSQL is away"));
+  const onAway = (error: unknown) => (error === null ? logger.info("PostgreSQL answers again") : logger.error({ error }, "PostgreSQL is away"));
   /** Undoes the steps so far, last first. */
   const undo: (() => unknown)[] = [];
   const fence = new Fence();
@@ -79,10 +79,10 @@ export async function openCluster({
     undo.push(() => database.close());
     const prepare = () => prepareDatabase(database, { ...config, hasAccounts }).catch((error: Error) => withMistake(error, databaseUrl));
     for (const { message, remedy } of await database.persist(prepare, START_MS))
-      log.warn({ problem: message, remedy }, "database check warns");
+      logger.warn({ problem: message, remedy }, "database check warns");
     const migration = {
-      conversion: convertSnapshots(join(dataDir, "copies"), log),
-      onWaiting: () => log.info("waiting for another gateway to migrate the database"),
+      conversion: convertSnapshots(join(dataDir, "copies"), logger),
+      onWaiting: () => logger.info("waiting for another gateway to migrate the database"),
     };
     await database.persist(() => migrate(database, migration).catch((error: Error) => withMistake(error, databaseUrl)), START_MS);
     await checkFilesFolder(database.query, filesDir);
@@ -95,7 +95,7 @@ export async function openCluster({
       takeoverMs,
       fence,
       neededPosition,
-      log,
+      logger,
     });
     undo.push(() => membership.leave());
     // From now on, no change that this gateway needs is removed.
@@ -119,13 +119,13 @@ export async function openCluster({
       },
       startThread,
     });
-    const storage = new SharedStorage(parts, { id, database, fence, notifyPeers, log });
+    const storage = new SharedStorage(parts, { id, database, fence, notifyPeers, logger });
     undo.push(() => storage.close());
     undo.push(() => storage.changes.close());
     await storage.changes.start();
     await storage.tables.load();
     if (fenced !== undefined) throw fenced;
-    cluster = new Cluster({ id, config, database, fence, membership, peerServer, storage, inheritance, unlock, log });
+    cluster = new Cluster({ id, config, database, fence, membership, peerServer, storage, inheritance, unlock, logger });
     return cluster;
   } catch (error) {
     const cause = fenced ?? error;
@@ -133,7 +133,7 @@ export async function openCluster({
       try {
         await step();
       } catch (error) {
-        log.warn({ error }, "undoing a step of the start failed");
+        logger.warn({ error }, "undoing a step of the start failed");
       }
     }
     throw cause;

@@ -20,7 +20,7 @@ import { Committer } from "./registries/committer.ts";
 import { Registries } from "./registries/registries.ts";
 import { selectTenantsWhere } from "./registries/tenants-where.ts";
 
-export interface SharedStorageOptions extends Pick<ModuleContext, "log"> {
+export interface SharedStorageOptions extends Pick<ModuleContext, "logger"> {
   readonly id: string;
   readonly database: Database;
   readonly fence: Fence;
@@ -39,12 +39,12 @@ export class SharedStorage extends Storage {
   readonly tables: Registries;
   readonly logs: SharedLogs;
   readonly disk: LocalDisk;
-  readonly #log: Logger;
+  readonly #logger: Logger;
   readonly #entryListeners: StorageParts["entryListeners"];
   /** Tenants with new entries in their journals, and whether this gateway has added any. */
   readonly #unannounced = new Map<string, boolean>();
 
-  constructor(parts: StorageParts, { id, database, fence, notifyPeers, log }: SharedStorageOptions) {
+  constructor(parts: StorageParts, { id, database, fence, notifyPeers, logger }: SharedStorageOptions) {
     super(parts);
     const local: LocalCopy = {
       write: (call, request) => this.write(call, request),
@@ -53,14 +53,14 @@ export class SharedStorage extends Storage {
       applyWal: (scope) => super.applyWal(scope),
       release: (name) => this.release(name),
     };
-    this.#log = log;
+    this.#logger = logger;
     this.#entryListeners = parts.entryListeners;
-    this.disk = new LocalDisk(join(this.layout.root, "probe"), log);
-    this.changes = new ChangeLog({ id, database, fence, notifyPeers, log });
+    this.disk = new LocalDisk(join(this.layout.root, "probe"), logger);
+    this.changes = new ChangeLog({ id, database, fence, notifyPeers, logger });
     this.committer = new Committer({ id, database, fence, changes: this.changes, disk: this.disk });
     const { disk, changes, committer } = this;
     this.tables = new Registries(database, committer);
-    this.logs = new SharedLogs({ id, database, fence, changes, committer, storage: this, local, disk, log });
+    this.logs = new SharedLogs({ id, database, fence, changes, committer, storage: this, local, disk, logger });
     changes.follow((entry, gateway) => this.#follow(entry, gateway === id));
   }
 
@@ -126,7 +126,7 @@ export class SharedStorage extends Storage {
     try {
       return (await this.tables.read<{ id: string }>(ALL_SCOPES, selectTenantsWhere(sql), params)).map(({ id }) => id);
     } catch (error) {
-      if (!(error instanceof LeftClusterError)) this.#log.warn({ error }, "finding the tenants with work failed");
+      if (!(error instanceof LeftClusterError)) this.#logger.warn({ error }, "finding the tenants with work failed");
       return this.registries();
     }
   }

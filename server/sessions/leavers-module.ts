@@ -27,7 +27,7 @@ const LIST_CALL = "member.holdings";
  * Stops the turns of removed members. Each gateway does so at once in the sessions that it has in memory. A job follows for the rest, such
  * as the turns that have outlived a gateway. `ProcessReaper` ends terminals.
  */
-export function leaversModule({ storage, gateways, log, now }: ModuleContext, { parts }: Needs) {
+export function leaversModule({ storage, gateways, logger, now }: ModuleContext, { parts }: Needs) {
   const { directory, owners, hosts } = parts;
   const stopOnOwner = owners.define<Leaver, null>("session.stop-turns-of", (session, { userId }) => stopTurnsOf(session, userId));
   const listHere = async ({ tenantId, userId }: Leaver & { tenantId: string }): Promise<Holding[]> => [
@@ -47,7 +47,7 @@ export function leaversModule({ storage, gateways, log, now }: ModuleContext, { 
     directory
       .ofTenant(tenantId)
       .then((sessions) => Promise.all(sessions.map((session) => stopTurnsOf(session, userId))))
-      .catch((error: unknown) => log.warn({ tenantId, error }, "stopping the turns of a removed member failed"));
+      .catch((error: unknown) => logger.warn({ tenantId, error }, "stopping the turns of a removed member failed"));
   });
   const job: JobDefinition<Leaver> = {
     type: "member.stop_turns",

@@ -61,7 +61,7 @@ test("the progress of a clone is announced but not stored", async () => {
 async function prepared() {
   const layout = new Layout(await temporaryFolder());
   const isolationOf = vi.fn((..._given: unknown[]) => undefined);
-  const sandboxes = new GitSandboxes({ layout, policy: { isolationOf }, log: createLogger("silent") });
+  const sandboxes = new GitSandboxes({ layout, policy: { isolationOf }, logger: createLogger("silent") });
   onTestFinished(() => sandboxes.releaseAll());
   const fields = { agentType: "echo", source: { repositoryId: "shop" }, inPlaceFolder: null, restrictions: { hosts: ["only.example"] } };
   return {

@@ -68,7 +68,7 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
   const { catalogues, podium, sandboxPolicy, cluster, hooks } = needs;
   const { credits } = needs.billing;
   const { uploads } = needs.files;
-  const { storage, config, gate, gateways, metrics, log, now } = context;
+  const { storage, config, gate, gateways, metrics, logger, now } = context;
   const broadcaster = new Broadcaster(gateways);
   const eventLog = new EventLog({
     target: storage,
@@ -79,8 +79,8 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
     },
     onStall: (stalled, reason, sessionIds) => {
       metrics.storageStalled.set(stalled ? 1 : 0);
-      if (!stalled) return log.info("disk has space again");
-      log.error({ reason }, "disk full, events are delayed");
+      if (!stalled) return logger.info("disk has space again");
+      logger.error({ reason }, "disk full, events are delayed");
       broadcaster.sendToSessions(sessionIds, textFrame(serializeError(DISK_FULL)));
     },
     now,
@@ -89,9 +89,9 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
   // The first source, because the others depend on it.
   launchSettings.add(isolationSource(sandboxPolicy));
   launchSettings.add(async () => ({ networks: config.webhookNetworks }));
-  const hosts = new AgentHosts(storage.layout.root, hooks.onProcesses, podium, cluster?.hosts, log);
-  const sandboxes = new GitSandboxes({ layout: storage.layout, policy: sandboxPolicy, log });
-  const checkpoints = new Checkpoints({ storage, sandboxes, log });
+  const hosts = new AgentHosts(storage.layout.root, hooks.onProcesses, podium, cluster?.hosts, logger);
+  const sandboxes = new GitSandboxes({ layout: storage.layout, policy: sandboxPolicy, logger });
+  const checkpoints = new Checkpoints({ storage, sandboxes, logger });
   const approvers = new Approvers(hooks);
   const directory = new SessionDirectory({
     hooks,
@@ -111,7 +111,7 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
     metrics,
     tracing: context.tracing,
     onActivity: (tenantId, session) => activity.changed(tenantId, session),
-    logger: log,
+    logger,
     now,
   });
   const mcpStore = new McpServerStore(storage, context.secrets);
@@ -134,7 +134,7 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
     activity,
     launchSettings,
     mcpStore,
-    outdateAgents: agentOutdater(directory, mcpStore, gateways, log),
+    outdateAgents: agentOutdater(directory, mcpStore, gateways, logger),
     hosts,
     git: { sandboxes, checkpoints, setFields: gitFieldSetter(storage, directory, broadcaster) },
   };

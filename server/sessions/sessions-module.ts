@@ -65,7 +65,7 @@ interface Needs {
 }
 
 /** Serves sessions with their turns, history and files, and the list of agents. */
-export function sessionsModule({ storage, gateways, config, log, now }: ModuleContext, needs: Needs) {
+export function sessionsModule({ storage, gateways, config, logger, now }: ModuleContext, needs: Needs) {
   const { parts, developerTenant, people, settings } = needs;
   const { repositories } = needs.repositories;
   const { store: credentials, personal, signIns: signInKeeper } = needs.credentials;
@@ -78,7 +78,7 @@ export function sessionsModule({ storage, gateways, config, log, now }: ModuleCo
     ledger: credits,
     layout,
     now,
-    log,
+    logger,
   });
   const homes = new SessionHomes({
     layout,
@@ -88,9 +88,9 @@ export function sessionsModule({ storage, gateways, config, log, now }: ModuleCo
     directory,
     env: process.env,
     now,
-    log,
+    logger,
   });
-  const copies = new CopyRemover({ storage, checks, homes, gateways, now, log });
+  const copies = new CopyRemover({ storage, checks, homes, gateways, now, logger });
   const forMcp = { store: parts.mcpStore, networks: config.webhookNetworks };
   const tenantServers = new TenantMcpServers({
     ...forMcp,
@@ -108,7 +108,7 @@ export function sessionsModule({ storage, gateways, config, log, now }: ModuleCo
     caller.key === null ? personal.summary(caller, agentType) : null;
   const accessChanges = new AccessChanges(broadcaster, activity);
   const queue = gateways.queue("session-access");
-  const attemptAccess = new AttemptAccess({ storage, queue, directory, list, broadcaster, accessChanges, log });
+  const attemptAccess = new AttemptAccess({ storage, queue, directory, list, broadcaster, accessChanges, logger });
   const { defaultVisibility } = settings;
   const sessions = new SessionsService({
     storage,
@@ -136,19 +136,19 @@ export function sessionsModule({ storage, gateways, config, log, now }: ModuleCo
     configuration: settings.configuration,
     podium,
     now,
-    logger: log,
+    logger,
   });
   const turns = new TurnsService(sessions);
   const history = new HistoryService(storage);
   const streams = new EventStreams(broadcaster, storage.sessionEvents);
   const files = new FilesService(storage);
-  const rewinds = new RewindService({ storage, checkpoints: parts.git.checkpoints, copies, logger: log });
-  const restoring = new RestoreService({ storage, files, rewinds, logger: log });
+  const rewinds = new RewindService({ storage, checkpoints: parts.git.checkpoints, copies, logger });
+  const restoring = new RestoreService({ storage, files, rewinds, logger });
   const { approvers, git } = parts;
   const forker = new SessionForker({
     catalogues,
     defaultsOf: settings.defaultsOf,
-    logger: log,
+    logger,
     storage,
     directory,
     sessions,
@@ -162,7 +162,7 @@ export function sessionsModule({ storage, gateways, config, log, now }: ModuleCo
     repositories,
   });
   const sharing = { storage, directory, records: parts.records, sessions, members: people.members };
-  const forSignIns = { catalogue, sandboxPolicy: parts.sandboxPolicy, homes, layout, log };
+  const forSignIns = { catalogue, sandboxPolicy: parts.sandboxPolicy, homes, layout, logger };
   const signIns = new AgentSignIns({ catalogue, run: (signIn) => runSignIn(forSignIns, signIn), keeper: signInKeeper, gateways, now });
   const offered = new OfferedSettings({
     catalogues,
@@ -181,7 +181,7 @@ export function sessionsModule({ storage, gateways, config, log, now }: ModuleCo
     accessChanges,
     attemptAccess,
     rewinds,
-    background: backgroundSessions({ owners, turns, broadcaster, members: people.members, log }),
+    background: backgroundSessions({ owners, turns, broadcaster, members: people.members, logger }),
     operations: {
       sessions: new SessionsOperations({ sessions, turns, restoring, history, layout, streams, forker }),
       activity: new ActivityOperations({ feed: activity, streams }),

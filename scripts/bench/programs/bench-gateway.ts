@@ -74,6 +74,6 @@ const app = await startApp({
   catalogue: new BenchCatalogue(),
   verifier: devVerifier,
   tracing: NO_TRACING,
-  log: createLogger("error"),
+  logger: createLogger("error"),
 });
 process.stdout.write(`${JSON.stringify({ port: app.address.port })}\n`);

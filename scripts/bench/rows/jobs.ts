@@ -37,7 +37,7 @@ const figures = await inTemporaryFolder(async (root) => {
     openDatabases: LIMITS.openDatabases,
     onFault: ({ error }) => fail(error),
   });
-  const runner = new JobRunner({ storage, now: Date.now, log: testLog(fail) });
+  const runner = new JobRunner({ storage, now: Date.now, logger: testLog(fail) });
   const result = [...(await changes(storage)), ...(await jobs(storage, runner)), ...(await schedules(storage, runner))];
   await runner.close();
   await storage.close();

@@ -50,9 +50,9 @@ export class AcpLinkServer {
 
   /** Handles an upgrade that the peer port has authenticated. Never rejects. */
   async upgrade(request: IncomingMessage, socket: Socket, head: Buffer): Promise<void> {
-    const { peers, heartbeat, lifecycle, log } = this.#options;
+    const { peers, heartbeat, lifecycle, logger } = this.#options;
     socket.on("error", () => socket.destroy());
-    const gateway = await this.#gateway.get().catch((error: unknown) => void log.error({ error }, "loading the ACP gateway failed"));
+    const gateway = await this.#gateway.get().catch((error: unknown) => void logger.error({ error }, "loading the ACP gateway failed"));
     if (gateway === undefined || lifecycle.isEnding) {
       socket.destroy();
       return;
@@ -78,7 +78,7 @@ export class AcpLinkServer {
   }
 }
 
-interface RelayedAcpClientOptions extends Pick<ModuleContext, "gateways" | "log"> {
+interface RelayedAcpClientOptions extends Pick<ModuleContext, "gateways" | "logger"> {
   readonly gateway: AcpGateway;
   readonly members: Members;
   /** The lifecycle of the peer port. */
@@ -111,7 +111,7 @@ class RelayedAcpClient implements AcpChannel, AcpRouting {
   /** Handles a frame of the link. Closes the link if that fails. */
   receive(frame: Buffer): void {
     this.#obey(frame).catch((error: unknown) => {
-      this.#options.log.warn({ error, clientId: this.#connection.clientId }, "relayed connection failed");
+      this.#options.logger.warn({ error, clientId: this.#connection.clientId }, "relayed connection failed");
       this.close(CLOSE_CODES.SHUTDOWN, "The link is closed.");
     });
   }

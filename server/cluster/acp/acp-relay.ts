@@ -31,20 +31,20 @@ export class AcpRelay {
   readonly #binding: AcpHttpBinding;
 
   constructor(options: AcpRelayOptions) {
-    const { cluster, http, peers, log } = options;
+    const { cluster, http, peers, logger } = options;
     this.#options = options;
     this.#binding = new AcpHttpBinding({ ...http, idPrefix: connectionPrefix(cluster.id) });
-    this.requests = new AcpRequestRelay(this.#binding, peers, log);
+    this.requests = new AcpRequestRelay(this.#binding, peers, logger);
     this.links = new AcpLinkServer(options);
   }
 
   /** Creates the routing for a client of this gateway. */
-  readonly routingFor = (connection: AcpConnection): AcpRouting => new ClientRouting(connection, this.#options.peers, this.#options.log);
+  readonly routingFor = (connection: AcpConnection): AcpRouting => new ClientRouting(connection, this.#options.peers, this.#options.logger);
 
   /** Serves other gateways from now on. */
   open(): void {
-    const { cluster, members, log } = this.#options;
-    const served = { binding: this.#binding, gateways: cluster, members, log };
+    const { cluster, members, logger } = this.#options;
+    const served = { binding: this.#binding, gateways: cluster, members, logger };
     cluster.peerServer.relay(ACP_REQUEST_PATH, { request: (request, response) => void serveAcpRequest(request, response, served) });
     cluster.peerServer.relay(ACP_LINK_PATH, {
       upgrade: (request, socket, head) => void this.links.upgrade(request, socket as Socket, head),
@@ -52,15 +52,15 @@ export class AcpRelay {
   }
 }
 
-interface AcpRequestServerOptions extends Pick<ModuleContext, "gateways" | "log"> {
+interface AcpRequestServerOptions extends Pick<ModuleContext, "gateways" | "logger"> {
   readonly binding: AcpHttpBinding;
   readonly members: Members;
 }
 
 /** Handles a request that another gateway passes on to a connection of this one. Never rejects. */
 function serveAcpRequest(request: IncomingMessage, response: ServerResponse, options: AcpRequestServerOptions): Promise<void> {
-  const { binding, gateways, members, log } = options;
-  return serveRequest<AcpRequestHead>(request, response, log, async ({ action, headers, caller: relayed }, rest, open) => {
+  const { binding, gateways, members, logger } = options;
+  return serveRequest<AcpRequestHead>(request, response, logger, async ({ action, headers, caller: relayed }, rest, open) => {
     await gateways.sync();
     const body = await buffer(rest);
     try {
@@ -78,7 +78,7 @@ function serveAcpRequest(request: IncomingMessage, response: ServerResponse, opt
           return { head: OK_HEAD, stream: binding.get(headers, caller, { over: open.closed, destroy: () => response.destroy() }) };
       }
     } catch (error) {
-      const { code, message, data } = toGatewayError(error, () => log);
+      const { code, message, data } = toGatewayError(error, () => logger);
       return { head: { type: "error", code, message, data } };
     }
   });

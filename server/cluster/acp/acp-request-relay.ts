@@ -46,15 +46,15 @@ const MOVED = sseComment(`${CLOSE_CODES.SHUTDOWN} The connection to the responsi
 export class AcpRequestRelay implements AcpRequests {
   readonly #binding: AcpHttpBinding;
   readonly #peers: PeerAccess;
-  readonly #log: Logger;
+  readonly #logger: Logger;
   readonly #failures: RelayFailures;
   /** Streams that are passed on. */
   readonly #streams = new Set<OwnerRequest>();
 
-  constructor(binding: AcpHttpBinding, peers: PeerAccess, log: Logger) {
+  constructor(binding: AcpHttpBinding, peers: PeerAccess, logger: Logger) {
     this.#binding = binding;
     this.#peers = peers;
-    this.#log = log;
+    this.#logger = logger;
     this.#failures = new RelayFailures(peers.gateways, peers.search.timeoutMs);
   }
 
@@ -130,7 +130,7 @@ export class AcpRequestRelay implements AcpRequests {
     const relayed = new OwnerRequest(owner, this.#peers, sent, upload, timeoutMs, ACP_REQUEST_PATH);
     const { head, rest } = await relayed.response().catch((error: unknown) => {
       relayed.abort();
-      this.#failures.report(owner.id, error, this.#log);
+      this.#failures.report(owner.id, error, this.#logger);
       if (relayed.hasBegun && action === "post") throw outcomeUnknown();
       throw new Unreachable(`The gateway ${owner.id} does not answer.`, { cause: error });
     });

@@ -17,16 +17,16 @@ export class ClientRouting implements AcpRouting {
   readonly idPrefix = null;
   readonly #client: AcpConnection;
   readonly #peers: PeerAccess;
-  readonly #log: Logger;
+  readonly #logger: Logger;
   readonly #order = new ArrivalOrder();
   /** By the ID of the owner. */
   readonly #links = new Map<string, AcpOwnerLink>();
   #linkCount = 0;
 
-  constructor(client: AcpConnection, peers: PeerAccess, log: Logger) {
+  constructor(client: AcpConnection, peers: PeerAccess, logger: Logger) {
     this.#client = client;
     this.#peers = peers;
-    this.#log = log;
+    this.#logger = logger;
   }
 
   get sessionsElsewhere(): ReadonlySet<string> {
@@ -44,7 +44,7 @@ export class ClientRouting implements AcpRouting {
       // The call that is cancelled may be open anywhere.
       return links.length === 0 || isCancelRequest(message) ? here() : undefined;
     });
-    return passing.catch((error: unknown) => this.#log.warn({ clientId: this.#client.clientId, error }, "relaying a message failed"));
+    return passing.catch((error: unknown) => this.#logger.warn({ clientId: this.#client.clientId, error }, "relaying a message failed"));
   }
 
   sessionDeleted(): void {

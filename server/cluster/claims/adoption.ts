@@ -23,7 +23,7 @@ const LAPSE = `
 export class ClaimAdopter {
   readonly #database: Database;
   readonly #claims: Claims;
-  readonly #log: Logger;
+  readonly #logger: Logger;
   readonly #resumers = new Map<string, (claim: Claim) => Promise<void>>();
   readonly #idleKeys: (() => Promise<readonly string[]>)[] = [];
   readonly #runs = new CoalescedTask(() => this.#adoptAll());
@@ -33,11 +33,11 @@ export class ClaimAdopter {
   #idle: Promise<readonly string[]> | undefined;
 
   /** @param hasRoom whether the disk has room for the copies of what is adopted */
-  constructor(database: Database, claims: Claims, hasRoom: () => Promise<boolean>, log: Logger) {
+  constructor(database: Database, claims: Claims, hasRoom: () => Promise<boolean>, logger: Logger) {
     this.#hasRoom = hasRoom;
     this.#database = database;
     this.#claims = claims;
-    this.#log = log;
+    this.#logger = logger;
   }
 
   /**
@@ -65,7 +65,7 @@ export class ClaimAdopter {
   run(): Promise<void> {
     this.#idle = undefined;
     return this.#runs.run().catch((error: unknown) => {
-      if (this.#isOn) this.#log.warn({ error }, "taking over from a gateway failed");
+      if (this.#isOn) this.#logger.warn({ error }, "taking over from a gateway failed");
     });
   }
 
@@ -103,7 +103,7 @@ export class ClaimAdopter {
 
   #adoptOrLog(claim: Claim, failures: number): Promise<void> {
     return this.#adopt(claim, failures).catch((error: unknown) => {
-      if (this.#isOn) this.#log.warn({ ...claim, error }, "continuing the work of another gateway failed");
+      if (this.#isOn) this.#logger.warn({ ...claim, error }, "continuing the work of another gateway failed");
     });
   }
 
@@ -121,7 +121,7 @@ export class ClaimAdopter {
       // The claim may have been released, so no other gateway would find it.
       if (error instanceof StorageError && error.failure === "away" && this.#isOn) return this.#adopt(claim, failures);
       if (error instanceof OwnedElsewhereError) return;
-      this.#log.warn({ ...claim, error }, "continuing after a takeover failed");
+      this.#logger.warn({ ...claim, error }, "continuing after a takeover failed");
       const delayMs = RETRY_MS[failures];
       if (delayMs !== undefined) setTimeout(() => this.#isOn && void this.#adoptOrLog(claim, failures + 1), delayMs).unref();
     }

@@ -4,7 +4,7 @@ import type { StoreClient, StoreWatch } from "../../features/settings/store-conn
 import { type HistoryPage, hasAll, isWithin, readHistory, tenantNamespace } from "./history-page.ts";
 import type { StoreLink } from "./store-link.ts";
 
-export interface ChangeFeedOptions extends Pick<ModuleContext, "log"> {
+export interface ChangeFeedOptions extends Pick<ModuleContext, "logger"> {
   readonly link: StoreLink;
   /** Removes the entries whose time is over. */
   readonly expire: () => Promise<void>;
@@ -70,7 +70,7 @@ export class ChangeFeed {
       pauseMs = await this.#step().catch((error: unknown) => {
         // The link reports an outage itself.
         const isOutage = error instanceof ConnectionError || error instanceof OutcomeUnknownError;
-        if (!isOutage) this.#options.log.error({ error }, "failed to read the changes of the configuration");
+        if (!isOutage) this.#options.logger.error({ error }, "failed to read the changes of the configuration");
         return POLL_MS;
       });
     }

@@ -16,7 +16,7 @@ import { startCuttingProxy } from "../testing/cutting-proxy.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 import { type DatabaseStoreOptions, databaseStore } from "./database-store.ts";
 
-const log = createLogger("silent");
+const logger = createLogger("silent");
 const NAMESPACES = ["tenant:a", "tenant:a/b", "tenant:ab"];
 /** The last two keys have another order in UTF-8 than in UTF-16. */
 const KEYS = ["a", "ab", "B", "a'%_\\", "\uffff", "\u{1f600}"];
@@ -26,7 +26,7 @@ const MIB = "x".repeat(LIMITS.valueBytes - 2);
 async function storeAt(url: string, options: Partial<DatabaseStoreOptions> = {}) {
   const database = new Database({ url, name: "test", connections: 4 });
   onTestFinished(() => database.close());
-  return databaseStore({ database, gateways: ALONE, log, ...options });
+  return databaseStore({ database, gateways: ALONE, logger, ...options });
 }
 
 /** Returns the configuration of a gateway that receives no news. */
@@ -34,9 +34,9 @@ async function serviceAt(url: string, options: Partial<DatabaseStoreOptions>) {
   const connect = await storeAt(url, options);
   const config = { concordance: null, dataDir: "" };
   const gateways = { ...ALONE, isCluster: true };
-  const store = new ConfigStore({ config, gateways, clusterStore: async () => connect, now: Date.now, log, recorder: NO_RECORDER });
+  const store = new ConfigStore({ config, gateways, clusterStore: async () => connect, now: Date.now, logger, recorder: NO_RECORDER });
   onTestFinished(() => store.close());
-  return { store, service: new ConfigurationService({ store, sessions: {} as never, log: testLog() }) };
+  return { store, service: new ConfigurationService({ store, sessions: {} as never, logger: testLog() }) };
 }
 
 /** Returns a random call. */
@@ -119,7 +119,7 @@ test("no read is so costly that PostgreSQL compiles it, which takes longer than 
     costs.push(row?.["QUERY PLAN"][0].Plan["Total Cost"] ?? Number.NaN);
     return database.query(sql, params);
   };
-  const { client, history } = databaseStore({ database: { once }, gateways: ALONE, log, timeoutMs: () => 60_000 })(() => undefined);
+  const { client, history } = databaseStore({ database: { once }, gateways: ALONE, logger, timeoutMs: () => 60_000 })(() => undefined);
   await Promise.all([client.mget(large), client.list("tenant:a"), history.read("tenant:a", 0)]);
   // The default of `jit_above_cost`.
   expect(costs.map((cost) => cost < 100_000)).toEqual([true, true, true]);

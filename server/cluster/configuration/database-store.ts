@@ -10,7 +10,7 @@ import { DatabaseEntries, type HistoryBounds } from "./database-entries.ts";
 import { hasAll, isWithin, readHistory, tenantNamespace } from "./history-page.ts";
 import { StoreLink } from "./store-link.ts";
 
-export interface DatabaseStoreOptions extends Pick<ModuleContext, "gateways" | "log"> {
+export interface DatabaseStoreOptions extends Pick<ModuleContext, "gateways" | "logger"> {
   readonly database: Pick<Database, "once">;
   /** Defaults to the bounds of Concordance. */
   readonly bounds?: HistoryBounds;
@@ -27,10 +27,10 @@ const POSITION = "SELECT json_build_object('clusterId', id, 'revision', revision
 
 /** Connects to the configuration store in the database of the cluster. */
 export function databaseStore(options: DatabaseStoreOptions): ConnectStore {
-  const { database, gateways, log, bounds = BOUNDS, timeoutMs = () => LIMITS.configTimeout } = options;
+  const { database, gateways, logger, bounds = BOUNDS, timeoutMs = () => LIMITS.configTimeout } = options;
   return (onState) => {
     const link = new StoreLink({ run: (sql, params) => database.once(sql, params, ANSWER_MS), timeoutMs, onState });
-    const feed = new ChangeFeed({ link, expire: () => entries.expire(), log });
+    const feed = new ChangeFeed({ link, expire: () => entries.expire(), logger });
     const announce = new CoalescedTask(() => gateways.publish(CHANGED, null));
     const entries: DatabaseEntries = new DatabaseEntries(link, bounds, () => {
       feed.wake();

@@ -20,7 +20,7 @@ const ROOM_BYTES = 4 * PROBES_BYTES;
  */
 export class LocalDisk {
   readonly #path: string;
-  readonly #log: Logger;
+  readonly #logger: Logger;
   readonly #probing = new CoalescedTask(() => this.#probe());
   #file: FileHandle | undefined;
   #size = 0;
@@ -31,9 +31,9 @@ export class LocalDisk {
   #isClosed = false;
 
   /** @param path file for the probes */
-  constructor(path: string, log: Logger) {
+  constructor(path: string, logger: Logger) {
     this.#path = path;
-    this.#log = log;
+    this.#logger = logger;
   }
 
   /** Time for which the disk has been full, in ms; null if it is not known to be. */
@@ -60,7 +60,7 @@ export class LocalDisk {
   #markFull(): void {
     if (this.#fullSince !== null) return;
     this.#fullSince = performance.now();
-    this.#log.error("disk is full");
+    this.#logger.error("disk is full");
   }
 
   /** Repeats a write until there is room for it. */
@@ -100,7 +100,7 @@ export class LocalDisk {
     await this.#append(Buffer.alloc(ROOM_BYTES));
     if (this.#waiting > 0) throw diskFullError();
     this.#fullSince = null;
-    this.#log.info("disk has space again");
+    this.#logger.info("disk has space again");
   }
 
   async #append(bytes: Buffer): Promise<void> {

@@ -21,7 +21,7 @@ const FAMILY = "sleep 100 & echo $!; (setsid sleep 100 & echo $!); env -i setsid
 function install(options: Partial<AgentGuardOptions> = {}) {
   const logged: string[] = [];
   const write = (...parts: unknown[]) => void logged.push(String(parts.at(-1)));
-  const guard = new AgentGuard({ id: randomUUID(), takeoverMs: HOUR, log: { info: write, warn: write, error: write }, ...options });
+  const guard = new AgentGuard({ id: randomUUID(), takeoverMs: HOUR, logger: { info: write, warn: write, error: write }, ...options });
   installWorkGuard(guard);
   onTestFinished(async () => {
     installWorkGuard(null);
@@ -92,8 +92,8 @@ describe("the guard of agents", () => {
 
   testWith("Linux").each(["SIGKILL", "SIGSTOP"])("replaces its process after %s, and holds the agents meanwhile", async (signal) => {
     const errors = Promise.withResolvers<boolean>();
-    const log = { info: () => undefined, warn: () => undefined, error: () => errors.resolve(guard.isHeld) };
-    const { guard, confirm, expire } = install({ takeoverMs: 1000, killAfterMs: HOUR, log });
+    const logger = { info: () => undefined, warn: () => undefined, error: () => errors.resolve(guard.isHeld) };
+    const { guard, confirm, expire } = install({ takeoverMs: 1000, killAfterMs: HOUR, logger });
     const pids = await startFamily();
     const first = guard.pid as number;
     process.kill(first, signal);

@@ -22,7 +22,7 @@ export interface AgentGuardOptions {
   readonly takeoverMs: number;
   /** Time after which held processes are killed, in ms. A hundred times `takeoverMs` by default. */
   readonly killAfterMs?: number;
-  readonly log: Pick<Logger, "info" | "warn" | "error">;
+  readonly logger: Pick<Logger, "info" | "warn" | "error">;
 }
 
 /**
@@ -31,7 +31,7 @@ export interface AgentGuardOptions {
  */
 export class AgentGuard implements WorkGuard {
   readonly environment: Readonly<Record<string, string>>;
-  readonly #log: AgentGuardOptions["log"];
+  readonly #logger: AgentGuardOptions["logger"];
   readonly #takeoverMs: number;
   readonly #settings: GuardSettings;
   readonly #processes: GuardedProcesses;
@@ -44,9 +44,9 @@ export class AgentGuard implements WorkGuard {
   /** Cancels the timeout for the answer of the guard process; null if no answer is due. */
   #stopWaiting: (() => void) | null = null;
 
-  constructor({ id: marker, takeoverMs, killAfterMs = 100 * takeoverMs, log }: AgentGuardOptions) {
+  constructor({ id: marker, takeoverMs, killAfterMs = 100 * takeoverMs, logger }: AgentGuardOptions) {
     this.environment = { [MARKER]: marker };
-    this.#log = log;
+    this.#logger = logger;
     this.#takeoverMs = takeoverMs;
     this.#settings = { marker, killAfterMs, checkMs: Math.min(MAX_CHECK_MS, takeoverMs / 20) };
     this.#processes = new GuardedProcesses(marker);
@@ -129,9 +129,9 @@ export class AgentGuard implements WorkGuard {
   }
 
   #receive(message: FromGuard): void {
-    if (message === "held") this.#log.warn("agents are held, because the database has not confirmed a heartbeat in time");
-    else if (message === "resumed") this.#log.info("held agents continue");
-    else if (message === "killed") this.#log.error({ heldMs: this.#settings.killAfterMs }, "held agents were killed");
+    if (message === "held") this.#logger.warn("agents are held, because the database has not confirmed a heartbeat in time");
+    else if (message === "resumed") this.#logger.info("held agents continue");
+    else if (message === "killed") this.#logger.error({ heldMs: this.#settings.killAfterMs }, "held agents were killed");
     else {
       this.#answered();
       this.#isGuarded = true;
@@ -144,7 +144,7 @@ export class AgentGuard implements WorkGuard {
     this.#answered();
     this.#isGuarded = false;
     this.#processes.hold();
-    this.#log.error({ how }, "the guard process has exited, agents are held until it is back");
+    this.#logger.error({ how }, "the guard process has exited, agents are held until it is back");
   }
 
   #answered(): void {

@@ -6,9 +6,9 @@ import { AgentGuard } from "./agent-guard.ts";
 import { hostMarker, killProcessesOf } from "./guarded-processes.ts";
 
 /** Ties all work for sessions in this process to the gateway's membership. Call it before any session is loaded. */
-export function guardAgents(cluster: Cluster, log: Logger): void {
+export function guardAgents(cluster: Cluster, logger: Logger): void {
   const { id, config, membership } = cluster;
-  const guard = new AgentGuard({ id, takeoverMs: config.takeoverMs, log });
+  const guard = new AgentGuard({ id, takeoverMs: config.takeoverMs, logger });
   installWorkGuard(guard);
   guard.permit(membership.worksUntil);
   membership.onConfirmed(() => guard.permit(membership.worksUntil));
@@ -16,7 +16,7 @@ export function guardAgents(cluster: Cluster, log: Logger): void {
   cluster.onGone(killProcessesOf);
   cluster.onGone((gone) => {
     killHostsOf(cluster, gone).catch((error: unknown) => {
-      if (!cluster.hasLeft) log.warn({ gateway: gone, error }, "looking for the agent hosts of a gateway failed");
+      if (!cluster.hasLeft) logger.warn({ gateway: gone, error }, "looking for the agent hosts of a gateway failed");
     });
   });
   cluster.onFenced(() => void guard.end());

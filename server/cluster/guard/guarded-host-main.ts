@@ -12,7 +12,7 @@ import { type HostGuardSettings, PAST } from "./guard-protocol.ts";
 const [socket = "", dataDir = "", settings = ""] = process.argv.slice(2);
 // The guard logs only about agents, and none starts before the agent host listens.
 const write = (...parts: unknown[]) => host.warn(String(parts.at(-1)));
-const guard = new AgentGuard({ ...(JSON.parse(settings) as HostGuardSettings), log: { info: write, warn: write, error: write } });
+const guard = new AgentGuard({ ...(JSON.parse(settings) as HostGuardSettings), logger: { info: write, warn: write, error: write } });
 installWorkGuard(guard);
 const host: AgentHost = await runHost({
   socket,

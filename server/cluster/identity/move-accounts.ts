@@ -123,7 +123,7 @@ async function createTables(from: string, to: string, databaseUrl: string | null
       "companies"
     > as IdentityAnswers,
     onEnded: () => undefined,
-    log: createLogger("silent"),
+    logger: createLogger("silent"),
   });
   try {
     const deadline = performance.now() + START_MS;

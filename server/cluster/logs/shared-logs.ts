@@ -15,7 +15,7 @@ import { toCommitPart } from "../registries/registries.ts";
 import { joinPayloads, type LogCommit, type NumberedSection, readLog, writeTick } from "./log-table.ts";
 import type { SessionTally } from "./session-tally.ts";
 
-export interface SharedLogsOptions extends Pick<ModuleContext, "storage" | "log"> {
+export interface SharedLogsOptions extends Pick<ModuleContext, "storage" | "logger"> {
   readonly id: string;
   readonly database: Database;
   readonly fence: Fence;
@@ -54,7 +54,7 @@ export class SharedLogs {
     this.#options = options;
     options.changes.subscribe(DELETED, (sessionId: string) => {
       this.#removeCopy(sessionId).catch((error: unknown) =>
-        options.log.warn({ sessionId, error }, "removing the copy of a session failed"),
+        options.logger.warn({ sessionId, error }, "removing the copy of a session failed"),
       );
     });
   }
@@ -116,13 +116,13 @@ export class SharedLogs {
 
   /** Stores a commit of the event log, and adds it to the local write-ahead log. See `SharedStorage.commit`. */
   async commit(drafts: readonly SectionDraft[], { bytes, payloads }: EncodedBatch): Promise<void> {
-    const { committer, local, disk, fence, log } = this.#options;
+    const { committer, local, disk, fence, logger } = this.#options;
     await this.checkRoom();
     try {
       const tick = this.#tickOf(drafts, bytes, payloads);
       for (const outcome of await committer.commitWith(this.#partsOf(drafts), (query, ...commit) => writeTick(query, tick, ...commit))) {
         if (outcome instanceof Error)
-          log.error({ error: outcome }, "a registry has rejected the status, journal entries and charges of a commit");
+          logger.error({ error: outcome }, "a registry has rejected the status, journal entries and charges of a commit");
       }
       await disk.persist(() => local.commit(bytes));
       for (const sessionId of tick.removed) {

@@ -63,7 +63,7 @@ export interface Member extends Peer {
   readonly draining: boolean;
 }
 
-export interface MembershipOptions extends Pick<ModuleContext, "log"> {
+export interface MembershipOptions extends Pick<ModuleContext, "logger"> {
   readonly self: Peer;
   readonly version: string;
   readonly databaseUrl: string;
@@ -170,12 +170,12 @@ export class Membership {
 
   /** Declares this gateway gone, so that others need not wait. If PostgreSQL is away, they find out by themselves. */
   async leave(): Promise<void> {
-    const { self, log } = this.#options;
+    const { self, logger } = this.#options;
     if (this.#isStopped) return;
     this.#isStopped = true;
     await this.#database
       .once(DECLARE_GONE, [self.id, null, null])
-      .catch((error: unknown) => log.warn({ error }, "leaving the cluster failed"));
+      .catch((error: unknown) => logger.warn({ error }, "leaving the cluster failed"));
     this.#stop();
   }
 
@@ -201,13 +201,13 @@ export class Membership {
   }
 
   async #sendHeartbeat(): Promise<void> {
-    const { self, takeoverMs, fence, log } = this.#options;
+    const { self, takeoverMs, fence, logger } = this.#options;
     const sentAt = performance.now();
     let rows: (Member & Heartbeat)[];
     try {
       rows = await this.#database.once(HEARTBEAT, [self.id, this.#options.neededPosition()], answerTime(takeoverMs));
     } catch (error) {
-      if (!this.#hasFailed && !this.#isStopped) log.warn({ error }, "storing a heartbeat failed");
+      if (!this.#hasFailed && !this.#isStopped) logger.warn({ error }, "storing a heartbeat failed");
       this.#hasFailed = true;
       return;
     }
@@ -247,16 +247,16 @@ export class Membership {
 
   /** A failure is repeated after the next heartbeat. */
   async #accuse({ id, count }: Heartbeat): Promise<void> {
-    const { self, log } = this.#options;
+    const { self, logger } = this.#options;
     // One at a time, so that a connection is left for the heartbeats.
     if (this.#isAccusing) return;
     this.#isAccusing = true;
     try {
       await this.#database.once(DISCONNECT, [connectionName(id)]);
       const declared = await this.#database.once(DECLARE_GONE, [id, count, self.id]);
-      if (declared.length > 0) log.warn({ gateway: id }, "declared a silent gateway gone");
+      if (declared.length > 0) logger.warn({ gateway: id }, "declared a silent gateway gone");
     } catch (error) {
-      if (!this.#isStopped) log.warn({ gateway: id, error }, "declaring a silent gateway gone failed");
+      if (!this.#isStopped) logger.warn({ gateway: id, error }, "declaring a silent gateway gone failed");
       return;
     } finally {
       this.#isAccusing = false;

@@ -15,9 +15,9 @@ type Progress = (fields: { step: string; done: number; total: number; rows?: num
 const PROGRESS_MS = 5000;
 
 /** Returns the migration from snapshots to tables. @param scratch a folder that it replaces, and removes at the end */
-export function convertSnapshots(scratch: string, log: Logger): Conversion {
+export function convertSnapshots(scratch: string, logger: Logger): Conversion {
   return async (query, applyMigrations) => {
-    await excludeOlderGateways(query, log);
+    await excludeOlderGateways(query, logger);
     await applyMigrations();
     if (!(await hasTable(query, "snapshots"))) return;
     let ofDatabase: unknown;
@@ -26,26 +26,26 @@ export function convertSnapshots(scratch: string, log: Logger): Conversion {
         ofDatabase = error;
         throw error;
       });
-    await convert(watched, new Layout(scratch), log).catch((error: unknown) => {
+    await convert(watched, new Layout(scratch), logger).catch((error: unknown) => {
       // `Database.persist` would take an error of the disk for one of the network.
       throw error === ofDatabase ? error : toStorageError(error);
     });
   };
 }
 
-async function convert(query: Query, layout: Layout, log: Logger): Promise<void> {
-  log.info("migrating the registries to tables");
+async function convert(query: Query, layout: Layout, logger: Logger): Promise<void> {
+  logger.info("migrating the registries to tables");
   let reportedAt = performance.now();
   const progress: Progress = (fields) => {
     if (performance.now() - reportedAt < PROGRESS_MS) return;
     reportedAt = performance.now();
-    log.info(fields, "migrating the registries to tables");
+    logger.info(fields, "migrating the registries to tables");
   };
   await removeTree(layout.root);
   const files = new RebuiltFiles(layout);
   try {
     await writeSnapshots(query, files, progress);
-    await replayChanges(query, files, progress, log);
+    await replayChanges(query, files, progress, logger);
     files.close();
     const { tenantIds } = files;
     const rows = await loadTables(query, {
@@ -54,7 +54,7 @@ async function convert(query: Query, layout: Layout, log: Logger): Promise<void>
       purged: [...files.purged],
       onProgress: ({ tenants, rows }) => progress({ step: "tenants", done: tenants, total: tenantIds.length, rows }),
     });
-    log.info({ tenants: tenantIds.length, rows }, "verified the rows and balances of all registries");
+    logger.info({ tenants: tenantIds.length, rows }, "verified the rows and balances of all registries");
   } finally {
     files.close();
     await removeTree(layout.root);
@@ -71,13 +71,13 @@ async function writeSnapshots(query: Query, files: RebuiltFiles, progress: Progr
   }
 }
 
-async function replayChanges(query: Query, files: RebuiltFiles, progress: Progress, log: Logger): Promise<void> {
+async function replayChanges(query: Query, files: RebuiltFiles, progress: Progress, logger: Logger): Promise<void> {
   const [{ total } = { total: 0 }] = await query<{ total: number }>("SELECT count(*) AS total FROM snapshot_changes");
   let done = 0;
   for await (const page of readChanges(query)) {
     for (const { number, entries } of page) {
       const errors = entries.flatMap((entry) => files.apply(entry) ?? []);
-      for (const error of errors) log.warn({ change: number, error }, "a transaction failed");
+      for (const error of errors) logger.warn({ change: number, error }, "a transaction failed");
     }
     done += page.length;
     progress({ step: "changes", done, total });

@@ -31,8 +31,8 @@ export async function exportFolder(options: MoveOptions): Promise<MovedCounts> {
   await withDatabase(options, (query) => query("SELECT FROM cluster"));
   const pool = new DatabasePool({ layout, migrations: MIGRATIONS, capacity: OPEN_DATABASES, readonly: false });
   try {
-    const log = createLogger("info", { write: (line) => options.report(line.trimEnd()) });
-    const conversion = convertSnapshots(join(layout.root, "copies"), log);
+    const logger = createLogger("info", { write: (line) => options.report(line.trimEnd()) });
+    const conversion = convertSnapshots(join(layout.root, "copies"), logger);
     return await inMove({ ...options, conversion }, async (query) => {
       if (!(await isUsed(query))) throw new StorageError("failed", "No cluster has used this database.");
       await unloadTables(query, layout);

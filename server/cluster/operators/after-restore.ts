@@ -35,8 +35,8 @@ export async function prepareRestored(config: ClusterConfig): Promise<number> {
   await withDatabase(config, endGateways);
   const dataDir = await mkdtemp(join(tmpdir(), "diminuendo-restored-"));
   try {
-    const log = createLogger("silent");
-    const cluster = await openCluster({ config, dataDir, version: ownVersion(), log, onFault: () => undefined });
+    const logger = createLogger("silent");
+    const cluster = await openCluster({ config, dataDir, version: ownVersion(), logger, onFault: () => undefined });
     try {
       return await renewEpochs(cluster);
     } finally {

@@ -19,7 +19,7 @@ const LIKELY_RUNNING = "SELECT id, address FROM beats JOIN gateways ON id = gate
  */
 export async function callAnyGateway<Result>(query: Query, { peerKey }: ClusterConfig, name: string, request: unknown): Promise<Result> {
   const server = { headers: { [KEY_HEADER]: peerKey }, relay: () => undefined };
-  const calls = new PeerCalls({ id: "", server, sync: () => Promise.resolve(), log: createLogger("silent") });
+  const calls = new PeerCalls({ id: "", server, sync: () => Promise.resolve(), logger: createLogger("silent") });
   const problems: string[] = [];
   try {
     for (const peer of await query<Peer>(LIKELY_RUNNING)) {

@@ -10,7 +10,7 @@ test("calls to a gateway that hangs fail once it is gone, also those that begin 
   const hanging = createServer().listen(0, "127.0.0.1");
   await once(hanging, "listening");
   const server = { headers: {}, relay: () => undefined };
-  const calls = new PeerCalls({ id: "own", server, sync: () => Promise.resolve(), log: createLogger("silent") });
+  const calls = new PeerCalls({ id: "own", server, sync: () => Promise.resolve(), logger: createLogger("silent") });
   onTestFinished(() => {
     calls.close();
     hanging.close();

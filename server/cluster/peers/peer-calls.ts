@@ -9,7 +9,7 @@ import { toGatewayError } from "../../core/request/report-error.ts";
 import { OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";
 import { CALLS, type PeerServer } from "./peer-server.ts";
 
-export interface PeerCallsOptions extends Pick<ModuleContext, "log"> {
+export interface PeerCallsOptions extends Pick<ModuleContext, "logger"> {
   readonly id: string;
   readonly server: Pick<PeerServer, "relay" | "headers">;
   readonly sync: () => Promise<void>;
@@ -99,7 +99,7 @@ export class PeerCalls {
   }
 
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const { id, sync, log } = this.#options;
+    const { id, sync, logger } = this.#options;
     const closed = new AbortController();
     response.once("close", () => closed.abort());
     let body: string;
@@ -110,14 +110,14 @@ export class PeerCalls {
       body = JSON.stringify({ result: await answer((sent as { request: never }).request, closed.signal) });
     } catch (error) {
       if (closed.signal.aborted) return;
-      body = JSON.stringify(failedOutcome(error, log));
+      body = JSON.stringify(failedOutcome(error, logger));
     }
     response.writeHead(200, { "content-type": "application/json" }).end(body);
   }
 }
 
-function failedOutcome(error: unknown, log: Logger): Outcome {
+function failedOutcome(error: unknown, logger: Logger): Outcome {
   if (error instanceof OwnedElsewhereError) return { elsewhere: { key: error.key, owner: error.owner } };
-  const { code, message, data } = toGatewayError(error, () => log);
+  const { code, message, data } = toGatewayError(error, () => logger);
   return { error: { code, message, data } };
 }

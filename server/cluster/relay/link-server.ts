@@ -90,7 +90,7 @@ export class LinkServer {
     // A link carries one message at a time, so reading never has to pause, and pings are always answered.
     const queue = new SerialQueue();
     const fail = (error: unknown) => {
-      messages.log.warn({ error, clientId: query.clientId }, "relayed connection failed");
+      messages.logger.warn({ error, clientId: query.clientId }, "relayed connection failed");
       close(connection);
     };
     const enqueue = (task: () => Promise<void>) => void queue.run("", task).catch(fail);

@@ -17,8 +17,8 @@ export class RelayFailures {
     this.#timeoutMs = timeoutMs;
   }
 
-  report(owner: string, error: unknown, log: Pick<Logger, "warn">): void {
-    const warn = () => log.warn({ error, owner }, "relaying a request failed");
+  report(owner: string, error: unknown, logger: Pick<Logger, "warn">): void {
+    const warn = () => logger.warn({ error, owner }, "relaying a request failed");
     if (this.#isMember(owner) && !isLoss(error)) {
       warn();
       return;

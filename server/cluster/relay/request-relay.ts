@@ -43,18 +43,18 @@ export class RequestRelay {
   }
 
   /** @throws GatewayError */
-  handle(row: RouteRow, request: HttpRequest, membership: Membership | null, log: () => Logger): Promise<HandledRequest> {
+  handle(row: RouteRow, request: HttpRequest, membership: Membership | null, logger: () => Logger): Promise<HandledRequest> {
     const { peers, pipeline } = this.#options;
     return peers.search.follow(
-      () => pipeline.handle(row, request, membership, log),
+      () => pipeline.handle(row, request, membership, logger),
       async (owner, timeoutMs) => {
-        const reply = await this.#pass(row, request, toRequestHead(row, request, membership), { owner, timeoutMs, log });
+        const reply = await this.#pass(row, request, toRequestHead(row, request, membership), { owner, timeoutMs, logger });
         return { reply, replied: () => undefined };
       },
     );
   }
 
-  async #pass(row: RouteRow, request: HttpRequest, sent: RequestHead, { owner, timeoutMs, log }: Attempt): Promise<HttpReply> {
+  async #pass(row: RouteRow, request: HttpRequest, sent: RequestHead, { owner, timeoutMs, logger }: Attempt): Promise<HttpReply> {
     const { closed, form } = request;
     if (closed.aborted) throw new GatewayError("OWNER_UNAVAILABLE", "The request ended before it was passed on. Nothing was changed.");
     const upload = row.takesFiles || row.takesBytes ? form : null;
@@ -64,7 +64,7 @@ export class RequestRelay {
     const relayed = new OwnerRequest(owner, this.#options.peers, sent, upload, timeoutMs);
     const { head, rest } = await relayed.response().catch((error: unknown) => {
       relayed.abort();
-      this.#failures.report(owner.id, error, log());
+      this.#failures.report(owner.id, error, logger());
       if (relayed.hasBegun && (upload !== null || !isRepeatable(row, request))) throw outcomeUnknown();
       throw new Unreachable(`The gateway ${owner.id} does not answer.`, { cause: error });
     });
@@ -73,7 +73,7 @@ export class RequestRelay {
       else closed.addEventListener("abort", () => relayed.abort(), { once: true });
       const { status, headers } = head;
       const chunks = whileAnswering(relayed, rest);
-      return { status, headers, stream: headers["content-type"]?.startsWith(SSE_TYPE) ? this.#events(chunks, request, log) : chunks };
+      return { status, headers, stream: headers["content-type"]?.startsWith(SSE_TYPE) ? this.#events(chunks, request, logger) : chunks };
     }
     void relayed.finish(rest);
     if (head.type === "reply") return { status: head.status, headers: head.headers, body: head.body ?? "" };
@@ -82,8 +82,8 @@ export class RequestRelay {
   }
 
   /** Serves the events of the owner as a stream of this gateway, which ends between two events whichever gateway ends it. */
-  #events(chunks: AsyncIterable<Buffer>, { closed, end }: HttpRequest, log: () => Logger): AsyncGenerator<string> {
-    return this.#options.streams.openFrom({ closed, end, log }, (stream) => {
+  #events(chunks: AsyncIterable<Buffer>, { closed, end }: HttpRequest, logger: () => Logger): AsyncGenerator<string> {
+    return this.#options.streams.openFrom({ closed, end, logger }, (stream) => {
       const pump = async () => {
         try {
           for await (const events of wholeEvents(chunks)) {
@@ -91,7 +91,7 @@ export class RequestRelay {
             await stream.drained();
           }
         } catch (error) {
-          if (!closed.aborted) log().warn({ error }, "relayed event stream broke");
+          if (!closed.aborted) logger().warn({ error }, "relayed event stream broke");
         }
         await stream.end();
       };
@@ -103,7 +103,7 @@ export class RequestRelay {
 interface Attempt {
   readonly owner: Peer;
   readonly timeoutMs: number;
-  readonly log: () => Logger;
+  readonly logger: () => Logger;
 }
 
 function toRequestHead(

@@ -13,7 +13,7 @@ import type { OperationPipeline } from "../../transports/rest/operation-pipeline
 import { type Members, restoreCaller } from "./relayed-caller.ts";
 import { encodeHead, PROGRESS_MS, type RequestHead, type ResponseHead, readHead } from "./request-protocol.ts";
 
-export interface RequestServerOptions extends Pick<ModuleContext, "gateways" | "log"> {
+export interface RequestServerOptions extends Pick<ModuleContext, "gateways" | "logger"> {
   readonly pipeline: Pick<OperationPipeline, "handle">;
   /** The lifecycle of the peer port. */
   readonly lifecycle: Lifecycle;
@@ -33,13 +33,13 @@ export class RequestServer {
 
   /** Handles a request that the peer port has authenticated. Never rejects. */
   serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    return serveRequest<RequestHead>(request, response, this.#options.log, (head, body, open) => this.#answer(head, body, open));
+    return serveRequest<RequestHead>(request, response, this.#options.logger, (head, body, open) => this.#answer(head, body, open));
   }
 
   async #answer({ operation, caller, request }: RequestHead, body: AsyncGenerator<Buffer>, open: OpenResponse): Promise<Answer> {
     const { gateways, pipeline, lifecycle, members } = this.#options;
     const { requestId, address, method } = request;
-    const log = () => this.#options.log.child({ requestId, operation, address, tenantId: caller?.tenantId, userId: caller?.userId });
+    const logger = () => this.#options.logger.child({ requestId, operation, address, tenantId: caller?.tenantId, userId: caller?.userId });
     const row = ROWS.get(operation);
     // A gateway of the version before may not know the endpoint.
     if (row === undefined) return DECLINED;
@@ -49,13 +49,13 @@ export class RequestServer {
     try {
       const membership = caller === null ? null : await restoreCaller(caller, members);
       const input = { ...request, form: body, closed: open.closed, end: () => open.end(), isRelayed: true };
-      const { reply, replied } = await pipeline.handle(row, input, membership, log);
+      const { reply, replied } = await pipeline.handle(row, input, membership, logger);
       replied();
       return await toAnswer(reply, method);
     } catch (error) {
       if (error instanceof OwnedElsewhereError) return DECLINED;
       if (isDisconnect(error) && open.closed.aborted) throw error;
-      const { code, message, data } = toGatewayError(error, log);
+      const { code, message, data } = toGatewayError(error, logger);
       return { head: { type: "error", code, message, data } };
     }
   }
@@ -89,7 +89,7 @@ export interface Answer {
 export async function serveRequest<Head>(
   request: IncomingMessage,
   response: ServerResponse,
-  log: Logger,
+  logger: Logger,
   handle: (head: Head, body: AsyncGenerator<Buffer>, open: OpenResponse) => Promise<Answer>,
 ): Promise<void> {
   const open = new OpenResponse(response);
@@ -106,7 +106,7 @@ export async function serveRequest<Head>(
     await pipe(answer.stream, response);
   } catch (error) {
     clearInterval(progress);
-    if (!isDisconnect(error)) log.error({ error }, "relayed request failed");
+    if (!isDisconnect(error)) logger.error({ error }, "relayed request failed");
     response.destroy();
   }
 }

@@ -31,7 +31,7 @@ const DECLARE_ALL_GONE = `
  *
  * @throws StorageError if a gateway sends heartbeats, or is frozen and so still has its connections
  */
-export async function excludeOlderGateways(query: Query, log: Pick<Logger, "info">): Promise<void> {
+export async function excludeOlderGateways(query: Query, logger: Pick<Logger, "info">): Promise<void> {
   const first = await query<OlderGateway>(GATEWAYS);
   const begun = performance.now();
   const check = async () => {
@@ -45,7 +45,7 @@ export async function excludeOlderGateways(query: Query, log: Pick<Logger, "info
     return found.length;
   };
   const waitMs = Math.ceil(Math.max(WATCH_MS, ...first.map(({ dueMs }) => dueMs)));
-  if (first.length > 0) log.info({ gateways: first.length, waitMs }, "checking that the older gateways have ended");
+  if (first.length > 0) logger.info({ gateways: first.length, waitMs }, "checking that the older gateways have ended");
   // Without a lock, which would stall those that run.
   while ((await check()) > 0 && performance.now() - begun < waitMs) await sleep(POLL_MS);
   await query("LOCK gateways, beats IN EXCLUSIVE MODE");

@@ -138,7 +138,7 @@ class AccessFollower {
   }
 }
 
-interface PlatformFollowerOptions extends Pick<ModuleContext, "gate" | "log"> {
+interface PlatformFollowerOptions extends Pick<ModuleContext, "gate" | "logger"> {
   readonly read: Registries["read"];
   readonly access: Pick<OpenAccess, "endClosedTenants">;
   readonly flags: Pick<FlagsOperations, "follow">;
@@ -172,12 +172,12 @@ class PlatformFollower {
   }
 
   async #followFlags(isOwn: boolean): Promise<void> {
-    const { flags, log } = this.#options;
+    const { flags, logger } = this.#options;
     const before = this.#flags;
     this.#flags = await readFlags(this.#options);
     // The row may already have the next change, which another gateway has made.
     if (isOwn && this.#flags.version <= before.version + 1) return;
-    flags.follow(before, this.#flags).catch((error: unknown) => log.warn({ error }, "announcing flags failed"));
+    flags.follow(before, this.#flags).catch((error: unknown) => logger.warn({ error }, "announcing flags failed"));
   }
 
   #followState(tenantId: string, state: TenantState): void {

@@ -34,7 +34,7 @@ export async function clusterOf(dataDir: string, isKept = false): Promise<Cluste
 
 /** Joins the cluster that stands for a data folder, without the services of a gateway. */
 export async function openClusterOf(dataDir: string, onFault: FaultListener): Promise<Cluster> {
-  return openCluster({ config: await clusterOf(dataDir), dataDir, version: "0.0.0-test", log: createLogger("silent"), onFault });
+  return openCluster({ config: await clusterOf(dataDir), dataDir, version: "0.0.0-test", logger: createLogger("silent"), onFault });
 }
 
 /** Lets storage accept the events of a new session, as its owner does. */

@@ -25,17 +25,17 @@ async function join(cluster: TestCluster, define: (id: string) => JobDefinition<
   const dataDir = await temporaryFolder();
   const config = readConfig({ ...cluster.env, DATA_DIR: dataDir }).cluster as ClusterConfig;
   const warnings: unknown[] = [];
-  const log = testLog((line) => warnings.push(line));
+  const logger = testLog((line) => warnings.push(line));
   const gateways = await openCluster({
     config,
     dataDir,
     version: "0.0.0-test",
-    log: createLogger("silent"),
+    logger: createLogger("silent"),
     onFault: (fault) => void warnings.push(fault),
   });
   const { id, storage } = gateways;
-  const runner = new JobRunner({ storage, gateways, log, now: Date.now });
-  const readers = new JournalReaders({ storage, gateways, log });
+  const runner = new JobRunner({ storage, gateways, logger, now: Date.now });
+  const readers = new JournalReaders({ storage, gateways, logger });
   for (const definition of define(id)) runner.defineJob(definition);
   let closed: Promise<void> | undefined;
   const close = () => {

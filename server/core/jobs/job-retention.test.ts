@@ -17,7 +17,7 @@ test("jobs are removed 30 days after their end, and open ones never", async () =
     ...addJob({ type: "open", input: {}, runAt: now + 60_000 }),
   ]);
   const warnings: unknown[] = [];
-  await removeEndedJobs({ storage, now: () => now, log: testLog((line) => warnings.push(line)) }, ["acme"]);
+  await removeEndedJobs({ storage, now: () => now, logger: testLog((line) => warnings.push(line)) }, ["acme"]);
   expect((await jobs()).map(({ type }) => type)).toEqual(["test", "open"]);
   expect(warnings).toEqual([]);
 });

@@ -5,7 +5,7 @@ import { removeJobsEndedBefore } from "./job-store.ts";
 export interface JobRetentionOptions {
   readonly storage: Pick<Storage, "transact">;
   /** Logs a failure that is not reported to a client. */
-  readonly log: Logger;
+  readonly logger: Logger;
   /** Returns the time in Unix milliseconds. */
   readonly now: () => number;
 }
@@ -16,7 +16,7 @@ export const JOB_RETENTION_MS = 30 * 24 * 60 * 60 * 1000;
 const STEP = 1000;
 
 /** Removes the jobs of tenants that ended long ago. Logs failures. */
-export async function removeEndedJobs({ storage, log, now }: JobRetentionOptions, tenantIds: readonly string[]): Promise<void> {
+export async function removeEndedJobs({ storage, logger, now }: JobRetentionOptions, tenantIds: readonly string[]): Promise<void> {
   const until = now() - JOB_RETENTION_MS;
   for (const tenantId of tenantIds) {
     try {
@@ -24,7 +24,7 @@ export async function removeEndedJobs({ storage, log, now }: JobRetentionOptions
         [removed = 0] = await storage.transact({ kind: "registry", tenantId }, [removeJobsEndedBefore(until, STEP)]);
       }
     } catch (error) {
-      log.warn({ tenantId, error }, "removing ended jobs failed");
+      logger.warn({ tenantId, error }, "removing ended jobs failed");
     }
   }
 }

@@ -27,7 +27,7 @@ export interface JobRunnerOptions {
   /** `ALONE` by default. */
   readonly gateways?: Gateways;
   /** Logs a failure that is not reported to a client. */
-  readonly log: Logger;
+  readonly logger: Logger;
   /** Returns the time in Unix milliseconds. */
   readonly now: () => number;
   /** Reports an attempt that begins. The returned function reports its end. */
@@ -126,7 +126,7 @@ export class JobRunner {
     for (const tenantId of tenantIds) {
       if (this.#isClosing) return;
       await this.openTenant(tenantId).catch((error: unknown) => {
-        if (!this.#isClosing) this.#options.log.warn({ tenantId, error }, "starting the jobs of a tenant failed");
+        if (!this.#isClosing) this.#options.logger.warn({ tenantId, error }, "starting the jobs of a tenant failed");
       });
     }
   }
@@ -220,7 +220,7 @@ export class JobRunner {
     if (this.#shared !== null) await tenant.taking;
     const before = [...tenant.running];
     if (before.length === 0) return;
-    const { storage, log } = this.#options;
+    const { storage, logger } = this.#options;
     const ids = JSON.stringify(before.map(([id]) => id));
     try {
       const running = new Set(
@@ -228,7 +228,7 @@ export class JobRunner {
       );
       for (const [id, job] of before) if (!running.has(id)) job.abort(new JobError("The job was cancelled."));
     } catch (error) {
-      log.warn({ tenantId: tenant.id, error }, "cancelling a running job failed");
+      logger.warn({ tenantId: tenant.id, error }, "cancelling a running job failed");
     }
   }
 
@@ -262,7 +262,7 @@ export class JobRunner {
 
   #takeAgain(tenant: TenantJobs, error: unknown): void {
     if (this.#isClosing) return;
-    this.#options.log.warn({ tenantId: tenant.id, error }, "taking jobs failed");
+    this.#options.logger.warn({ tenantId: tenant.id, error }, "taking jobs failed");
     tenant.expect(this.#options.now() + TAKE_AGAIN_MS);
   }
 

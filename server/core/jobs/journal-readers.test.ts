@@ -11,7 +11,7 @@ async function openReaders(readers: readonly ReaderDefinition[], root?: string) 
   const warnings: string[] = [];
   const journalReaders = new JournalReaders({
     storage: test.storage,
-    log: testLog(({ msg, reader }) => warnings.push(`${reader}: ${msg}`)),
+    logger: testLog(({ msg, reader }) => warnings.push(`${reader}: ${msg}`)),
     retryMs: 1,
   });
   for (const reader of readers) journalReaders.defineReader(reader);

@@ -44,7 +44,7 @@ export interface JournalReadersOptions {
   /** Whether clients of a tenant are connected to this gateway. True by default. */
   readonly hasClients?: (tenantId: string) => boolean;
   /** Logs a failure that is not reported to a client. */
-  readonly log: Logger;
+  readonly logger: Logger;
   /** Whether the journal of a tenant may be read. True by default. */
   readonly isActive?: (tenantId: string) => boolean;
   /** Delay before a reader that failed is called again, in ms. It doubles with each failure. */
@@ -188,13 +188,13 @@ export class JournalReaders {
 
   /** Announces the entries that a reader on any gateway has read. */
   #announce(tenantId: string, { reader: name, after, until }: ChangeNotification<"journal.read">): void {
-    const { storage, hasClients, log } = this.#options;
+    const { storage, hasClients, logger } = this.#options;
     const database = { kind: "registry", tenantId } as const;
     const announce = this.#definitions.find((definition) => definition.name === name)?.announcer?.announce;
     if (announce === undefined || hasClients?.(tenantId) === false) return;
     const announcing = this.#announcements
       .run(`${name} ${tenantId}`, async () => announce(tenantId, await storage.query<StoredEntry>(database, READ, [after, until])))
-      .catch((error: unknown) => log.warn({ tenantId, reader: name, error }, "announcing the journal failed"))
+      .catch((error: unknown) => logger.warn({ tenantId, reader: name, error }, "announcing the journal failed"))
       .finally(() => this.#running.delete(announcing));
     this.#running.set(announcing, tenantId);
   }
@@ -229,7 +229,7 @@ export class JournalReaders {
       }
     } catch (error) {
       if (this.#isClosing) return;
-      this.#options.log.warn({ tenantId, reader: definition.name, error }, "reading the journal failed");
+      this.#options.logger.warn({ tenantId, reader: definition.name, error }, "reading the journal failed");
       reading.timer = setTimeout(() => {
         reading.timer = undefined;
         this.#wake(tenantId, definition);
@@ -298,14 +298,14 @@ export class JournalReaders {
 
   /** Stores the positions of the readers of one tenant, or of all. After a failure, a reader continues at its stored position. */
   async #storeMoves(onlyTenantId?: string): Promise<void> {
-    const { storage, log } = this.#options;
+    const { storage, logger } = this.#options;
     const storing = [...this.#unstored].map(async ([reading, { tenantId, name, after, until }]) => {
       if (onlyTenantId !== undefined && tenantId !== onlyTenantId) return;
       this.#unstored.delete(reading);
       await storage.transact({ kind: "registry", tenantId }, [moveReader(name, after, until, false)]).catch((error: unknown) => {
         reading.position = undefined;
         this.#unstored.delete(reading);
-        log.warn({ tenantId, reader: name, error }, "storing the position in the journal failed");
+        logger.warn({ tenantId, reader: name, error }, "storing the position in the journal failed");
       });
     });
     await Promise.all(storing);

@@ -22,7 +22,7 @@ export interface RunningJobOptions {
   /** Value of the column `owner`, by which the attempt is recognized. */
   readonly owner: string;
   readonly storage: Pick<Storage, "transact">;
-  readonly log: Logger;
+  readonly logger: Logger;
   /** Returns the time in Unix milliseconds. */
   readonly now: () => number;
   /** Whether the storage is about to close, so that no result can be stored anymore. */
@@ -114,19 +114,19 @@ export class RunningJob {
 
   /** Stores that the attempt has failed. Repeats that until it succeeds, or until it is known that the job was cancelled. */
   async #fail(definition: JobDefinition<never> | undefined, error: unknown): Promise<AttemptResult> {
-    const { tenantId, taken, log } = this.#options;
+    const { tenantId, taken, logger } = this.#options;
     const failure = classifyFailure(error);
     const { statements, ...result } = this.#afterFailure(definition, failure);
     for (;;) {
       try {
         await this.#transact(statements);
-        if (failure.kind === "retry" && failure.isUnexpected) log.warn({ tenantId, jobType: taken.type, error }, "job failed");
+        if (failure.kind === "retry" && failure.isUnexpected) logger.warn({ tenantId, jobType: taken.type, error }, "job failed");
         return result;
       } catch (reason) {
         if (isConditionFailure(reason)) return { outcome: "cancelled", next: null };
         // The next start repeats the job.
         if (this.#options.isOver()) return { outcome: "postponed", next: null };
-        log.warn({ tenantId, error: reason }, "storing the result of a job failed");
+        logger.warn({ tenantId, error: reason }, "storing the result of a job failed");
         await new Promise((resolve) => setTimeout(resolve, STORE_AGAIN_MS).unref());
       }
     }
@@ -160,13 +160,13 @@ export class RunningJob {
   }
 
   #storeReport(): void {
-    const { tenantId, taken, owner, log } = this.#options;
+    const { tenantId, taken, owner, logger } = this.#options;
     const latest = this.#unreported;
     this.#unreported = undefined;
     this.#reportTimer = undefined;
     if (latest === undefined) return;
     this.#transact([reportProgress(taken.id, owner, latest.fraction, latest.message)]).catch((error: unknown) => {
-      log.warn({ tenantId, error }, "storing the progress of a job failed");
+      logger.warn({ tenantId, error }, "storing the progress of a job failed");
     });
     this.#reportTimer = setTimeout(() => this.#storeReport(), REPORT_MS);
   }

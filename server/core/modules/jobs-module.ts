@@ -14,7 +14,7 @@ interface Needs {
   readonly parts: { readonly broadcaster: { members(tenantId: string): { readonly size: number } } };
 }
 
-export function jobsModule({ storage, gate, gateways, metrics, log, now }: ModuleContext, { parts }: Needs) {
+export function jobsModule({ storage, gate, gateways, metrics, logger, now }: ModuleContext, { parts }: Needs) {
   const isActive = (tenantId: string) => gate.isActive(tenantId);
   const hasClients = (tenantId: string) => parts.broadcaster.members(tenantId).size > 0;
   const onAttempt = (type: string, delayMs: number | null) => {
@@ -27,11 +27,11 @@ export function jobsModule({ storage, gate, gateways, metrics, log, now }: Modul
       metrics.jobDuration.observe({ type }, (performance.now() - begin) / 1000);
     };
   };
-  const runner = new JobRunner({ storage, gateways, log, now, isActive, onAttempt });
+  const runner = new JobRunner({ storage, gateways, logger, now, isActive, onAttempt });
   return {
     runner,
-    journalReaders: new JournalReaders({ storage, gateways, log, isActive, hasClients }),
+    journalReaders: new JournalReaders({ storage, gateways, logger, isActive, hasClients }),
     operations: { jobs: new JobsOperations({ storage, runner, now }) },
-    sweep: (tenantIds) => removeEndedJobs({ storage, log, now }, tenantIds),
+    sweep: (tenantIds) => removeEndedJobs({ storage, logger, now }, tenantIds),
   } satisfies Module & Jobs;
 }

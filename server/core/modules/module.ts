@@ -31,7 +31,7 @@ export interface ModuleContext {
   readonly metrics: Metrics;
   readonly tracing: Tracing;
   /** Child logger whose lines name the module. */
-  readonly log: Logger;
+  readonly logger: Logger;
   /** Reports a failed storage operation. */
   readonly onFault: FaultListener;
   /** Returns the time in Unix milliseconds. */

@@ -2,21 +2,21 @@ import { expect, test } from "vitest";
 import { createLogger, type Logger } from "./logger.ts";
 
 /** Creates a logger that collects its lines. */
-function kept(): { log: Logger; lines: Record<string, unknown>[] } {
+function kept(): { logger: Logger; lines: Record<string, unknown>[] } {
   const lines: Record<string, unknown>[] = [];
-  const log = createLogger("info", {
+  const logger = createLogger("info", {
     write(line) {
       expect(line).toMatch(/^\{.*\}\n$/);
       lines.push(JSON.parse(line) as Record<string, unknown>);
     },
   });
-  return { log, lines };
+  return { logger, lines };
 }
 
 test("a line is JSON with the name of its level, the time and the fields", () => {
-  const { log, lines } = kept();
-  log.child({ tenantId: "acme" }).warn({ path: "/srv/x", count: 3, nothing: null }, "it happened");
-  log.debug("not this one");
+  const { logger, lines } = kept();
+  logger.child({ tenantId: "acme" }).warn({ path: "/srv/x", count: 3, nothing: null }, "it happened");
+  logger.debug("not this one");
   expect(lines).toEqual([
     {
       level: "warn",
@@ -31,9 +31,9 @@ test("a line is JSON with the name of its level, the time and the fields", () =>
 });
 
 test("fields with the name of a secret are redacted at any depth", () => {
-  const { log, lines } = kept();
-  log.info({ token: "abc", env: { HOME: "/x" }, agent: { env: ["x"], headers: { authorization: "abc", cookie: "a=b" } } }, "x");
-  log.info({ env: { HOME: "/x" } }, "x");
+  const { logger, lines } = kept();
+  logger.info({ token: "abc", env: { HOME: "/x" }, agent: { env: ["x"], headers: { authorization: "abc", cookie: "a=b" } } }, "x");
+  logger.info({ env: { HOME: "/x" } }, "x");
   expect(lines[0]).toMatchObject({
     token: "[redacted]",
     env: "[redacted]",
@@ -43,8 +43,8 @@ test("fields with the name of a secret are redacted at any depth", () => {
 });
 
 test("secrets in fields and in the message are redacted", () => {
-  const { log, lines } = kept();
-  const child = log.child({ address: "http://me:pw@host" });
+  const { logger, lines } = kept();
+  const child = logger.child({ address: "http://me:pw@host" });
   child.error({ error: { text: 'said "Bearer abc"\nghs_abcdefghij', list: ["password=abc"] } }, "no postgres://user:pw@host");
   expect(lines[0]).toMatchObject({
     address: "http://[redacted]@host",
@@ -54,9 +54,9 @@ test("secrets in fields and in the message are redacted", () => {
 });
 
 test("an error is logged with its stack and its fields, without secrets", () => {
-  const { log, lines } = kept();
+  const { logger, lines } = kept();
   const cause = new Error("token: abc");
-  log.error({ error: Object.assign(new Error("cannot reach redis://:pw@host", { cause }), { code: "ECONN", args: ["--token=abc"] }) }, "x");
+  logger.error({ error: Object.assign(new Error("cannot reach redis://:pw@host", { cause }), { code: "ECONN", args: ["--token=abc"] }) }, "x");
   const error = lines[0]?.["error"] as Record<string, string>;
   expect(error).toMatchObject({ type: "Error", code: "ECONN", args: ["--token=[redacted]"] });
   expect(error["message"]).toBe("cannot reach redis://[redacted]@host: token: [redacted]");

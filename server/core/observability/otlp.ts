@@ -77,7 +77,7 @@ async function checkReadable(files: Readonly<Record<string, string>>): Promise<v
 /** Writes the diagnostics of the libraries to standard output only: the collector may be the cause of the problem. */
 function logDiagnostics(level: DiagnosticLevel): void {
   if (level === "none") return;
-  const log: Logger = createLogger("trace");
+  const logger: Logger = createLogger("trace");
   const as = (method: "error" | "warn" | "info" | "debug" | "trace") => (message: string) =>
     log[method]({ reason: message }, "OpenTelemetry");
   const logger = { error: as("error"), warn: as("warn"), info: as("info"), debug: as("debug"), verbose: as("trace") };

@@ -18,7 +18,7 @@ async function openIndex(root?: string) {
     database: new GatewayDatabase(storage),
     storage,
     tenants: async () => tenants,
-    log: testLog(({ tenantId, msg }) => warnings.push(`${tenantId}: ${msg}`)),
+    logger: testLog(({ tenantId, msg }) => warnings.push(`${tenantId}: ${msg}`)),
   });
   return { index, storage, folder, close, warnings };
 }

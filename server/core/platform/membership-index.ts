@@ -10,7 +10,7 @@ export interface MembershipIndexOptions {
   /** Lists the tenants that have data. */
   readonly tenants: () => Promise<string[]>;
   /** Logs a failure that is not reported to any client. */
-  readonly log: Logger;
+  readonly logger: Logger;
 }
 
 /**
@@ -32,18 +32,18 @@ export class MembershipIndex {
   async add(tenantId: string, userId: string): Promise<void> {
     await this.#insert(tenantId, [userId]).catch((error: unknown) => {
       this.#isBehind = true;
-      this.#options.log.warn({ tenantId, error }, "adding a member to the index failed");
+      this.#options.logger.warn({ tenantId, error }, "adding a member to the index failed");
     });
   }
 
   /** Returns the tenants in which a person may be a member, in alphabetical order: all tenants if the index cannot be used. */
   async tenantsOf(userId: string): Promise<string[]> {
-    const { tenants, log } = this.#options;
+    const { tenants, logger } = this.#options;
     if (!this.#isBehind) {
       try {
         return await this.#tenantsOf(userId);
       } catch (error) {
-        log.warn({ error }, "searching the index of members failed");
+        logger.warn({ error }, "searching the index of members failed");
       }
     }
     return (await tenants()).sort();
@@ -71,12 +71,12 @@ export class MembershipIndex {
    * failures.
    */
   fill(): Promise<void> {
-    this.#filling ??= this.#fill().catch((error: unknown) => this.#options.log.warn({ error }, "indexing members failed"));
+    this.#filling ??= this.#fill().catch((error: unknown) => this.#options.logger.warn({ error }, "indexing members failed"));
     return this.#filling;
   }
 
   async #fill(): Promise<void> {
-    const { database, storage, tenants, log } = this.#options;
+    const { database, storage, tenants, logger } = this.#options;
     await database.transact([]);
     let isComplete = true;
     for (const tenantId of await tenants()) {
@@ -91,7 +91,7 @@ export class MembershipIndex {
       } catch (error) {
         // One damaged registry must not affect the members of others.
         isComplete = false;
-        log.warn({ tenantId, error }, "indexing the members of a tenant failed");
+        logger.warn({ tenantId, error }, "indexing the members of a tenant failed");
       }
     }
     if (isComplete) await writeFact(database, "memberships", "complete");

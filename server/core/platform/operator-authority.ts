@@ -14,7 +14,7 @@ export interface OperatorAuthorityOptions {
   readonly isRemoved: (tenantId: string, userId: string) => Promise<boolean>;
   readonly now: () => number;
   /** Logs a failure that is not reported to any client. */
-  readonly log: Logger;
+  readonly logger: Logger;
 }
 
 /**
@@ -36,7 +36,7 @@ export class OperatorAuthority {
 
   /** Ends the authority of a removed member, so that joining again does not restore it. Logs failures. */
   async onMemberRemoved(userId: string, actor: Actor): Promise<void> {
-    await this.#review(userId, actor).catch((error: unknown) => this.#options.log.warn({ error }, "removing an operator failed"));
+    await this.#review(userId, actor).catch((error: unknown) => this.#options.logger.warn({ error }, "removing an operator failed"));
   }
 
   /** Ends the authority of all removed members, which a crash or an earlier version has left. */
@@ -57,9 +57,9 @@ export class OperatorAuthority {
 
   /** A damaged registry must not take the authority that is needed to suspend or purge its tenant. */
   #isRemoved(tenantId: string, userId: string): Promise<boolean> {
-    const { isRemoved, log } = this.#options;
+    const { isRemoved, logger } = this.#options;
     return isRemoved(tenantId, userId).catch((error: unknown) => {
-      log.warn({ tenantId, error }, "reading the membership of an operator failed");
+      logger.warn({ tenantId, error }, "reading the membership of an operator failed");
       return false;
     });
   }

@@ -4,7 +4,7 @@ import { Call, prefersToJson } from "./call.ts";
 import { Member } from "./membership.ts";
 import { keyWithout, stub } from "./testing/access-checks.ts";
 
-const CONTEXT = { membership: keyWithout(new Member("ada", "acme", "", "owner")), session: null, correlationId: "c1", log: testLog };
+const CONTEXT = { membership: keyWithout(new Member("ada", "acme", "", "owner")), session: null, correlationId: "c1", logger: testLog };
 
 test("a call for a member is automatic and has no address, also when it refers to a session", () => {
   const call = Call.forMember<string, null>(CONTEXT).forSession("session");

@@ -32,7 +32,7 @@ export interface HttpContext {
    */
   end: () => Promise<void>;
   /** Creates the logger of this request. */
-  log: () => Logger;
+  logger: () => Logger;
   /** Whether the client is connected to another gateway. */
   isRelayed?: boolean;
 }
@@ -66,7 +66,7 @@ export interface CallContext<Session, Connection> {
   /** ID by which the log identifies the request, or the connection of a message. */
   correlationId: string;
   /** Creates the logger of this call. Called on demand, because most calls log nothing. */
-  log: () => Logger;
+  logger: () => Logger;
 }
 
 /**
@@ -80,7 +80,7 @@ export class Call<Session = SessionRef, Connection = unknown> {
 
   /** Creates a call that the gateway makes for a member, for example because another service has sent a message. */
   static forMember<Session, Connection>(
-    context: Pick<CallContext<Session, Connection>, "membership" | "session" | "correlationId" | "log">,
+    context: Pick<CallContext<Session, Connection>, "membership" | "session" | "correlationId" | "logger">,
   ): Call<Session, Connection> {
     return new Call<Session, Connection>({ ...context, connection: null, http: null, address: null, isAutomatic: true });
   }
@@ -90,8 +90,8 @@ export class Call<Session = SessionRef, Connection = unknown> {
     this.#context = context;
   }
 
-  get log(): Logger {
-    return this.#context.log();
+  get logger(): Logger {
+    return this.#context.logger();
   }
 
   get membership(): Membership {

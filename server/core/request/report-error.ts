@@ -13,28 +13,28 @@ const FULL_RETRY_MS = 5000;
  */
 export function toGatewayError(error: unknown, makeLog: () => Logger): GatewayError {
   if (error instanceof GatewayError) return error;
-  const log = makeLog();
+  const logger = makeLog();
   // Usual at a shutdown, for a request that waits for another gateway. Its client is disconnected already.
   if (error instanceof LeftClusterError) {
-    log.info("request ended with the gateway");
+    logger.info("request ended with the gateway");
     return new GatewayError("OUTCOME_UNKNOWN", "The gateway has shut down. Check whether the request took effect before sending it again.");
   }
   if (error instanceof StorageError && error.failure === "full") {
-    log.error({ error }, "disk is full");
+    logger.error({ error }, "disk is full");
     return new GatewayError("INTERNAL", "The gateway's disk is full. Nothing was changed. Retry later.", { retryAfterMs: FULL_RETRY_MS });
   }
   if (error instanceof StorageError && error.failure === "away") {
-    log.error({ error }, "request failed");
+    logger.error({ error }, "request failed");
     return new GatewayError("INTERNAL", "The gateway cannot reach its database. Retry later.", { retryAfterMs: FULL_RETRY_MS });
   }
   if (isDelayed(error)) {
-    log.error({ error }, "disk is full");
+    logger.error({ error }, "disk is full");
     return new GatewayError(
       "INTERNAL",
       "The gateway's disk is full. The request was accepted and takes effect when there is space; do not retry it.",
     );
   }
-  log.error({ error }, "request failed");
+  logger.error({ error }, "request failed");
   return new GatewayError("INTERNAL", "Internal error. See the log of the gateway for the cause.");
 }
 

@@ -13,13 +13,13 @@ interface Needs {
 }
 
 export function auditModule(context: ModuleContext, needs: Needs) {
-  const { storage, gateways, modules, log } = context;
+  const { storage, gateways, modules, logger } = context;
   const { streams } = needs.sessions;
   const { configStore } = needs.settings;
   const journal = new JournalReader(storage, () => modules.flatMap(({ auditNames = [] }) => auditNames));
   const journalStreams = new JournalStreams(journal, storage, streams, gateways);
   const retention = new Retention({ ...context, store: configStore });
-  const denials = new Denials({ storage, log });
+  const denials = new Denials({ storage, logger });
   return {
     denials,
     operations: { journal: new JournalOperations(journal, journalStreams), audit: new AuditOperations(journal, journalStreams) },

@@ -37,7 +37,7 @@ async function openRecorder() {
   const { storage } = await openTestStorage();
   await storage.transact(registry, []);
   const faults: unknown[] = [];
-  const recorder = () => new ConfigurationRecorder({ storage, log: testLog((line) => faults.push(line)) });
+  const recorder = () => new ConfigurationRecorder({ storage, logger: testLog((line) => faults.push(line)) });
   const entries = async () => {
     const rows = await storage.query<{ type: string; subject: string }>(
       registry,

@@ -22,7 +22,7 @@ const RECORDS: readonly [kind: ChangeKind, namespace: RegExp, key: string][] = [
 /** Fields of records that say nothing about a change. */
 const FIXED_FIELDS: readonly string[] = ["id", "createdAt", "createdBy", "updatedAt", "incarnation"];
 
-export type ConfigurationRecorderOptions = Pick<ModuleContext, "storage" | "log">;
+export type ConfigurationRecorderOptions = Pick<ModuleContext, "storage" | "logger">;
 
 /** State of an entry after its latest recorded change. */
 interface KnownState {
@@ -55,7 +55,7 @@ export class ConfigurationRecorder implements ChangeRecorder {
       })
       .catch((error: unknown) => {
         // The next change, or the next start, continues at the same position.
-        this.#options.log.warn({ tenantId, error }, "failed to record changes of the configuration in the journal");
+        this.#options.logger.warn({ tenantId, error }, "failed to record changes of the configuration in the journal");
       });
   }
 

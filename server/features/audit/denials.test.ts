@@ -13,7 +13,7 @@ test("denials are counted for a minute, apart for each tenant, caller and action
     const { action, count } = JSON.parse(String(data));
     recorded.push([tenantId, subject, actor, action, correlationId, count].join(" "));
   };
-  const denials = new Denials({ storage: stub({ transact }), log: testLog() });
+  const denials = new Denials({ storage: stub({ transact }), logger: testLog() });
   const deny = (correlationId: string, membership: Membership = memberWithout(), action = "read") =>
     denials.add({ membership, address: "192.0.2.1", correlationId, action });
   const recordedWithin = (ms: number) => vi.advanceTimersByTimeAsync(ms).then(() => recorded.splice(0));

@@ -2,7 +2,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { eventEntry } from "../../core/storage/journal-entry.ts";
 
-export interface DenialsOptions extends Pick<ModuleContext, "storage" | "log"> {
+export interface DenialsOptions extends Pick<ModuleContext, "storage" | "logger"> {
   /** Time during which repeated denials are counted, in ms. */
   windowMs?: number;
 }
@@ -89,7 +89,7 @@ export class Denials {
     try {
       await this.#options.storage.transact({ kind: "registry", tenantId }, [entry]);
     } catch (error) {
-      this.#options.log.warn({ tenantId, error }, "failed to record a denial in the journal");
+      this.#options.logger.warn({ tenantId, error }, "failed to record a denial in the journal");
     }
   }
 }

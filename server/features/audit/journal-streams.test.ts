@@ -28,7 +28,7 @@ test("a stream whose client has gone reads no further", async () => {
   } as unknown as JournalReader;
   const streams = new JournalStreams(reader, { onEntries: () => () => undefined }, new EventStreams({} as never, {} as never));
   const closing = new AbortController();
-  const response = { closed: closing.signal, end: async () => undefined, log: () => ({}) as never };
+  const response = { closed: closing.signal, end: async () => undefined, logger: () => ({}) as never };
   const entries = { tenantId: "acme", filter: {}, scope: () => ({ kind: "all", userId: "ada" }) as const, serialize: () => "{}" };
   const stream = (await streams.open(entries, "0", response))[Symbol.asyncIterator]();
   expect((await stream.next()).value).toBe("id: 0\n\n");

@@ -41,7 +41,7 @@ export class JournalStreams {
   async open(
     entries: StreamedEntries,
     lastEventId: string | undefined,
-    response: Pick<HttpContext, "closed" | "end" | "log">,
+    response: Pick<HttpContext, "closed" | "end" | "logger">,
   ): Promise<AsyncIterable<string>> {
     const { tenantId } = entries;
     let position =
@@ -52,7 +52,7 @@ export class JournalStreams {
       });
       const deliver = () =>
         delivery.run().catch((error: unknown) => {
-          response.log().error({ error }, "streaming the journal failed");
+          response.logger().error({ error }, "streaming the journal failed");
           void stream.end();
         });
       let leave: () => void = () => undefined;

@@ -36,7 +36,7 @@ async function journalOf(ages: readonly number[], setting?: unknown, readers: Re
     },
     modules: [stub({ readers: Object.keys(readers).map((name) => ({ name })) })],
     now: () => NOW,
-    log: testLog((line) => faults.push(line)),
+    logger: testLog((line) => faults.push(line)),
   });
   await retention.sweepAll(["acme"]);
   const rows = await storage.query<{ time: number }>(registry, "SELECT time FROM journal ORDER BY sequence", []);

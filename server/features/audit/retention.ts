@@ -2,7 +2,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import { RETENTION_DAYS, readSetting } from "../settings/values/known-settings.ts";
 
-export interface RetentionOptions extends Pick<ModuleContext, "storage" | "log" | "now" | "modules"> {
+export interface RetentionOptions extends Pick<ModuleContext, "storage" | "logger" | "now" | "modules"> {
   store: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
 }
 
@@ -31,9 +31,9 @@ export class Retention {
 
   /** Removes the old entries of tenants. Logs failures. */
   async sweepAll(tenantIds: readonly string[]): Promise<void> {
-    const { log } = this.#options;
+    const { logger } = this.#options;
     for (const tenantId of tenantIds) {
-      await this.sweep(tenantId).catch((error: unknown) => log.warn({ tenantId, error }, "removing old entries of the journal failed"));
+      await this.sweep(tenantId).catch((error: unknown) => logger.warn({ tenantId, error }, "removing old entries of the journal failed"));
     }
   }
 

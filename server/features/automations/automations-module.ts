@@ -26,7 +26,7 @@ interface Needs {
 }
 
 export function automationsModule(context: ModuleContext, needs: Needs) {
-  const { storage, gateways, secrets, log, now } = context;
+  const { storage, gateways, secrets, logger, now } = context;
   const { directory, broadcaster, catalogues, owners, sessions, turns, background, sandboxPolicy } = needs.sessions;
   const { members } = needs.people;
   const { defaultAgent, hasProject } = needs.settings;
@@ -55,7 +55,7 @@ export function automationsModule(context: ModuleContext, needs: Needs) {
       automationRunSteps: new AutomationRunStepsOperations(stores),
     },
     // A single gateway needs `stopJob` too, as its data may come from a cluster.
-    jobs: [fireJob(stores.automations, now), runJob({ ...stores, agents, background, members, log }), stopJob(storage, background)],
+    jobs: [fireJob(stores.automations, now), runJob({ ...stores, agents, background, members, logger }), stopJob(storage, background)],
     readers: [gateways.isCluster ? withStops(reader) : reader],
     encryptedColumns: [{ table: "automations", column: "secrets", path: "automations", names: "id" }],
     auditNames: [{ prefix: "automations/", table: "automations", id: "id", name: "name" }],

@@ -164,7 +164,7 @@ async function runAttemptTurn(parts: ComparisonParts, turn: AttemptTurn): Promis
 
 /** Returns null if the step was stopped before the turn began. */
 async function runTurnOnce(parts: ComparisonParts, turn: AttemptTurn, clientTurnId: string): Promise<TurnEnd | null> {
-  const { store, storage, sessions, log } = parts;
+  const { store, storage, sessions, logger } = parts;
   const { call, input, task, attempt, signal } = turn;
   const { session } = call;
   const sessionId = session.record.id;
@@ -178,7 +178,7 @@ async function runTurnOnce(parts: ComparisonParts, turn: AttemptTurn, clientTurn
     const isWaiting = [...session.state.requests.values()].some((request) => answerByPolicy(request, policy) === null);
     store
       .change(input, (progress) => updateAttempt(progress, input, { state: isWaiting ? "waiting" : "running" }))
-      .catch((error: unknown) => log.warn({ sessionId, error }, "storing the state of an attempt failed"));
+      .catch((error: unknown) => logger.warn({ sessionId, error }, "storing the state of an attempt failed"));
   };
   const follower = new TurnFollower({ session, broadcaster: sessions.broadcaster, storage, onChange });
   try {

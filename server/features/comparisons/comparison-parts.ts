@@ -14,7 +14,7 @@ import type { ComparisonStore } from "./comparison-store.ts";
 import type { ComparisonKey, Requester } from "./stored-comparison.ts";
 
 /** Services that the endpoints and jobs of comparisons share. */
-export interface ComparisonParts extends Pick<ModuleContext, "storage" | "log" | "now"> {
+export interface ComparisonParts extends Pick<ModuleContext, "storage" | "logger" | "now"> {
   readonly store: ComparisonStore;
   readonly sessions: Sessions;
   readonly uploads: Uploads;
@@ -25,14 +25,14 @@ export interface ComparisonParts extends Pick<ModuleContext, "storage" | "log" |
 
 /** Returns a call by which a job continues a member's request. @throws GatewayError if they have lost their access since */
 export async function callFor(
-  { members, log }: ComparisonParts,
+  { members, logger }: ComparisonParts,
   { tenantId, comparisonId }: ComparisonKey,
   { userId, isAutomatic }: Requester,
   session: SessionRuntime,
 ): Promise<SessionCall> {
   const membership = await requireMember(members, { tenantId, userId });
   requirePermission(membership, "session:write");
-  const context = { membership, session: visibleTo(userId, session), correlationId: comparisonId, log: () => log };
+  const context = { membership, session: visibleTo(userId, session), correlationId: comparisonId, logger: () => logger };
   return new Call<SessionRuntime, Subscriber>({
     ...context,
     connection: null,

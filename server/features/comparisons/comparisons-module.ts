@@ -22,7 +22,7 @@ interface Needs {
 
 /** Serves comparisons: forks of a session that get one prompt, and test each other. */
 export function comparisonsModule(context: ModuleContext, { sessions, files: { uploads }, people, settings, repositories }: Needs) {
-  const { storage, log, now } = context;
+  const { storage, logger, now } = context;
   const store = new ComparisonStore(storage, now);
   const copyFromFork: ComparisonFilesOptions["copyFromFork"] = sessions.owners.define("comparison.base", async ({ record }, request) => {
     const fork = await sessions.records.find(request.tenantId, request.forkId);
@@ -39,7 +39,7 @@ export function comparisonsModule(context: ModuleContext, { sessions, files: { u
     );
     return loaded;
   };
-  const parts = { store, storage, sessions, uploads, files, members: people.members, log, now };
+  const parts = { store, storage, sessions, uploads, files, members: people.members, logger, now };
   const terms = new ComparisonTerms({ sessions, repositories: repositories.registry.store, settings });
   const [forkAttempt, endAttempts] = [attemptForks(parts), attemptEnds(parts)];
   return {

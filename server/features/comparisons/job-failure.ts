@@ -13,13 +13,13 @@ const RESTART_MS = 1000;
 export function lastingFailure(
   error: unknown,
   { job, tenantId, signal }: JobContext,
-  { log, now }: Pick<ComparisonParts, "log" | "now">,
+  { logger, now }: Pick<ComparisonParts, "logger" | "now">,
 ): string {
   signal.throwIfAborted();
   const known = error instanceof GitError ? new GatewayError("CONFLICT", error.message) : error instanceof GatewayError ? error : null;
   if (known?.code === "SHUTTING_DOWN") throw new LaterError(now() + RESTART_MS);
   if (ERROR_CODES[known?.code ?? "INTERNAL"].status >= 500 && job.attempt < MAX_JOB_ATTEMPTS) throw error;
   if (known !== null) return safeMessage(known.message);
-  log.warn({ tenantId, jobType: job.type, error }, "job failed");
+  logger.warn({ tenantId, jobType: job.type, error }, "job failed");
   return "Internal error. See the log of the gateway for the cause.";
 }

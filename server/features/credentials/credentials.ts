@@ -36,7 +36,7 @@ export interface CredentialChange {
   readonly check: (current: CredentialRecord | null) => void;
 }
 
-export interface CredentialsOptions extends Pick<ModuleContext, "secrets" | "log" | "now"> {
+export interface CredentialsOptions extends Pick<ModuleContext, "secrets" | "logger" | "now"> {
   readonly store: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
 }
 
@@ -170,7 +170,7 @@ export class Credentials {
 
   /** Records a use in the background. */
   #recordUse(tenantId: string, name: string): void {
-    const { now, store, log } = this.#options;
+    const { now, store, logger } = this.#options;
     const id = useId(tenantId, name);
     const time = now();
     if (time - (this.#uses.get(id) ?? 0) < USE_INTERVAL_MS) return;
@@ -178,7 +178,7 @@ export class Credentials {
     store
       .tenant(tenantId)
       .then((tenant) => tenant.set(credentialUsesNamespace(tenantId), name, time, { actor: GATEWAY_ACTOR }))
-      .catch((error: unknown) => log.warn({ tenantId, error }, "failed to record the use of a credential"));
+      .catch((error: unknown) => logger.warn({ tenantId, error }, "failed to record the use of a credential"));
   }
 }
 

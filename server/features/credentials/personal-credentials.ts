@@ -28,7 +28,7 @@ export interface PersonalCredential {
   readonly lastUsedAt: number | null;
 }
 
-export type PersonalCredentialsOptions = Pick<ModuleContext, "storage" | "secrets" | "log" | "now">;
+export type PersonalCredentialsOptions = Pick<ModuleContext, "storage" | "secrets" | "logger" | "now">;
 
 export const PERSONAL_SECRETS: EncryptedColumn = { table: "personal_credentials", column: "value", path: "me/credentials", names: "id" };
 
@@ -60,14 +60,14 @@ export class PersonalCredentials {
 
   /** Returns the value of a credential, and records its use in the background. @throws SealedSecretError */
   async use(tenantId: string, { id, sealed, lastUsedAt }: PersonalCredential): Promise<string> {
-    const { storage, secrets, now, log } = this.#options;
+    const { storage, secrets, now, logger } = this.#options;
     const value = await secrets.open(secretOwner(tenantId, id), sealed);
     if (now() - (lastUsedAt ?? 0) < USE_INTERVAL_MS) return value;
     storage
       .transact({ kind: "registry", tenantId }, [
         { sql: "UPDATE personal_credentials SET last_used_at = ? WHERE id = ?", params: [now(), id] },
       ])
-      .catch((error: unknown) => log.warn({ tenantId, error }, "failed to record the use of a credential"));
+      .catch((error: unknown) => logger.warn({ tenantId, error }, "failed to record the use of a credential"));
     return value;
   }
 

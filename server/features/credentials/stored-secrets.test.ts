@@ -17,7 +17,7 @@ const EVE = { tenantId: "acme", userId: "eve" };
 test("a personal credential notes its use seldom, and its changes touch no other one", async () => {
   const { storage } = await openTestStorage();
   let now = 0;
-  const credentials = new PersonalCredentials({ storage, secrets: TEST_SECRETS, now: () => now, log: testLog() });
+  const credentials = new PersonalCredentials({ storage, secrets: TEST_SECRETS, now: () => now, logger: testLog() });
   const flush = () => storage.transact({ kind: "registry", tenantId: "acme" }, []);
   await flush();
   const write = (person: typeof BOB, name: string) => credentials.write(person, { name, value: name }, {}, BY_GATEWAY);
@@ -56,7 +56,7 @@ test("the use of a tenant's credential is noted seldom, and again after its dele
   };
   const tenants = { acme: await tenant("acme"), globex: await tenant("globex") };
   const store = { mayHaveEntries: async () => true, tenant: async (tenantId: "acme" | "globex") => tenants[tenantId] };
-  const credentials = new Credentials({ store: stub(store), secrets: TEST_SECRETS, now: () => now, log: testLog() });
+  const credentials = new Credentials({ store: stub(store), secrets: TEST_SECRETS, now: () => now, logger: testLog() });
   for (now of [300_000, 599_999, 600_000]) await credentials.find("acme", "A");
   await credentials.find("globex", "A");
   await credentials.delete("acme", "A", { userId: "ada", actor: "ada", check: () => undefined });

@@ -12,20 +12,20 @@ export class Drain {
    * @param finish gives up all work, and resolves when none is left
    * @param timeMs time limit of `finish`
    */
-  constructor(finish: () => Promise<void>, timeMs: number, log: Logger) {
+  constructor(finish: () => Promise<void>, timeMs: number, logger: Logger) {
     this.done = this.#begun.promise.then(async () => {
-      log.info({ timeMs }, "draining");
+      logger.info({ timeMs }, "draining");
       const late = Promise.withResolvers<boolean>();
       const timer = setTimeout(late.resolve, timeMs, true).unref();
       const finished = finish().then(
         () => false,
         (error: unknown) => {
           // Running turns still get their time.
-          log.error({ error }, "draining failed");
+          logger.error({ error }, "draining failed");
           return late.promise;
         },
       );
-      if (await Promise.race([finished, late.promise])) log.warn({ timeMs }, "drain timed out");
+      if (await Promise.race([finished, late.promise])) logger.warn({ timeMs }, "drain timed out");
       clearTimeout(timer);
     });
   }

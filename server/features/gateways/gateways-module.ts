@@ -44,13 +44,13 @@ export function gatewaysModule(context: ModuleContext, { parts, jobs, port, inCl
   } satisfies Module & { drain: Drain };
 }
 
-function alone({ config, version, log, now }: ModuleContext, directory: SessionDirectory, jobs: JobRunner, name: string): GatewaySetup {
+function alone({ config, version, logger, now }: ModuleContext, directory: SessionDirectory, jobs: JobRunner, name: string): GatewaySetup {
   // Clients stay connected, as they have no other gateway at which they could answer a question or see the end of a turn.
   const finish = async () => {
     const finished = jobs.drain();
     const sessions = await directory.drain();
     await Promise.all([finished, delay(ANSWER_MS), ...sessions.map((session) => session.whenNoTurnRuns())]);
   };
-  const drain = new Drain(finish, config.drainTime, log);
+  const drain = new Drain(finish, config.drainTime, logger);
   return { drain, register: new LoneGateway({ name, version, sessions: directory, drain, now }), dependencies: [] };
 }

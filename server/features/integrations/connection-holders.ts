@@ -7,7 +7,7 @@ import { SerialQueue } from "../../core/util/queues.ts";
 import type { Connection, HookAnswer, Integration, ReceivedRequest } from "./integration.ts";
 import type { IntegrationStore } from "./integration-store.ts";
 
-export interface ConnectionHoldersOptions extends Pick<ModuleContext, "gate" | "gateways" | "log"> {
+export interface ConnectionHoldersOptions extends Pick<ModuleContext, "gate" | "gateways" | "logger"> {
   readonly store: Pick<IntegrationStore, "find">;
   readonly find: (name: string) => Integration;
   /** Returns a connection with its secrets; null if there is none, or if it cannot be read. */
@@ -68,7 +68,7 @@ export class ConnectionHolders {
       await this.#holderOf(key);
     } catch (error) {
       if (this.#isLeaving) return;
-      this.#options.log.warn({ tenantId: key.tenantId, error }, "opening a connection to another service failed");
+      this.#options.logger.warn({ tenantId: key.tenantId, error }, "opening a connection to another service failed");
       void delay(RETRY_MS, undefined, { ref: false }).then(() => this.update(key));
     }
   }

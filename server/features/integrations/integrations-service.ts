@@ -10,7 +10,7 @@ import { ConnectionHolders } from "./connection-holders.ts";
 import type { Connection, HookAnswer, Integration, ReceivedRequest, SecretName } from "./integration.ts";
 import type { IntegrationStore, StoredConnection } from "./integration-store.ts";
 
-export interface IntegrationsServiceOptions extends Pick<ModuleContext, "gate" | "gateways" | "log" | "now"> {
+export interface IntegrationsServiceOptions extends Pick<ModuleContext, "gate" | "gateways" | "logger" | "now"> {
   readonly store: IntegrationStore;
 }
 
@@ -112,7 +112,7 @@ export class IntegrationsService {
 
   /** Notifies all services of a tenant's connections, after the start of the gateway. Never rejects. */
   async openTenant(tenantId: string): Promise<void> {
-    const { store, log } = this.#options;
+    const { store, logger } = this.#options;
     try {
       for (const { name } of await store.list(tenantId)) {
         if (this.#holders !== null) await this.#update(tenantId, name);
@@ -124,7 +124,7 @@ export class IntegrationsService {
         }
       }
     } catch (error) {
-      log.warn({ tenantId, error }, "reading the connections to other services failed");
+      logger.warn({ tenantId, error }, "reading the connections to other services failed");
     }
   }
 
@@ -163,13 +163,13 @@ export class IntegrationsService {
   /** Like `connection`, but logs a failure and returns null. */
   #readable(tenantId: string, name: string): Promise<Connection | null> {
     return this.connection(tenantId, name).catch((error: unknown) => {
-      this.#options.log.warn({ tenantId, error }, "opening a connection to another service failed");
+      this.#options.logger.warn({ tenantId, error }, "opening a connection to another service failed");
       return null;
     });
   }
 
   async #report(tenantId: string, name: string, message: string | null): Promise<void> {
-    const { store, now, log } = this.#options;
+    const { store, now, logger } = this.#options;
     const key = `${tenantId}/${name}`;
     try {
       if (this.#holders !== null) {
@@ -183,7 +183,7 @@ export class IntegrationsService {
       await store.writeFailure(tenantId, name, message, now());
     } catch (error) {
       this.#failures.delete(key);
-      log.warn({ tenantId, error }, "storing the state of a connection failed");
+      logger.warn({ tenantId, error }, "storing the state of a connection failed");
     }
   }
 

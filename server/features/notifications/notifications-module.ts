@@ -27,7 +27,7 @@ interface Needs {
   readonly settings: Settings;
 }
 
-export function notificationsModule({ storage, platform, config, gateways, encryptionKeys, log, now }: ModuleContext, needs: Needs) {
+export function notificationsModule({ storage, platform, config, gateways, encryptionKeys, logger, now }: ModuleContext, needs: Needs) {
   const { broadcaster, directory, background: sessions, accessChanges } = needs.sessions;
   const { members } = needs.people;
   const { configStore } = needs.settings;
@@ -39,16 +39,16 @@ export function notificationsModule({ storage, platform, config, gateways, encry
   const links = new AnswerLinks(encryptionKeys, now);
   const fetch = restrictedFetch(webhookNetworks);
   const channels = {
-    email: new EmailChannel({ config, members, log }),
-    push: new PushChannel({ store: configStore, keys: pushKeys, fetch, publicUrl, log }),
-    webhook: new WebhookChannel({ settings, fetch, publicUrl, log }),
+    email: new EmailChannel({ config, members, logger }),
+    push: new PushChannel({ store: configStore, keys: pushKeys, fetch, publicUrl, logger }),
+    webhook: new WebhookChannel({ settings, fetch, publicUrl, logger }),
   };
   const delivery = new DeliveryService({ inbox, settings, channels, members, links, sessions, now });
   const reminders = new Reminders({ sessions, members, delivery, delayMs: reminderMs });
   const feed = new InboxFeed(inbox, broadcaster);
   const watch = new JournalWatch({ storage, members, broadcaster, gateways, sessions, settings, inbox, feed, delivery, reminders });
   // The first start of the gateway creates them.
-  pushKeys.get().catch((error: unknown) => log.warn({ error }, "creating the keys for push messages failed"));
+  pushKeys.get().catch((error: unknown) => logger.warn({ error }, "creating the keys for push messages failed"));
   return {
     answers: new RequestAnswers({ links, inbox, directory, members, sessions }),
     operations: {
@@ -74,7 +74,7 @@ export function notificationsModule({ storage, platform, config, gateways, encry
     async sweep(tenantIds) {
       for (const tenantId of tenantIds) {
         const removing = inbox.removeBefore(tenantId, now() - KEPT_MS);
-        await removing.catch((error: unknown) => log.warn({ tenantId, error }, "removing old notifications failed"));
+        await removing.catch((error: unknown) => logger.warn({ tenantId, error }, "removing old notifications failed"));
       }
     },
   } satisfies Module & { answers: RequestAnswers };

@@ -44,7 +44,7 @@ test("after 29 s nobody is told that an agent waits, after 31 s whoever runs the
   const ACME = { kind: "registry", tenantId: "acme" } as const;
   const { storage } = await openTestStorage();
   let now = Date.now();
-  const runner = new JobRunner({ storage, log: testLog(), now: () => now });
+  const runner = new JobRunner({ storage, logger: testLog(), now: () => now });
   onTestFinished(() => runner.close());
   const told: string[] = [];
   const request = { type: "question_requested", turnId: "t", requestId: "q", question: "Which?" };

@@ -20,7 +20,7 @@ async function open(quotaBytes: number) {
   onTestFinished(() => void vi.useRealTimers());
   const quota = new Quota(storage, Date.now, async () => quotaBytes);
   const rooms: Rooms = new Rooms({ storage: logs, admitStored: (...event) => history.admit(...event) });
-  const restart = () => new HistoryQuota({ tenantId: "acme", quota, rooms, logs, log: testLog() });
+  const restart = () => new HistoryQuota({ tenantId: "acme", quota, rooms, logs, logger: testLog() });
   const history = restart();
   const room = rooms.define({ id: "chat", name: "Chat", events: [storing("a", 2), { name: "t" }, storing("*", 1)] });
   const send = (event: string, data = 0, roomId = "chat") =>

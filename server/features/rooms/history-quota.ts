@@ -10,7 +10,7 @@ import { CoalescedTask } from "../../core/util/queues.ts";
 import { type Quota, quotaExceeded } from "../../files/uploads/quota.ts";
 import type { RoomLogs } from "./room-logs.ts";
 
-export interface HistoryQuotaOptions extends Pick<ModuleContext, "log"> {
+export interface HistoryQuotaOptions extends Pick<ModuleContext, "logger"> {
   readonly tenantId: string;
   readonly quota: Quota;
   readonly rooms: Rooms;
@@ -118,7 +118,7 @@ export class HistoryQuota {
 
   async #measureChanged(): Promise<void> {
     if (this.#isClosed) return;
-    const { tenantId, quota, log } = this.#options;
+    const { tenantId, quota, logger } = this.#options;
     const [changed, included, start] = [this.#changed, this.#unmeasured, performance.now()];
     this.#changed = new Map();
     try {
@@ -133,7 +133,7 @@ export class HistoryQuota {
       this.#unmeasured -= included;
     } catch (error) {
       if (this.#isClosed) return;
-      log.warn({ error }, "measuring the history of rooms failed");
+      logger.warn({ error }, "measuring the history of rooms failed");
       this.#changed = new Map([...changed, ...this.#changed]);
       this.#schedule();
     }

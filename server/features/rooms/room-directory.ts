@@ -119,7 +119,7 @@ export class RoomDirectory {
 
   /** Removes old events, and logs without a room. A failure affects only its tenant. */
   async sweep(tenantIds: readonly string[]): Promise<void> {
-    const { storage, gate, gateways, shared, log } = this.#options;
+    const { storage, gate, gateways, shared, logger } = this.#options;
     for (const tenantId of tenantIds) {
       if (this.#isClosed || !gate.isActive(tenantId)) continue;
       try {
@@ -130,7 +130,7 @@ export class RoomDirectory {
           return gateways.call(error.owner, SWEEP, tenantId);
         });
       } catch (error) {
-        if (!this.#isClosed) log.warn({ tenantId, error }, "sweeping the logs of rooms failed");
+        if (!this.#isClosed) logger.warn({ tenantId, error }, "sweeping the logs of rooms failed");
       }
     }
   }
@@ -228,7 +228,7 @@ export class RoomDirectory {
       await this.#unload(tenantId);
       if (isOffered && hasAgents) await this.#offer(tenantId);
     } catch (error) {
-      this.#options.log.warn({ tenantId, error }, "unloading rooms failed");
+      this.#options.logger.warn({ tenantId, error }, "unloading rooms failed");
     }
   }
 

@@ -22,7 +22,7 @@ import { settingsOf, toDefinition } from "./room-record.ts";
 import type { RecordedDefinition, RoomRecord } from "./room-resource.ts";
 import type { MemberUser } from "./room-user.ts";
 
-export interface StoredRoomsOptions extends Pick<ModuleContext, "log" | "now"> {
+export interface StoredRoomsOptions extends Pick<ModuleContext, "logger" | "now"> {
   readonly tenantId: string;
   readonly store: ConfigStore;
   /** Returns the rooms that follow the store. */
@@ -164,7 +164,7 @@ export class StoredRooms implements DefinitionStore {
     };
     this.#inTurn(read).catch((error: unknown) => {
       if (this.#isClosed) return;
-      this.#options.log.warn({ error }, "reading the definitions of rooms failed");
+      this.#options.logger.warn({ error }, "reading the definitions of rooms failed");
       clearTimeout(this.#retry);
       this.#retry = setTimeout(() => this.#follow(null), RETRY_MS).unref();
     });
@@ -182,7 +182,7 @@ export class StoredRooms implements DefinitionStore {
 
   /** Makes a room of this process match its entry. Other programs can write to the store, so the entry may be invalid. */
   async #apply(id: string, entry: Entry | null): Promise<void> {
-    const { tenantId, rooms, hidden, log } = this.#options;
+    const { tenantId, rooms, hidden, logger } = this.#options;
     if (this.#isClosed || this.#known.get(id)?.revision === entry?.revision) return;
     if (entry === null) {
       this.#known.delete(id);
@@ -191,7 +191,7 @@ export class StoredRooms implements DefinitionStore {
     }
     const violations = isRoomId(id) ? specViolations(entry.value) : [{ path: "/id", message: "must be the ID of a room" }];
     if (violations.length > 0) {
-      log.warn({ roomId: id, violations }, "ignored an invalid definition of a room");
+      logger.warn({ roomId: id, violations }, "ignored an invalid definition of a room");
       return;
     }
     const record = entry.value as RoomRecord;

@@ -16,7 +16,7 @@ import { definitionOf, toResource } from "./room-resource.ts";
 import { GUEST, type MemberUser, permits } from "./room-user.ts";
 import { StoredRooms } from "./stored-rooms.ts";
 
-export interface TenantRoomsOptions extends RoomLogsOptions, Pick<ModuleContext, "config" | "log"> {
+export interface TenantRoomsOptions extends RoomLogsOptions, Pick<ModuleContext, "config" | "logger"> {
   readonly store: ConfigStore;
   readonly quota: Quota;
   /** Content of `ROOMS_FILE`. */
@@ -38,12 +38,12 @@ export class TenantRooms {
 
   private constructor(tenantId: string, options: TenantRoomsOptions, logs: RoomLogs) {
     const { store, now } = options;
-    const log = options.log.child({ tenantId });
+    const logger = options.logger.child({ tenantId });
     const predefined = Object.entries(options.predefined).filter(([, { tenants }]) => tenants?.includes(tenantId) ?? true);
     this.tenantId = tenantId;
     this.#options = options;
     this.logs = logs;
-    this.stored = new StoredRooms({ tenantId, store, rooms: () => this.rooms, hidden: new Set(predefined.map(([id]) => id)), now, log });
+    this.stored = new StoredRooms({ tenantId, store, rooms: () => this.rooms, hidden: new Set(predefined.map(([id]) => id)), now, logger });
     this.rooms = new Rooms({
       storage: this.logs,
       namespace: tenantId,
@@ -51,9 +51,9 @@ export class TenantRooms {
       permits,
       admitStored: (room, bytes, event) => this.quota.admit(room, bytes, event),
       hasUser: (userId) => this.hasUser(userId),
-      onError: (error, where) => log.warn({ where, error }, "room operation failed"),
+      onError: (error, where) => logger.warn({ where, error }, "room operation failed"),
     });
-    this.quota = new HistoryQuota({ tenantId, quota: options.quota, rooms: this.rooms, logs, log });
+    this.quota = new HistoryQuota({ tenantId, quota: options.quota, rooms: this.rooms, logs, logger });
     this.rooms.watch(({ type, room }) => {
       if (type !== "created") this.quota.markChanged(room);
     });

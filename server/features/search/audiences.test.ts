@@ -46,9 +46,9 @@ test("a file is indexed for its uploader and the readers of its sessions, and a 
   const { storage, files } = await tenant();
   const sources = new Sources({
     storage,
-    uploads: new Uploads({ storage, quotaOf: async () => Number.MAX_SAFE_INTEGER, log: testLog(), now: Date.now }),
+    uploads: new Uploads({ storage, quotaOf: async () => Number.MAX_SAFE_INTEGER, logger: testLog(), now: Date.now }),
     store: stub({}),
-    log: testLog(),
+    logger: testLog(),
   });
   const audiences = await Promise.all(files.map(async (id) => [id, (await sources.load("acme", `files/${id}`))[0]?.audience]));
   const only = (...users: string[]) => restrictedAudience(users.map(ownerAudience));

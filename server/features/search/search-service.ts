@@ -38,7 +38,7 @@ export class SearchService {
   #isClosed = false;
 
   constructor(options: SearchServiceOptions) {
-    const { storage, gate, embedding, indexes, log } = options;
+    const { storage, gate, embedding, indexes, logger } = options;
     this.#options = options;
     this.#queries = indexes.reader;
     this.#indexing = {
@@ -46,7 +46,7 @@ export class SearchService {
       indexes,
       sources: new Sources(options),
       model: embedding === null ? null : new EmbeddingModel(embedding),
-      log,
+      logger,
     };
     this.#forget = [
       storage.onEntries((tenantId, isOwn) => {
@@ -74,12 +74,12 @@ export class SearchService {
 
   /** Continues indexing that a restart or a suspension has interrupted. Logs failures. */
   async resume(tenantId: string): Promise<void> {
-    const { indexes, log } = this.#options;
+    const { indexes, logger } = this.#options;
     try {
       const wasInterrupted = this.#isServed(tenantId) && (await indexes.wasInterrupted?.(tenantId));
       if (wasInterrupted && this.#isServed(tenantId)) this.#indexerOf(tenantId).schedule();
     } catch (error) {
-      log.warn({ tenantId, error }, "reading the state of the search index failed");
+      logger.warn({ tenantId, error }, "reading the state of the search index failed");
     }
   }
 
@@ -126,13 +126,13 @@ export class SearchService {
 
   /** Returns the vector of a query; null if there is no model, or it fails. */
   async #meaningOf({ tenantId, text }: QueryRequest): Promise<FindRequest["meaning"]> {
-    const { model, log } = this.#indexing;
+    const { model, logger } = this.#indexing;
     if (model === null || performance.now() < this.#embedAgainAt) return null;
     try {
       return await model.embedQuery(text, AbortSignal.timeout(EMBEDDING_MS));
     } catch (error) {
       this.#embedAgainAt = performance.now() + EMBEDDING_PAUSE_MS;
-      log.warn({ tenantId, error }, "embedding a query failed");
+      logger.warn({ tenantId, error }, "embedding a query failed");
       return null;
     }
   }

@@ -16,7 +16,7 @@ import { SkillStore } from "../skills/skill-store.ts";
 import { ATTACHMENTS } from "./index/attachments.ts";
 import { BLANK, type Document, ownerAudience, restrictedAudience } from "./index/document.ts";
 
-export interface SourcesOptions extends Pick<ModuleContext, "storage" | "log"> {
+export interface SourcesOptions extends Pick<ModuleContext, "storage" | "logger"> {
   readonly uploads: Pick<Uploads, "row" | "read" | "objects">;
   readonly store: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
 }
@@ -68,25 +68,25 @@ export class Sources {
 
   /** Returns the beginning of a file's text; empty if it has none. */
   async #textOf(tenantId: string, file: UploadedFile): Promise<string> {
-    const { uploads, log } = this.#options;
+    const { uploads, logger } = this.#options;
     if (file.size === 0 || file.mimeType.startsWith("image/")) return "";
     const read = (length: number) => buffer(uploads.read(tenantId, file, { first: 0, last: length - 1 }));
     try {
       const { text = "", problems = [] } =
         (await new DocumentReader(tenantId).extract({ size: file.size, read }, LIMITS.searchTextLength)) ?? {};
-      if (problems.length > 0) log.info({ tenantId, fileId: file.id, problems }, "the search index lacks content of a file");
+      if (problems.length > 0) logger.info({ tenantId, fileId: file.id, problems }, "the search index lacks content of a file");
       return text;
     } catch (error) {
       // An outage is waited for. A single file that cannot be read must not hold up the others.
       await uploads.objects.check();
-      log.warn({ tenantId, error }, "reading a file for the search index failed");
+      logger.warn({ tenantId, error }, "reading a file for the search index failed");
       return "";
     }
   }
 
   /** Returns a document of which only the text is used. See `addAttachment`. */
   async #attachment(tenantId: string, sessionId: string, hash: string): Promise<Document[]> {
-    const { storage, log } = this.#options;
+    const { storage, logger } = this.#options;
     const path = storage.layout.blob(sessionId, hash);
     const size = (await stat(path).catch(nullIfMissing))?.size ?? 0;
     if (size === 0) return [];
@@ -95,7 +95,7 @@ export class Sources {
       const { text = "" } = (await new DocumentReader(tenantId).extract({ size, read }, LIMITS.searchTextLength)) ?? {};
       return [{ ...BLANK, type: "message", subject: "", time: 0, audience: "", text }];
     } catch (error) {
-      log.warn({ tenantId, sessionId, error }, "reading a file for the search index failed");
+      logger.warn({ tenantId, sessionId, error }, "reading a file for the search index failed");
       return [];
     }
   }

@@ -21,8 +21,8 @@ test("a session with new turns is applied once, before the step that reads it", 
     calls.push(name);
     return { ...NO_TENANT, sequence: 1 };
   });
-  const log = testLog(({ msg }) => calls.push(`${msg}`));
-  const indexer = new TenantIndexer("acme", { storage, indexes, sources: { load: async () => [] }, model: null, log });
+  const logger = testLog(({ msg }) => calls.push(`${msg}`));
+  const indexer = new TenantIndexer("acme", { storage, indexes, sources: { load: async () => [] }, model: null, logger });
   const [indexed, changed] = [randomUUID(), randomUUID()];
   const turnOf = (id: string) =>
     eventEntry(BY_GATEWAY, { type: "turn.started", subject: `sessions/${id}`, data: { turnId: randomUUID(), textLength: 1 } });

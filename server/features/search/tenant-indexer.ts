@@ -9,7 +9,7 @@ import type { Document } from "./index/document.ts";
 import type { Indexes, IndexState } from "./index/indexes.ts";
 import type { Sources } from "./sources.ts";
 
-export interface TenantIndexerOptions extends Pick<ModuleContext, "storage" | "log"> {
+export interface TenantIndexerOptions extends Pick<ModuleContext, "storage" | "logger"> {
   readonly indexes: Indexes;
   readonly sources: Pick<Sources, "load">;
   /** Null if none is configured. */
@@ -94,7 +94,7 @@ export class TenantIndexer {
 
   /** Replaces a damaged index with the next update. */
   discard(error?: unknown): void {
-    this.#options.log.warn({ tenantId: this.#tenantId, error }, "rebuilding the search index");
+    this.#options.logger.warn({ tenantId: this.#tenantId, error }, "rebuilding the search index");
     this.#isDamaged = true;
     this.#reached = null;
   }
@@ -177,20 +177,20 @@ export class TenantIndexer {
         loaded.push([source, await this.#options.sources.load(this.#tenantId, source)]);
       } catch (error) {
         this.#failed.set(kind, performance.now() + RETRY_MS);
-        this.#options.log.warn({ tenantId: this.#tenantId, error }, "loading resources for the search index failed");
+        this.#options.logger.warn({ tenantId: this.#tenantId, error }, "loading resources for the search index failed");
       }
     }
     return loaded;
   }
 
   async #apply(sessionIds: readonly string[]): Promise<readonly string[]> {
-    const { storage, log } = this.#options;
+    const { storage, logger } = this.#options;
     for (const sessionId of sessionIds) {
       if (this.#isStopped) break;
       await storage.applyWal({ sessionId }).catch((error: unknown) => {
         // The session is intact, and must not be left out of the index.
         if (error instanceof StorageError && ["away", "full"].includes(error.failure)) throw error;
-        log.warn({ tenantId: this.#tenantId, sessionId, error }, "applying the write-ahead log failed");
+        logger.warn({ tenantId: this.#tenantId, sessionId, error }, "applying the write-ahead log failed");
       });
     }
     return sessionIds;
@@ -198,7 +198,7 @@ export class TenantIndexer {
 
   /** Gives vectors to the documents that have none. Runs beside the indexing, so that a slow model does not delay the words. */
   async #embed(): Promise<void> {
-    const { indexes, model, log } = this.#options;
+    const { indexes, model, logger } = this.#options;
     if (model === null || this.#isStopped) return;
     if (this.#hasFailed("model")) return this.schedule(RETRY_MS);
     let vectors: IndexCalls["embed"]["request"]["vectors"] = [];
@@ -211,7 +211,7 @@ export class TenantIndexer {
         throw error;
       });
       const count = embedded.filter((vector) => vector === null).length;
-      if (count > 0) log.info({ tenantId: this.#tenantId, count }, "embedding model rejected texts");
+      if (count > 0) logger.info({ tenantId: this.#tenantId, count }, "embedding model rejected texts");
       vectors = texts.map(({ id }, at) => [id, embedded[at] ?? null]);
     }
   }
@@ -226,7 +226,7 @@ export class TenantIndexer {
       await work();
     } catch (error) {
       if (this.#isStopped) return;
-      this.#options.log.warn({ tenantId: this.#tenantId, error }, message);
+      this.#options.logger.warn({ tenantId: this.#tenantId, error }, message);
       this.schedule(RETRY_MS);
     }
   }

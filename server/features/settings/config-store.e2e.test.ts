@@ -9,7 +9,7 @@ import { NO_RECORDER } from "./testing/test-configuration.ts";
 test("a write of another tenant succeeds if a purge has stopped the embedded Concordance after its request began", async () => {
   const dataDir = await temporaryFolder();
   const config = { concordance: null, dataDir };
-  const store = new ConfigStore({ config, now: Date.now, log: createLogger("silent"), recorder: NO_RECORDER });
+  const store = new ConfigStore({ config, now: Date.now, logger: createLogger("silent"), recorder: NO_RECORDER });
   onTestFinished(() => store.close());
   const neighbor = await store.tenant("globex");
   await neighbor.set("tenant:globex/settings", "k", 1, {});

@@ -14,7 +14,7 @@ import type { OpenStore } from "./open-store.ts";
 import type { ChangeRecorder, ConnectStore } from "./store-connection.ts";
 import type { TenantConfiguration } from "./tenant-configuration.ts";
 
-export interface ConfigStoreOptions extends Pick<ModuleContext, "log" | "now"> {
+export interface ConfigStoreOptions extends Pick<ModuleContext, "logger" | "now"> {
   readonly config: Pick<Config, "concordance" | "dataDir">;
   /** `ALONE` by default. */
   readonly gateways?: Gateways;
@@ -113,18 +113,18 @@ export class ConfigStore {
   #opened(): Promise<OpenStore> {
     this.#opening ??= this.#begin().catch((error: unknown) => {
       this.#opening = null;
-      if (!this.#isClosed) this.#options.log.error({ error }, "failed to open the configuration store");
+      if (!this.#isClosed) this.#options.logger.error({ error }, "failed to open the configuration store");
       throw unavailable();
     });
     return this.#opening;
   }
 
   async #begin(): Promise<OpenStore> {
-    const { gateways = ALONE, now, log, recorder } = this.#options;
+    const { gateways = ALONE, now, logger, recorder } = this.#options;
     const { OpenStore } = await import("./open-store.ts");
     const connect = await this.#connector();
     if (this.#isClosed) throw unavailable();
-    this.#open = new OpenStore({ connect, gateways, now, log, recorder });
+    this.#open = new OpenStore({ connect, gateways, now, logger, recorder });
     return this.#open;
   }
 
@@ -141,7 +141,7 @@ export class ConfigStore {
       const { ownKeys } = await import("./concordance/own-keys.ts");
       const keys = await ownKeys(`${this.#ownFolder}-keys.json`);
       if (this.#isClosed) throw unavailable();
-      this.#own = new OwnConcordance({ folder: this.#ownFolder, keys, log: this.#options.log });
+      this.#own = new OwnConcordance({ folder: this.#ownFolder, keys, logger: this.#options.logger });
     }
     return { addresses: [await this.#own.address], apiKey: this.#own.apiKey };
   }

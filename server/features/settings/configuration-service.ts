@@ -25,7 +25,7 @@ import { type Access, type ConfigTarget, locate, mustBeWritable, type ResolvedSc
 import { SubscriptionRegister } from "./subscriptions/subscription-register.ts";
 import type { TenantConfiguration } from "./tenant-configuration.ts";
 
-export interface ConfigurationServiceOptions extends Pick<ModuleContext, "log"> {
+export interface ConfigurationServiceOptions extends Pick<ModuleContext, "logger"> {
   readonly store: ConfigStore;
   readonly sessions: SessionFinder<unknown>;
 }
@@ -137,13 +137,13 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
 
   /** Removes the entries of a deleted session if the store is available. Never rejects. */
   async forgetSession(tenantId: string, sessionId: string): Promise<void> {
-    const { store, log } = this.#options;
+    const { store, logger } = this.#options;
     try {
       if (!(await store.mayHaveEntries())) return;
       const tenant = await store.tenant(tenantId);
       await tenant.clear(sessionNamespace(tenantId, sessionId), GATEWAY_ACTOR);
     } catch (error) {
-      log.warn({ tenantId, sessionId, error }, "failed to remove the configuration of a deleted session");
+      logger.warn({ tenantId, sessionId, error }, "failed to remove the configuration of a deleted session");
     }
   }
 

@@ -50,7 +50,7 @@ test.each([
   ["batch", true],
 ] as const)("config/%s reaches no hidden session, and is a change: %s", async (method, isChange) => {
   const findFor = async ({ userId }: Member) => (userId === "bob" ? {} : Promise.reject(sessionNotFound(ID)));
-  const service = new ConfigurationService({ store: stub({ tenant: pass }), sessions: stub({ findFor }), log: testLog() });
+  const service = new ConfigurationService({ store: stub({ tenant: pass }), sessions: stub({ findFor }), logger: testLog() });
   const call = (membership: Member, key = "a") => {
     const operations = [
       { op: "set", scope: "user", key: "a" },
@@ -78,7 +78,7 @@ test("a restriction ends only the subscriptions to its session, of those who los
     end: (_namespace: string, name: string) => ended.push(name),
   };
   const store = stub({ tenant: async () => ({ subscriptions }) });
-  const service = new ConfigurationService({ store, sessions: { findFor: async () => ({}) }, log: testLog() });
+  const service = new ConfigurationService({ store, sessions: { findFor: async () => ({}) }, logger: testLog() });
   for (const userId of ["ada", "bob", "eve"]) {
     const caller = { membership: new Member(userId, "acme", "", "member"), subscriber: { notify: () => undefined } };
     for (const target of [SESSION, { scope: "tenant" }]) await service.subscribe(stub(target), caller);

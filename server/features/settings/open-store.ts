@@ -6,7 +6,7 @@ import type { ChangeRecorder, ChangeSource, ConnectStore, StoreConnection } from
 import { toGatewayError } from "./store-errors.ts";
 import { TenantConfiguration } from "./tenant-configuration.ts";
 
-export interface OpenStoreOptions extends Pick<ModuleContext, "gateways" | "log" | "now"> {
+export interface OpenStoreOptions extends Pick<ModuleContext, "gateways" | "logger" | "now"> {
   readonly connect: ConnectStore;
   readonly recorder: ChangeRecorder;
 }
@@ -36,11 +36,11 @@ export class OpenStore {
   #isReachable = false;
 
   constructor(options: OpenStoreOptions) {
-    const { connect, gateways, log } = options;
+    const { connect, gateways, logger } = options;
     this.#options = options;
     this.#actorOf = actorFinder(this.#actors, gateways);
     this.#connection = connect(({ isReachable, hasLost, problem }) => {
-      if (problem !== null) log.warn({ problem }, "lost connection to the configuration store");
+      if (problem !== null) logger.warn({ problem }, "lost connection to the configuration store");
       this.#isReachable = isReachable;
       if (hasLost || !isReachable) for (const tenant of this.#tenants.values()) tenant.lostTouch();
     });
@@ -50,7 +50,7 @@ export class OpenStore {
 
   /** Returns the configuration of a tenant. It is watched from the first call until it has been idle for some minutes. */
   tenant(tenantId: string): TenantConfiguration {
-    const { gateways, now, log, recorder } = this.#options;
+    const { gateways, now, logger, recorder } = this.#options;
     const { client, history } = this.#connection;
     let tenant = this.#tenants.get(tenantId);
     if (tenant === undefined) {
@@ -72,7 +72,7 @@ export class OpenStore {
         isShared: gateways.isCluster,
         isReachable: () => this.#isReachable,
         now,
-        log,
+        logger,
       });
       this.#tenants.set(tenantId, tenant);
     }

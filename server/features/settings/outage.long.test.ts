@@ -97,7 +97,7 @@ test("a wrong key is an outage to clients, and says so in the log only", async (
   const { ConfigStore } = await import("./config-store.ts");
   const { createLogger } = await import("../../core/observability/logger.ts");
   const config = { concordance: { addresses: cluster.addresses, apiKey: "wrong" }, dataDir: "/nonexistent" };
-  const store = new ConfigStore({ config, now: Date.now, log: createLogger("silent"), recorder: NO_RECORDER });
+  const store = new ConfigStore({ config, now: Date.now, logger: createLogger("silent"), recorder: NO_RECORDER });
   try {
     const tenant = await store.tenant("acme");
     expect(await refusal(tenant.set("tenant:acme/settings", "k", 1, {}))).toMatchObject({ code: "CONFIG_UNAVAILABLE" });
@@ -116,7 +116,7 @@ test("a tenant that nobody uses is released, one with a subscription is not, and
     connect: concordanceAt({ addresses: cluster.addresses, apiKey: "dev" }),
     gateways: ALONE,
     now: Date.now,
-    log: createLogger("silent"),
+    logger: createLogger("silent"),
     recorder: NO_RECORDER,
   });
   const { service } = await testConfiguration(cluster.addresses);

@@ -37,10 +37,10 @@ interface Needs {
 
 /** The store is Concordance at `CONCORDANCE_URL`, the database of the cluster, or the embedded Concordance. */
 export function settingsModule(context: ModuleContext, { parts, recorder, clusterStore }: Needs) {
-  const { storage, config, log, now } = context;
+  const { storage, config, logger, now } = context;
   const { records, catalogues, approvers, broadcaster } = parts;
   const store = new ConfigStore({ ...context, clusterStore, recorder });
-  const configuration = new ConfigurationService({ store, sessions: records, log });
+  const configuration = new ConfigurationService({ store, sessions: records, logger });
   broadcaster.onRestriction((restriction) => configuration.restrict(restriction));
   return {
     configStore: store,

@@ -25,7 +25,7 @@ import { TenantSubscriptions } from "./subscriptions/tenant-subscriptions.ts";
 import { TenantWatch } from "./subscriptions/tenant-watch.ts";
 import { checkSetting } from "./values/known-settings.ts";
 
-export interface TenantConfigurationOptions extends Pick<ModuleContext, "log" | "now"> {
+export interface TenantConfigurationOptions extends Pick<ModuleContext, "logger" | "now"> {
   readonly client: StoreClient;
   /** Shared with other tenants. */
   readonly reader: StoreHistory;
@@ -86,10 +86,10 @@ export class TenantConfiguration {
   #epoch = 0;
 
   constructor(options: TenantConfigurationOptions) {
-    const { client, reader, tenantId, now, log } = options;
+    const { client, reader, tenantId, now, logger } = options;
     this.#options = options;
     this.usedAt = now();
-    this.subscriptions = new TenantSubscriptions({ client, reader, watch: () => this.#watch, log });
+    this.subscriptions = new TenantSubscriptions({ client, reader, watch: () => this.#watch, logger });
     const namespace = tenantNamespace(tenantId);
     this.#watch = new TenantWatch({
       client,
@@ -102,7 +102,7 @@ export class TenantConfiguration {
         for (const { onChange } of this.#observers) onChange(null);
         return revision;
       },
-      log,
+      logger,
     });
     void this.#watch.opened.then(options.onChanged);
   }

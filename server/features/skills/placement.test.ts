@@ -34,7 +34,7 @@ async function prepared() {
     return { ...record, createdAt: "", createdBy: "ada", updatedAt: "" };
   };
   const place = (...skills: SkillRecord[]) =>
-    placeSkills(skills, { layout, tenantId: "acme", sessionId: SESSION, folder: FOLDER, log: testLog(({ msg }) => notes.push(msg)) });
+    placeSkills(skills, { layout, tenantId: "acme", sessionId: SESSION, folder: FOLDER, logger: testLog(({ msg }) => notes.push(msg)) });
   const read = (path: string) => readFile(join(workspace, path), "utf8");
   const list = async (path = "") => (await readdir(join(workspace, path))).toSorted();
   return { layout, workspace, notes, write, skill, place, read, list };

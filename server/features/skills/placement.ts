@@ -11,7 +11,7 @@ import { readPacked } from "./archive.ts";
 import { SKILL_FILE } from "./file-rules.ts";
 import type { SkillRecord } from "./skill-store.ts";
 
-export interface PlacementOptions extends Pick<ModuleContext, "log"> {
+export interface PlacementOptions extends Pick<ModuleContext, "logger"> {
   readonly layout: Layout;
   readonly tenantId: string;
   readonly sessionId: string;
@@ -26,7 +26,7 @@ export interface PlacementOptions extends Pick<ModuleContext, "log"> {
  * A list outside of the workspace says what was placed. It is written before the files, so that a killed gateway leaves none behind.
  */
 export async function placeSkills(skills: readonly SkillRecord[], options: PlacementOptions): Promise<void> {
-  const { layout, sessionId, log } = options;
+  const { layout, sessionId, logger } = options;
   const workspace = layout.workspace(sessionId);
   const earlier = await readPlacedSkills(layout, sessionId);
   if (earlier.length === 0 && skills.length === 0) return;
@@ -44,7 +44,7 @@ export async function placeSkills(skills: readonly SkillRecord[], options: Place
     try {
       added.push(await described(skill, target, layout.skill(options.tenantId, skill.hash)));
     } catch (error) {
-      log.warn({ error }, "failed to read a skill");
+      logger.warn({ error }, "failed to read a skill");
     }
   }
   const placed = [...kept, ...added];
@@ -57,7 +57,7 @@ export async function placeSkills(skills: readonly SkillRecord[], options: Place
   for (const { folder: target, hash } of added) {
     // Somebody may have deleted the skill in the meantime.
     await writeSkill(workspace, target, layout.skill(options.tenantId, hash)).catch((error: unknown) =>
-      log.warn({ error }, "failed to place a skill"),
+      logger.warn({ error }, "failed to place a skill"),
     );
   }
 }

@@ -8,7 +8,7 @@ import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { SkillFiles } from "./skill-files.ts";
 import { packSkill } from "./skill-tasks.ts";
 
-export interface SkillArchivesOptions extends Pick<ModuleContext, "log"> {
+export interface SkillArchivesOptions extends Pick<ModuleContext, "logger"> {
   readonly layout: Layout;
   /** Returns the hashes of all skills of a tenant. */
   readonly usedHashes: (tenantId: string) => Promise<ReadonlySet<string>>;
@@ -68,7 +68,7 @@ export class SkillArchives {
   }
 
   async #settle(tenantId: string, hashes: readonly string[]): Promise<void> {
-    const { layout, usedHashes, log } = this.#options;
+    const { layout, usedHashes, logger } = this.#options;
     try {
       const used = await usedHashes(tenantId);
       for (const hash of hashes) {
@@ -77,7 +77,7 @@ export class SkillArchives {
       }
     } catch (error) {
       // The marks stay for the next sweep.
-      log.warn({ tenantId, error }, "failed to remove unused archives of skills");
+      logger.warn({ tenantId, error }, "failed to remove unused archives of skills");
     }
   }
 

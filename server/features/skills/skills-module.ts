@@ -10,11 +10,11 @@ interface Needs {
   readonly settings: Settings;
 }
 
-export function skillsModule({ storage: { layout }, gateways, log, now }: ModuleContext, needs: Needs) {
+export function skillsModule({ storage: { layout }, gateways, logger, now }: ModuleContext, needs: Needs) {
   const { records, catalogues, launchSettings } = needs.parts;
   const { settings } = needs;
-  const skills = new SkillsService({ store: settings.configStore, changes: gateways.queue("skills"), layout, log, now });
-  launchSettings.add(skillsProvision({ skills, layout, catalogue: catalogues.operator, log }));
+  const skills = new SkillsService({ store: settings.configStore, changes: gateways.queue("skills"), layout, logger, now });
+  launchSettings.add(skillsProvision({ skills, layout, catalogue: catalogues.operator, logger }));
   return {
     skills,
     operations: { skills: new SkillsOperations({ skills, sessions: records, settings }) },

@@ -7,7 +7,7 @@ import { SKILL_FILE } from "./file-rules.ts";
 import { placeSkills } from "./placement.ts";
 import type { SkillsService } from "./skills-service.ts";
 
-export interface SkillsProvisionOptions extends Pick<ModuleContext, "log"> {
+export interface SkillsProvisionOptions extends Pick<ModuleContext, "logger"> {
   readonly skills: Pick<SkillsService, "enabledIn">;
   readonly layout: Layout;
   readonly catalogue: Pick<AgentCatalogue, "skillsFolder">;
@@ -17,16 +17,16 @@ export interface SkillsProvisionOptions extends Pick<ModuleContext, "log"> {
  * Creates the source that places the enabled skills of a session in its workspace, and describes them to agents that do not look for them.
  * If it fails, the agent starts with the skills that it had before.
  */
-export function skillsProvision({ skills, layout, catalogue, log }: SkillsProvisionOptions): LaunchSettingsSource {
+export function skillsProvision({ skills, layout, catalogue, logger }: SkillsProvisionOptions): LaunchSettingsSource {
   return async ({ tenantId, session, isTerminal, tenantCatalogue }, { supportFolder }) => {
     if (isTerminal) return {};
     const { id: sessionId, agentType, projectId } = session;
     const { path, isRead } = (tenantCatalogue ?? catalogue).skillsFolder(agentType);
-    const sessionLog = log.child({ tenantId, sessionId });
+    const sessionLog = logger.child({ tenantId, sessionId });
     let known: readonly { name: string; description: string; folder: string }[];
     try {
       const enabled = await skills.enabledIn(tenantId, { sessionId, ...(projectId === null ? {} : { projectId }) });
-      await placeSkills(enabled, { layout, tenantId, sessionId, folder: path, log: sessionLog });
+      await placeSkills(enabled, { layout, tenantId, sessionId, folder: path, logger: sessionLog });
       known = enabled.map(({ name, description }) => ({ name, description, folder: `${path}/${name}` }));
     } catch (error) {
       sessionLog.warn({ error }, "failed to update the skills of a session");

@@ -12,7 +12,7 @@ import type { SkillFiles } from "./skill-files.ts";
 import { changeSetting, type Scope, seenFrom } from "./skill-settings.ts";
 import { type SkillRecord, SkillStore, type StoredSkill } from "./skill-store.ts";
 
-export interface SkillsServiceOptions extends Pick<ModuleContext, "log" | "now"> {
+export interface SkillsServiceOptions extends Pick<ModuleContext, "logger" | "now"> {
   readonly store: ConfigStore;
   /** Runs changes of a tenant one after the other: an archive must not be removed while another skill with the same files is added. */
   readonly changes: Queue;
@@ -39,7 +39,7 @@ export class SkillsService {
     this.#options = options;
     this.#changes = options.changes;
     const usedHashes = async (tenantId: string) => new Set((await (await this.#skills(tenantId)).all()).map(({ hash }) => hash));
-    this.#archives = new SkillArchives({ layout: options.layout, usedHashes, log: options.log });
+    this.#archives = new SkillArchives({ layout: options.layout, usedHashes, logger: options.logger });
   }
 
   /** Returns a page of skills as a scope sees them. @throws GatewayError INVALID_MESSAGE for an invalid cursor */
@@ -148,11 +148,11 @@ export class SkillsService {
 
   /** Removes files of skills that killed gateways have left. Logs failures. */
   async sweepAll(tenantIds: readonly string[]): Promise<void> {
-    const { log } = this.#options;
+    const { logger } = this.#options;
     for (const tenantId of tenantIds) {
       await this.#changes
         .run(tenantId, () => this.#archives.sweep(tenantId))
-        .catch((error: unknown) => log.warn({ tenantId, error }, "failed to remove unused archives of skills"));
+        .catch((error: unknown) => logger.warn({ tenantId, error }, "failed to remove unused archives of skills"));
     }
   }
 

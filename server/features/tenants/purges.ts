@@ -10,7 +10,7 @@ import { SerialQueue } from "../../core/util/queues.ts";
 import type { TenantLifecycle } from "./tenant-lifecycle.ts";
 import { type StoredTenant, type TenantStore, tenantSubject, writeTenant } from "./tenant-store.ts";
 
-export interface PurgesOptions extends Pick<ModuleContext, "platform" | "gate" | "gateways" | "log" | "now"> {
+export interface PurgesOptions extends Pick<ModuleContext, "platform" | "gate" | "gateways" | "logger" | "now"> {
   readonly store: Pick<TenantStore, "read" | "states">;
   readonly lifecycle: Pick<TenantLifecycle, "stop">;
   /** Returns the steps in their order. */
@@ -88,7 +88,7 @@ export class Purges {
     } catch (error) {
       if (error instanceof OwnedElsewhereError || this.#isClosing) return void this.#begun.delete(tenantId);
       const { step } = this.progressOf(tenantId);
-      this.#options.log.warn({ tenantId, step, error }, "step of a purge failed");
+      this.#options.logger.warn({ tenantId, step, error }, "step of a purge failed");
       this.#report(tenantId, { step, error: error instanceof GatewayError ? error.message : "The gateway's log has the cause." });
       const again = () => {
         if (!this.#isClosing) void this.#attempt(tenantId, backoff, isStopped);

@@ -23,7 +23,7 @@ async function open(parts: TenantPart[] = []) {
   const opened = await openPeople(true);
   const { platform, storage, gate, clock, people } = opened;
   const store = new TenantStore({ platform, storage, sessions: { storedTenants: () => storage.registries() } });
-  const common = { platform, gateways: ALONE, store, gate, now: () => clock.now, log: testLog() };
+  const common = { platform, gateways: ALONE, store, gate, now: () => clock.now, logger: testLog() };
   const lifecycle = new TenantLifecycle({ ...common, parts: () => parts });
   const flags = new FlagStore(platform);
   const tenants = new TenantsOperations({

@@ -17,7 +17,7 @@ export interface TenantPart {
   readonly resume?: ((tenantId: string) => Promise<void>) | undefined;
 }
 
-export interface TenantLifecycleOptions extends Pick<ModuleContext, "platform" | "gate" | "gateways" | "log" | "now"> {
+export interface TenantLifecycleOptions extends Pick<ModuleContext, "platform" | "gate" | "gateways" | "logger" | "now"> {
   readonly store: TenantStore;
   /** Returns the parts of the gateway in the order in which they stop. They resume in the opposite order. */
   readonly parts: () => readonly TenantPart[];
@@ -87,7 +87,7 @@ export class TenantLifecycle {
   async totalsOf({ id, state, totals }: StoredTenant): Promise<TenantTotals | null> {
     if (state !== "active" && state !== "suspended") return totals;
     return this.#options.store.totals(id).catch((error: unknown) => {
-      this.#options.log.warn({ tenantId: id, error }, "counting the data of a tenant failed");
+      this.#options.logger.warn({ tenantId: id, error }, "counting the data of a tenant failed");
       return null;
     });
   }
@@ -111,14 +111,14 @@ export class TenantLifecycle {
 
   /** Calls all parts, also after one of them has failed. */
   async #notifyOwnParts({ tenantId, action }: PartsOrder): Promise<void> {
-    const { parts, log } = this.#options;
+    const { parts, logger } = this.#options;
     const failed: string[] = [];
     for (const part of action === "stop" ? parts() : parts().toReversed()) {
       try {
         await part[action]?.(tenantId);
       } catch (error) {
         failed.push(part.name);
-        log.warn({ tenantId, action, part: part.name, error }, "starting or stopping a part of a tenant failed");
+        logger.warn({ tenantId, action, part: part.name, error }, "starting or stopping a part of a tenant failed");
       }
     }
     if (failed.length === 0) return;

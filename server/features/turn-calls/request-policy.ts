@@ -27,7 +27,7 @@ export function answerRequests(call: SessionCall, turnId: string, policy: Reques
     session.turn.answer(request.requestId, answer, membership.userId).catch((error: unknown) => {
       // It was answered already, or waits for somebody who may approve.
       const isExpected = error instanceof GatewayError && ["QUESTION_NOT_FOUND", "FORBIDDEN"].includes(error.code);
-      if (!isExpected) call.log.warn({ sessionId: session.record.id, error }, "answering a request by policy failed");
+      if (!isExpected) call.logger.warn({ sessionId: session.record.id, error }, "answering a request by policy failed");
     });
   }
 }

@@ -31,7 +31,7 @@ const callOf = (membership: Membership) =>
 /** Stores files of `bob` by their IDs. Of the sessions of `ada`, the tenant sees `open`; `bob` is invited to `secret` and `gone`. */
 async function stored(files: Record<string, Partial<NewFileRow>>) {
   const { storage } = await openTestStorage();
-  const uploads = new Uploads({ storage, quotaOf: async () => Number.MAX_SAFE_INTEGER, log: testLog(), now: () => NOW });
+  const uploads = new Uploads({ storage, quotaOf: async () => Number.MAX_SAFE_INTEGER, logger: testLog(), now: () => NOW });
   const run = (sql: string) => uploads.transact("acme", [{ sql, params: [] }]);
   for (const id of ["open", "secret", "gone"]) await registerSession(storage, "acme", id);
   await run(`UPDATE sessions SET visibility = 'private', members = '["bob"]' WHERE id <> 'open'`);

@@ -13,7 +13,7 @@ const UNUSED = "used_at IS NULL";
 /** Number of files that one transaction changes. */
 const BATCH = 500;
 
-export interface FileSweepOptions extends Pick<UploadsOptions, "log" | "now">, Pick<ModuleContext, "storage" | "gate"> {
+export interface FileSweepOptions extends Pick<UploadsOptions, "logger" | "now">, Pick<ModuleContext, "storage" | "gate"> {
   readonly uploads: Uploads;
   readonly resumable: ResumableUploads;
 }
@@ -31,10 +31,10 @@ export class FileSweep {
 
   /** Sweeps tenants one after the other. Logs failures. */
   async sweepAll(tenantIds: readonly string[]): Promise<void> {
-    const { log } = this.#options;
+    const { logger } = this.#options;
     for (const tenantId of tenantIds) {
       await this.sweep(tenantId).catch((error: unknown) => {
-        if (!this.#closed.signal.aborted) log.warn({ tenantId, error }, "removing deleted files failed");
+        if (!this.#closed.signal.aborted) logger.warn({ tenantId, error }, "removing deleted files failed");
       });
     }
   }

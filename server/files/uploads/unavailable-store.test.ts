@@ -48,7 +48,7 @@ test.each([
   ["stops in the middle of an object", "HTTP/1.1 200 OK\r\ncontent-length: 10\r\n\r\nhalf"],
 ])("a store that %s counts as unavailable", async (_, answer) => {
   const bucket = await bucketAt((socket) => socket.once("data", () => socket.write(answer)));
-  const store = new S3Store({ bucket, log: testLog(), timeoutMs: 50 });
+  const store = new S3Store({ bucket, logger: testLog(), timeoutMs: 50 });
   onTestFinished(() => store.close());
   const read = async () => text((await store.open("acme", hashOf("a"))) as AsyncIterable<Uint8Array>);
   await expect(read()).rejects.toMatchObject({ code: "OBJECTS_UNAVAILABLE" });

@@ -21,9 +21,9 @@ interface Needs {
 
 /** Stores the files that members upload, and serves links to them. */
 export function uploadsModule(context: ModuleContext, { hooks }: Needs) {
-  const { storage, config, gate, gateways, encryptionKeys, log, now } = context;
+  const { storage, config, gate, gateways, encryptionKeys, logger, now } = context;
   const { quotaOf, permissionsOf } = hooks;
-  const uploads = new Uploads({ storage, bucket: config.bucket, gate, gateways, quotaOf, log, now });
+  const uploads = new Uploads({ storage, bucket: config.bucket, gate, gateways, quotaOf, logger, now });
   const fileLinks = new FileLinks({ uploads, tokens: new SignedTokens("file", encryptionKeys, now), gate, gateways, permissionsOf });
   const resumable = new ResumableUploads(storage, uploads, now, gateways);
   const sweep = new FileSweep({ ...context, uploads, resumable });

@@ -43,7 +43,7 @@ export interface LocalFile extends Omit<NewFile, "mimeType">, ContentFacts {
   readonly quota: "counted" | "reserved" | "exempt";
 }
 
-export interface UploadsOptions extends Pick<ModuleContext, "storage" | "log" | "now"> {
+export interface UploadsOptions extends Pick<ModuleContext, "storage" | "logger" | "now"> {
   /** Bucket for the content. By default it is in the data folder. */
   bucket?: BucketConfig | null;
   gate?: TenantGate;
@@ -62,12 +62,12 @@ export class Uploads {
   readonly #storage: Storage;
   readonly #now: () => number;
 
-  constructor({ storage, bucket = null, gate = new TenantGate(), gateways = ALONE, quotaOf, log, now }: UploadsOptions) {
+  constructor({ storage, bucket = null, gate = new TenantGate(), gateways = ALONE, quotaOf, logger, now }: UploadsOptions) {
     this.#storage = storage;
     this.#now = now;
     this.quota = new Quota(storage, now, quotaOf);
     const isUsed = async (tenantId: string, hash: string) => (await this.rows(tenantId, ["hash = ?", hash], 1)).length > 0;
-    this.objects = new Objects({ layout: storage.layout, bucket, gate, gateways, isUsed, log });
+    this.objects = new Objects({ layout: storage.layout, bucket, gate, gateways, isUsed, logger });
   }
 
   /**

@@ -12,7 +12,7 @@ import type { AccountCommand } from "../provider/protocol.ts";
 import { AUDIENCE, AUTH_PATH, KEYS_PATH } from "../provider/protocol.ts";
 import { type IdentityAnswers, OwnIdentity } from "./own-identity.ts";
 
-export interface BuiltinIdentityOptions extends Pick<ModuleContext, "gateways" | "log" | "now"> {
+export interface BuiltinIdentityOptions extends Pick<ModuleContext, "gateways" | "logger" | "now"> {
   readonly config: BuiltinIdentityConfig;
   /** Folder of the files that all gateways share. */
   readonly filesDir: string;
@@ -75,11 +75,11 @@ export class BuiltinIdentity implements TokenVerifier {
   }
 
   static async open(options: BuiltinIdentityOptions): Promise<BuiltinIdentity> {
-    const { config, filesDir, log } = options;
+    const { config, filesDir, logger } = options;
     const issuer = `${config.publicUrl}${AUTH_PATH}`;
     const file = audienceFile(filesDir);
     const clock = () => performance.now();
-    return new BuiltinIdentity(options, await AudienceGuard.open({ configured: [AUDIENCE], issuer, file, log, clock }));
+    return new BuiltinIdentity(options, await AudienceGuard.open({ configured: [AUDIENCE], issuer, file, logger, clock }));
   }
 
   get publicUrl(): string {
@@ -93,7 +93,7 @@ export class BuiltinIdentity implements TokenVerifier {
 
   /** Starts the process. */
   start({ answers, onEnded }: IdentityStart): void {
-    const { config, filesDir, databaseUrl, gateways, log } = this.#options;
+    const { config, filesDir, databaseUrl, gateways, logger } = this.#options;
     // Subscribe first: the process then reads the sessions that have ended before.
     gateways.subscribe<readonly string[]>(ENDED, (sessionIds) => {
       for (const sessionId of sessionIds) onEnded(sessionId);
@@ -107,7 +107,7 @@ export class BuiltinIdentity implements TokenVerifier {
       databaseUrl,
       answers: { ...afterSync(answers, gateways), announce, count },
       onEnded,
-      log,
+      logger,
     });
   }
 

@@ -24,7 +24,7 @@ test("an invitation makes somebody owner once, also if they repeat the request o
     changes: new SerialQueue(),
     roleChanges: { apply: () => undefined },
     now: Date.now,
-    log: testLog((line) => expect.fail(JSON.stringify(line))),
+    logger: testLog((line) => expect.fail(JSON.stringify(line))),
   });
   const { token } = await invitations.create("main", BY_GATEWAY);
   const accept = (userId: string) => operators.accept(token, { userId, email: `${userId}@example.com` });

@@ -10,7 +10,7 @@ import type { MemberDirectory } from "../people/members/member-directory.ts";
 import { makeOwner } from "../people/members/member-store.ts";
 import type { RoleChanges } from "../people/members/role-changes.ts";
 
-export interface OperatorsOptions extends Pick<ModuleContext, "storage" | "log" | "now"> {
+export interface OperatorsOptions extends Pick<ModuleContext, "storage" | "logger" | "now"> {
   readonly invitations: OperatorInvitations;
   readonly sessions: Pick<SessionDirectory, "openTenant" | "isActive" | "isStored">;
   readonly members: Pick<MemberDirectory, "read">;
@@ -63,10 +63,10 @@ export class Operators {
 
   /** Completes what a crash has interrupted. Logs failures. */
   async complete(): Promise<void> {
-    const { invitations, log } = this.#options;
+    const { invitations, logger } = this.#options;
     for (const accepted of await invitations.accepted()) {
       await this.#makeOwner(accepted).catch((error: unknown) => {
-        log.warn({ tenantId: accepted.tenantId, error }, "making an operator owner of a tenant failed");
+        logger.warn({ tenantId: accepted.tenantId, error }, "making an operator owner of a tenant failed");
       });
     }
   }

@@ -24,7 +24,7 @@ test("a killed process comes back, also if its port is taken meanwhile, and answ
     tenants: async () => [],
     companies: async () => ({ providers: [], unreadable: [], offered: [] }),
   };
-  const log = createLogger("silent");
+  const logger = createLogger("silent");
   const options = {
     publicUrl: "http://localhost:1",
     folder,
@@ -35,7 +35,7 @@ test("a killed process comes back, also if its port is taken meanwhile, and answ
     providerNetworks: [],
     answers,
     onEnded: () => undefined,
-    log,
+    logger,
   };
   const identity = new OwnIdentity(options);
   onTestFinished(() => identity.close());

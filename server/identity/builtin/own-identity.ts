@@ -28,7 +28,7 @@ export interface OwnIdentityOptions
       IdentitySettings,
       "publicUrl" | "folder" | "databaseUrl" | "smtpUrl" | "mailFrom" | "isOpen" | "providerNetworks" | "socialClients"
     >,
-    Pick<ModuleContext, "log"> {
+    Pick<ModuleContext, "logger"> {
   readonly answers: IdentityAnswers;
   /** Called with each session that has ended. */
   readonly onEnded: (sessionId: string) => void;
@@ -63,7 +63,7 @@ export class OwnIdentity {
       onExit: (how) => {
         this.#url = null;
         this.#onErased("The identity process exited.");
-        options.log.warn({ how }, "identity process exited, restarting it");
+        options.logger.warn({ how }, "identity process exited, restarting it");
       },
     });
   }
@@ -133,7 +133,7 @@ export class OwnIdentity {
   }
 
   #start(): ChildProcess {
-    const { publicUrl, folder, databaseUrl, smtpUrl, mailFrom, isOpen, providerNetworks, socialClients = [], log } = this.#options;
+    const { publicUrl, folder, databaseUrl, smtpUrl, mailFrom, isOpen, providerNetworks, socialClients = [], logger } = this.#options;
     const { PATH, HOME, TMPDIR, NODE_COMPILE_CACHE } = process.env;
     const child = spawn(process.execPath, [...FLAGS, PROGRAM], {
       env: { PATH, HOME, TMPDIR, NODE_COMPILE_CACHE, NODE_ENV: "production", ...networkVariables(process.env) },
@@ -143,7 +143,7 @@ export class OwnIdentity {
     });
     const send = (message: ToIdentity) => sendTo(child, message);
     child.on("message", (message: FromIdentity) => this.#receive(message, send));
-    createInterface({ input: child.stderr as NonNullable<typeof child.stderr> }).on("line", (line) => logIdentityLine(log, line));
+    createInterface({ input: child.stderr as NonNullable<typeof child.stderr> }).on("line", (line) => logIdentityLine(logger, line));
     send({
       type: "start",
       publicUrl,
@@ -160,7 +160,7 @@ export class OwnIdentity {
   }
 
   #receive(message: FromIdentity, send: (message: ToIdentity) => void): void {
-    const { log, onEnded } = this.#options;
+    const { logger, onEnded } = this.#options;
     if (message.type === "ready") {
       for (const sessionId of message.ended) onEnded(sessionId);
       this.#url = `http://127.0.0.1:${message.port}`;
@@ -175,13 +175,13 @@ export class OwnIdentity {
     } else if (message.type === "erased") {
       this.#onErased(message.failure);
     } else if (message.type === "failed") {
-      if (this.#failure !== message.reason) log.error({ reason: message.reason }, "identity process cannot start");
+      if (this.#failure !== message.reason) logger.error({ reason: message.reason }, "identity process cannot start");
       this.#failure = message.reason;
     } else {
       this.#answer(message).then(
         (answer) => send({ type: "answer", id: message.id, answer }),
         (error: unknown) => {
-          log.error({ error, question: message.type }, "failed to answer the identity process");
+          logger.error({ error, question: message.type }, "failed to answer the identity process");
           send({ type: "no-answer", id: message.id });
         },
       );
@@ -200,10 +200,10 @@ function sendTo(child: ChildProcess, message: ToIdentity): void {
 }
 
 /** Forwards a line of the identity process to the gateway's log. */
-function logIdentityLine(log: Logger, line: string): void {
+function logIdentityLine(logger: Logger, line: string): void {
   const { level, msg } = parsedRecord(line) ?? {};
   // A line that is not JSON explains why the process could not start.
-  if (msg === undefined) log.warn({ identity: line }, "identity process log output");
-  else if (level === "error") log.error({ identity: msg }, "identity process reported an error");
-  else log.warn({ identity: msg }, "identity process reported a problem");
+  if (msg === undefined) logger.warn({ identity: line }, "identity process log output");
+  else if (level === "error") logger.error({ identity: msg }, "identity process reported an error");
+  else logger.warn({ identity: msg }, "identity process reported a problem");
 }

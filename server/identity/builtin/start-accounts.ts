@@ -16,7 +16,7 @@ import { SignInJournal, type SignInJournalOptions } from "./sign-in-journal.ts";
 /** Starts the gateway's own accounts. Returns a text for whoever started the gateway; null if there is nothing to do. */
 export async function startAccounts(
   identity: BuiltinIdentity,
-  { config, storage, platform, gate, gateways, now, log }: ModuleContext,
+  { config, storage, platform, gate, gateways, now, logger }: ModuleContext,
   people: People,
   { directory: sessions }: SessionParts,
 ): Promise<string | null> {
@@ -30,7 +30,7 @@ export async function startAccounts(
     changes,
     roleChanges,
     now,
-    log,
+    logger,
   });
   const { builtinIdentity, autoJoinRole: role } = config;
   const admit = async (person: SignedInPerson) => {
@@ -40,7 +40,7 @@ export async function startAccounts(
   };
   const storeAddress = async (tenantId: string, { userId, email, isVerified }: SignedInPerson) => {
     if (!(await members.storeEmail(tenantId, userId, email, isVerified))) return;
-    await storeOperatorEmail(platform, userId, email).catch((error: unknown) => log.warn({ error }, "storing an operator's email failed"));
+    await storeOperatorEmail(platform, userId, email).catch((error: unknown) => logger.warn({ error }, "storing an operator's email failed"));
   };
   startIdentity({
     identity,
@@ -62,7 +62,7 @@ export async function startAccounts(
     return await firstStartNotice(operators, identity.publicUrl, gateways.isCluster);
   } catch (error) {
     // Members can sign in all the same.
-    log.warn({ error }, "reading the operators failed");
+    logger.warn({ error }, "reading the operators failed");
     return null;
   }
 }

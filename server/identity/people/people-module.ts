@@ -72,11 +72,11 @@ interface Needs {
 }
 
 export function peopleModule(context: ModuleContext, { parts, verifier, identity }: Needs) {
-  const { storage, platform, gate, gateways, config, secrets, log, now } = context;
+  const { storage, platform, gate, gateways, config, secrets, logger, now } = context;
   const { directory: sessions, broadcaster } = parts;
   const hasAccounts = config.builtinIdentity !== null;
   const access = new OpenAccess(now, gate);
-  const index = new MembershipIndex({ database: platform, storage, tenants: () => sessions.storedTenants(), log });
+  const index = new MembershipIndex({ database: platform, storage, tenants: () => sessions.storedTenants(), logger });
   const members = new MemberDirectory({
     gateways,
     storage,
@@ -85,7 +85,7 @@ export function peopleModule(context: ModuleContext, { parts, verifier, identity
     autoJoinRole: config.autoJoinRole,
     admitInvited: (tenantId, user): Promise<boolean> => invitations.admit(tenantId, { ...user, isVerified: true }),
     hasAccounts,
-    log,
+    logger,
     now,
   });
   const operators = new OperatorAuthority({
@@ -94,7 +94,7 @@ export function peopleModule(context: ModuleContext, { parts, verifier, identity
     hasAccounts,
     isRemoved: async (tenantId, userId) => (await sessions.isStored(tenantId)) && (await members.read(tenantId, userId))?.removed === 1,
     now,
-    log,
+    logger,
   });
   const keys = { store: new ApiKeyStore(storage), files: new KeyFiles(storage.layout.apiKeys) };
   const apiKeys = new ApiKeyDirectory({ ...context, ...keys, members, sessions });
@@ -119,12 +119,12 @@ export function peopleModule(context: ModuleContext, { parts, verifier, identity
   const invitations = new Invitations({ storage, sessions, members, roles, index, changes, now, roleChanges });
   const autoJoin = new AutoJoin({ ...context, members, index, roles, invitations, changes, roleChanges });
   const providers = { store: new ProviderStore(storage, secrets), domains: new EmailDomains(platform, now) };
-  const companies = new SsoProviders({ ...providers, sessions, autoJoin, log });
+  const companies = new SsoProviders({ ...providers, sessions, autoJoin, logger });
   const policy = new SignInPolicy({ companies, members, sessions, access });
   const onProviders = (tenantId: string) => {
     companies.changed(tenantId);
     identity?.companiesChanged();
-    policy.enforce(tenantId).catch((error: unknown) => log.warn({ tenantId, error }, "failed to apply the rules for sign-ins"));
+    policy.enforce(tenantId).catch((error: unknown) => logger.warn({ tenantId, error }, "failed to apply the rules for sign-ins"));
   };
   const providerChanges = gateways.queue("sign-in-providers");
   const directory = directoryParts({

@@ -53,7 +53,7 @@ test.each([
     launchSettings: new LaunchSettings(),
     layout: new Layout(await temporaryFolder()),
     now: Date.now,
-    log: testLog(),
+    logger: testLog(),
   });
   const check = await checks.check("model", { tenantId: "acme", userId: "ada" });
   expect(check).toMatchObject({ ready: false, message: expect.stringContaining(expected) });
@@ -70,7 +70,7 @@ test("an agent that hangs is reported after the timeout", async () => {
     launchSettings: new LaunchSettings(),
     layout,
     now: Date.now,
-    log: testLog(),
+    logger: testLog(),
     timeoutMs: 500,
   });
   expect(await checks.check("hangs", { tenantId: "acme", userId: "ada" })).toMatchObject({

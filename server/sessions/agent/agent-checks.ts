@@ -29,7 +29,7 @@ const CHECK_MS = 25_000;
 /** Each check may start a program. */
 const CHECKS_AT_ONCE = 4;
 
-export interface AgentChecksOptions extends Pick<ModuleContext, "log" | "now"> {
+export interface AgentChecksOptions extends Pick<ModuleContext, "logger" | "now"> {
   readonly catalogues: Catalogues;
   readonly launchSettings: Pick<LaunchSettings, "collect">;
   /** Without it, the key proxy rejects the requests of a check. */
@@ -62,7 +62,7 @@ export class AgentChecks {
   }
 
   async #check(agentType: string, { tenantId, userId, key, deletesIn }: Caller, test: typeof checkRuntime): Promise<AgentCheck> {
-    const { catalogues, launchSettings, ledger, layout, now, log, timeoutMs = CHECK_MS } = this.#options;
+    const { catalogues, launchSettings, ledger, layout, now, logger, timeoutMs = CHECK_MS } = this.#options;
     const startedAt = performance.now();
     const duration = () => ({ durationMs: Math.round(performance.now() - startedAt) });
     const signal = AbortSignal.timeout(timeoutMs);
@@ -93,7 +93,7 @@ export class AgentChecks {
           hosts.withheld = notice;
         },
         // The caller does not see the causes of failures of the sandbox.
-        warn: (message, detail) => log.warn({ detail }, message),
+        warn: (message, detail) => logger.warn({ detail }, message),
       });
       const context = checkContext({ sessionId: session.id, launchSettings: provided, sandbox, workspace, signal, settingsChanged });
       await untilAborted(test(runtime, context), signal, () => notReady(timeoutMs));

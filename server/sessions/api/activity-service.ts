@@ -27,7 +27,7 @@ export class ActivityService implements ActivityHandlers<ActivityCall> {
     const { tenantId } = call.membership;
     call.afterReply(() => {
       this.#feed.watch(tenantId, reader, recent).catch((error: unknown) => {
-        const { code, message } = toGatewayError(error, () => call.log);
+        const { code, message } = toGatewayError(error, () => call.logger);
         reader.deliverMessage(textFrame(serializeError({ code, message, messageType: type })));
         reader.flush();
       });

@@ -14,7 +14,7 @@ import { EventStream, sse } from "./event-stream.ts";
 export const SSE_TYPE = "text/event-stream";
 
 /** The response that a stream is written to. */
-type StreamResponse = Pick<HttpContext, "closed" | "end" | "log" | "isRelayed">;
+type StreamResponse = Pick<HttpContext, "closed" | "end" | "logger" | "isRelayed">;
 
 /** The request for the stream of a session. */
 interface StreamCall {
@@ -72,7 +72,7 @@ export class EventStreams {
         await session.log.whenCommitted(snapshot.lastSeq);
         const participants = this.#broadcaster.participants(sessionId).size;
         replay.run(snapshot.lastSeq).catch(async (error: unknown) => {
-          const failure = await replayFailure(error, session, response.log());
+          const failure = await replayFailure(error, session, response.logger());
           stream.push(sse("error", serializeError({ ...failure, sessionId })));
           void stream.end();
         });
@@ -97,7 +97,7 @@ export class EventStreams {
       join: () => this.#broadcaster.joinTenant(tenantId, stream),
       start: async () => {
         feed.watch(tenantId, stream, recent).catch((error: unknown) => {
-          const { code, message } = toGatewayError(error, response.log);
+          const { code, message } = toGatewayError(error, response.logger);
           stream.push(sse("error", serializeError({ code, message })));
           void stream.end();
         });

@@ -61,7 +61,7 @@ export class SessionSettingsOperations implements rest.SessionSettingsOperations
     const { tenantId, userId } = call.membership;
     await lastSettings.load();
     const until = { epoch: record.epoch, seq: log.committedSeq };
-    const choices = lastSettings.mayBeLogged ? await readChoices(this.#storage, record.id, until, call.log) : NO_CHOICES;
+    const choices = lastSettings.mayBeLogged ? await readChoices(this.#storage, record.id, until, call.logger) : NO_CHOICES;
     if (!wantedSettings(choices, next).some(isMode)) return;
     await this.#approvers.admit({ tenantId, userId, creator: record.createdBy, action: "choose the mode" });
   }

@@ -51,7 +51,7 @@ class Reader {
       this.#closed.abort();
       return this.over.promise;
     };
-    const response = { closed: this.#closed.signal, end, isRelayed, log: () => createLogger("silent") };
+    const response = { closed: this.#closed.signal, end, isRelayed, logger: () => createLogger("silent") };
     this.done = this.#read(streams.open({ session, membership: { userId: "ada" }, http: response }, {}));
   }
 
@@ -186,7 +186,7 @@ test("a silent stream has heartbeats until it ends", async () => {
 test("a stream of another source does not start after a disconnect or a shutdown", async () => {
   const { streams } = stage();
   const first = (closed: AbortSignal) => {
-    const response = { closed, end: async () => undefined, log: () => createLogger("silent") };
+    const response = { closed, end: async () => undefined, logger: () => createLogger("silent") };
     return streams.openFrom(response, () => ({ join: () => undefined, start: async () => "first", leave: () => undefined }));
   };
   const { signal } = new AbortController();

@@ -37,7 +37,7 @@ export interface BranchBase {
   readonly warning?: string;
 }
 
-export interface BranchBasesOptions extends Pick<ModuleContext, "log"> {
+export interface BranchBasesOptions extends Pick<ModuleContext, "logger"> {
   readonly layout: Layout;
   readonly remotes: BaseRemotes;
   readonly history: CheckpointHistory;
@@ -115,7 +115,7 @@ export class BranchBases {
       return null;
     } catch (error) {
       if (error instanceof GitError || error instanceof GatewayError) return error.message;
-      this.#options.log.warn({ tenantId, sessionId: record.id, error }, "updating a mirror failed");
+      this.#options.logger.warn({ tenantId, sessionId: record.id, error }, "updating a mirror failed");
       return "The repository cannot be fetched.";
     }
   }

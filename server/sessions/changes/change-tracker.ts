@@ -7,7 +7,7 @@ import type { SessionGit } from "../session-git.ts";
 import type { BranchBases } from "./branch-bases.ts";
 import { changedFiles, changeTotals } from "./tree-diff.ts";
 
-export interface ChangeTrackerOptions extends Pick<ModuleContext, "log"> {
+export interface ChangeTrackerOptions extends Pick<ModuleContext, "logger"> {
   readonly git: Pick<SessionGit, "checkpoints" | "setFields">;
   readonly bases: BranchBases;
 }
@@ -69,7 +69,7 @@ export class ChangeTracker {
   }
 
   async #catchUp(tenantId: string, session: CheckpointedSession, tracked: Tracked): Promise<void> {
-    const { git, bases, log } = this.#options;
+    const { git, bases, logger } = this.#options;
     const isWanted = () => !this.#isStopped && session.deletion === null;
     tracked.isCounting = true;
     session.runningRequests++;
@@ -86,7 +86,7 @@ export class ChangeTracker {
         if (tracked.counted === counted) await this.report(tenantId, session, newest, changeTotals(files));
       }
     } catch (error) {
-      if (isWanted()) log.warn({ tenantId, sessionId: session.record.id, error }, "counting the changes of a session failed");
+      if (isWanted()) logger.warn({ tenantId, sessionId: session.record.id, error }, "counting the changes of a session failed");
     } finally {
       tracked.isCounting = false;
       session.runningRequests--;

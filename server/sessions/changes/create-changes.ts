@@ -7,11 +7,11 @@ import { CheckpointHistory } from "./checkpoint-history.ts";
 import { Diffs } from "./diffs.ts";
 
 /** Creates the endpoints for reviews, and lets `Session.changes` follow the checkpoints until `stop` is called. */
-export function createChanges({ storage, log }: Pick<ModuleContext, "storage" | "log">, git: SessionGit, remotes: BaseRemotes) {
+export function createChanges({ storage, logger }: Pick<ModuleContext, "storage" | "logger">, git: SessionGit, remotes: BaseRemotes) {
   const { checkpoints } = git;
   const history = new CheckpointHistory(storage);
-  const bases = new BranchBases({ layout: storage.layout, remotes, history, log });
-  const tracker = new ChangeTracker({ git, bases, log });
+  const bases = new BranchBases({ layout: storage.layout, remotes, history, logger });
+  const tracker = new ChangeTracker({ git, bases, logger });
   checkpoints.onTaken((tenantId, session, checkpoint) => tracker.follow(tenantId, session, checkpoint));
   const diffs = new Diffs({ checkpoints, history, bases, remotes });
   const operations = new ChangesOperations({ checkpoints, diffs, history, tracker, remotes });

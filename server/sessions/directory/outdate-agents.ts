@@ -21,7 +21,7 @@ export function agentOutdater(
   directory: Pick<SessionDirectory, "all" | "ofTenant">,
   mcpStore: { chosenBy(tenantId: string, sessionId: string): Promise<string[]> },
   gateways: Gateways,
-  log: Logger,
+  logger: Logger,
 ): OutdateAgents {
   const isAffected = async ({ tenantId, agentTypes, mcpServers = [] }: OutdatedAgents, sessionId: string, agentType: string) => {
     if (agentTypes.includes(agentType)) return true;
@@ -37,6 +37,6 @@ export function agentOutdater(
   });
   return async (agents) => {
     if (agents.agentTypes.length === 0 && !agents.mcpServers?.length) return;
-    await outdate(agents).catch((error: unknown) => log.warn({ tenantId: agents.tenantId, error }, "restarting agents failed"));
+    await outdate(agents).catch((error: unknown) => logger.warn({ tenantId: agents.tenantId, error }, "restarting agents failed"));
   };
 }

@@ -320,9 +320,9 @@ async function sessionWith(script: string, isInPlace = false) {
   const database = new Database(":memory:");
   database.exec("CREATE TABLE events (seq INTEGER PRIMARY KEY, type TEXT, json TEXT)");
   const query = async (_database: unknown, sql: string, params: string[]) => database.prepare(sql).all(...params);
-  const log = createLogger("silent");
-  const sandboxes = new GitSandboxes({ layout, policy: { isolationOf: () => undefined }, log });
-  const checkpoints = new Checkpoints({ storage: stub({ layout, query, applyWal: async () => undefined }), sandboxes, log });
+  const logger = createLogger("silent");
+  const sandboxes = new GitSandboxes({ layout, policy: { isolationOf: () => undefined }, logger });
+  const checkpoints = new Checkpoints({ storage: stub({ layout, query, applyWal: async () => undefined }), sandboxes, logger });
   const events: object[] = [];
   const session = {
     record,

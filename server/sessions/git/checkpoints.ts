@@ -26,7 +26,7 @@ import { restoreCheckpoint } from "./restore-checkpoint.ts";
 import { existingMirror } from "./session-base.ts";
 import { type CleanCheckout, storeCheckout, takeCheckpoint } from "./take-checkpoint.ts";
 
-export interface CheckpointsOptions extends Pick<ModuleContext, "storage" | "log"> {
+export interface CheckpointsOptions extends Pick<ModuleContext, "storage" | "logger"> {
   readonly sandboxes: GitSandboxes;
 }
 
@@ -208,7 +208,7 @@ export class Checkpoints {
     await this.#take(tenantId, session, occasion).catch((error: unknown) => {
       if (closed.aborted || session.deletion !== null) return;
       const isExplained = error instanceof GitError;
-      if (!isExplained) this.#options.log.warn({ tenantId, sessionId: session.record.id, error }, "taking a checkpoint failed");
+      if (!isExplained) this.#options.logger.warn({ tenantId, sessionId: session.record.id, error }, "taking a checkpoint failed");
       const message = isExplained ? error.message : "The checkpoint could not be taken. The gateway's log has the reason.";
       session.append([{ type: "checkpoint.failed", turnId: occasion.turnId, message }]);
     });
@@ -290,7 +290,7 @@ export class Checkpoints {
     this.#work
       .run(sessionId, () => limited("Combining the checkpoints", [closed], (signal) => store.compact(signal)))
       .catch((error: unknown) => {
-        if (!closed.aborted) this.#options.log.warn({ sessionId, error }, "combining the packs of checkpoints failed");
+        if (!closed.aborted) this.#options.logger.warn({ sessionId, error }, "combining the packs of checkpoints failed");
       });
   }
 }

@@ -27,7 +27,7 @@ const MAX_KEPT = 8;
 /** Maximum length of `GitPlace.reports`. */
 const MAX_REPORTS = 10;
 
-export interface GitSandboxesOptions extends Pick<ModuleContext, "log"> {
+export interface GitSandboxesOptions extends Pick<ModuleContext, "logger"> {
   readonly layout: Layout;
   readonly policy: Pick<SandboxPolicy, "isolationOf">;
 }
@@ -146,7 +146,7 @@ export class GitSandboxes {
   }
 
   async #open(sessionId: string, plan: Plan, given: Pick<AgentLaunchSettings, "gitProxy">): Promise<GitPlace> {
-    const { layout, log } = this.#options;
+    const { layout, logger } = this.#options;
     const { workspace, mirror, isolation, ignoreRules } = plan;
     const scratch = resolve(layout.session(sessionId), `git-${randomUUID()}`);
     const mounts = mirror === null ? [] : [{ source: join(mirror, "objects"), target: join(mirror, "objects"), isWritable: false }];
@@ -160,10 +160,10 @@ export class GitSandboxes {
       workspace,
       launchSettings: { ...NO_LAUNCH_SETTINGS, ...given, isolation, home: { path: scratch, mounts } },
       report(event) {
-        log.warn({ sessionId, event }, "the sandbox of git reported an event");
+        logger.warn({ sessionId, event }, "the sandbox of git reported an event");
         keep(event);
       },
-      warn: (message, detail) => log.warn({ sessionId, ...detail }, message),
+      warn: (message, detail) => logger.warn({ sessionId, ...detail }, message),
     });
     this.#used.add(scratch);
     await mkdir(scratch).catch((error: unknown) => {
@@ -174,7 +174,7 @@ export class GitSandboxes {
   }
 
   async #close(place: GitPlace): Promise<void> {
-    const closing = this.#clear(place).catch((error: unknown) => this.#options.log.warn({ error }, "removing a folder of git failed"));
+    const closing = this.#clear(place).catch((error: unknown) => this.#options.logger.warn({ error }, "removing a folder of git failed"));
     this.#closing.set(place, closing);
     await closing;
     this.#closing.delete(place);

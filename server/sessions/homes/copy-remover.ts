@@ -28,7 +28,7 @@ const TIME_LIMIT_MS = 300_000;
 /** Interval of attempts to delete a copy that a fork uses, in ms. */
 const SHARED_RETRY_MS = 86_400_000;
 
-export interface CopyRemoverOptions extends Pick<ModuleContext, "storage" | "gateways" | "log" | "now"> {
+export interface CopyRemoverOptions extends Pick<ModuleContext, "storage" | "gateways" | "logger" | "now"> {
   readonly checks: Pick<AgentChecks, "check">;
   readonly homes: Pick<SessionHomes, "removeConversations">;
 }
@@ -66,7 +66,7 @@ export class CopyRemover {
     reason: "deleted" | "rewound",
     change: () => Promise<void>,
   ): Promise<void> {
-    const { storage, homes, log } = this.#options;
+    const { storage, homes, logger } = this.#options;
     const { id: sessionId, agentType, inPlaceFolder } = session.record;
     const stored = await readStoredSession(new MemoryFile(storage.layout, sessionId));
     const project = inPlaceFolder === null ? {} : { project: inPlaceFolder };
@@ -85,7 +85,7 @@ export class CopyRemover {
       // The agent must not store another person's key in this home.
       await schedule({ agentType, userId: session.record.createdBy, copies, homeOf: sessionId });
     } catch (error) {
-      log.warn({ tenantId, sessionId, error }, "scheduling the deletion of an agent's copies failed");
+      logger.warn({ tenantId, sessionId, error }, "scheduling the deletion of an agent's copies failed");
     }
   }
 

@@ -32,7 +32,7 @@ import { removeScratchSessions } from "../agent/scratch-sessions.ts";
 import type { SessionDirectory } from "../directory/session-directory.ts";
 import { prepareHome, prepareHomeForTerminal } from "./prepare-home.ts";
 
-export interface SessionHomesOptions extends Pick<ModuleContext, "log" | "now"> {
+export interface SessionHomesOptions extends Pick<ModuleContext, "logger" | "now"> {
   readonly layout: Layout;
   readonly catalogue: Pick<AgentCatalogue, "driven" | "entries">;
   /** The tenant of the developer who runs the gateway; null outside of development mode. */
@@ -129,10 +129,10 @@ export class SessionHomes {
 
   /** Removes the package caches that are no longer used, and the homes of checks and sign-ins that killed gateways have left. */
   async sweep(tenantIds: readonly string[]): Promise<void> {
-    const { layout, now, log } = this.#options;
-    await removeScratchSessions(layout, now()).catch((error: unknown) => log.warn({ error }, "removing scratch folders failed"));
+    const { layout, now, logger } = this.#options;
+    await removeScratchSessions(layout, now()).catch((error: unknown) => logger.warn({ error }, "removing scratch folders failed"));
     for (const tenantId of tenantIds) {
-      await this.#caches.sweep(tenantId).catch((error: unknown) => log.warn({ tenantId, error }, "removing caches failed"));
+      await this.#caches.sweep(tenantId).catch((error: unknown) => logger.warn({ tenantId, error }, "removing caches failed"));
     }
   }
 
@@ -230,10 +230,10 @@ export class SessionHomes {
     if (this.#reported.has(agentType)) return;
     this.#reported.add(agentType);
     const { cause, remedy } = EXCEPTIONS.agentFolder;
-    this.#options.log.warn({ agentType, cause, remedy }, "sessions share a folder of their agent");
+    this.#options.logger.warn({ agentType, cause, remedy }, "sessions share a folder of their agent");
   }
 
   #warning(sessionId: string): (error: unknown) => void {
-    return (error) => this.#options.log.warn({ sessionId, error }, "changing the home of a session failed");
+    return (error) => this.#options.logger.warn({ sessionId, error }, "changing the home of a session failed");
   }
 }

@@ -47,7 +47,7 @@ export class AgentHosts {
   readonly #dataDir: string;
   readonly #sockets: HostSockets;
   readonly #keeper: HostKeeper | undefined;
-  readonly #log: Logger | undefined;
+  readonly #logger: Logger | undefined;
   /** By the name of the socket. */
   readonly #links = new Map<string, HostLink>();
   readonly #onProcesses: ProcessListener;
@@ -55,9 +55,9 @@ export class AgentHosts {
   #own: Promise<HostLink> | null = null;
 
   /** @param onProcesses receives everything that agent hosts report about processes */
-  constructor(dataDir: string, onProcesses: ProcessListener, podium: Podium | null = null, keeper?: HostKeeper, log?: Logger) {
+  constructor(dataDir: string, onProcesses: ProcessListener, podium: Podium | null = null, keeper?: HostKeeper, logger?: Logger) {
     this.#onProcesses = onProcesses;
-    this.#log = log;
+    this.#logger = logger;
     this.podium = podium;
     this.#dataDir = resolve(dataDir);
     this.#keeper = keeper;
@@ -172,7 +172,7 @@ export class AgentHosts {
   /** Ends the processes of a session. Resolves when they have exited. Never rejects. */
   async endProcesses(sessionId: string): Promise<void> {
     const ending = this.processesOf(sessionId)?.call(sessionId, "end");
-    await ending?.catch(() => this.#log?.warn("ending the processes of a session failed"));
+    await ending?.catch(() => this.#logger?.warn("ending the processes of a session failed"));
   }
 
   /** Ends all agent hosts. Call it when no agent is left. */
@@ -215,7 +215,7 @@ export class AgentHosts {
       if (!name.startsWith(KEPT)) continue;
       const link = this.#links.get(name) ?? (await this.#open(name));
       if (link?.canIsolate) return link;
-      if (link !== null) this.#log?.warn("kept agent host is outdated, restart it");
+      if (link !== null) this.#logger?.warn("kept agent host is outdated, restart it");
     }
     return null;
   }

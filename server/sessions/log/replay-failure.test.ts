@@ -9,8 +9,8 @@ test.each([
   ["a deletion", new Error("secret"), Promise.resolve(), "SESSION_NOT_FOUND", []],
 ])("a replay that ends through %s tells the client no cause", async (_name, error, deletion, code, logged) => {
   const lines: string[] = [];
-  const log = testLog(({ msg }) => lines.push(msg));
-  const failure = await replayFailure(error, { record: { id: "one" }, log: { committedSeq: 1 }, deletion }, log);
+  const logger = testLog(({ msg }) => lines.push(msg));
+  const failure = await replayFailure(error, { record: { id: "one" }, log: { committedSeq: 1 }, deletion }, logger);
   expect([failure.code, lines]).toEqual([code, logged]);
   expect(failure.message).not.toContain("secret");
 });

@@ -10,9 +10,9 @@ const REPLAY_FAILURE = {
 } as const;
 
 /** Returns the error for a client whose replay has failed. Logs the cause, unless the session was deleted meanwhile. */
-export async function replayFailure(error: unknown, session: SessionRef, log: Logger): Promise<{ code: ErrorCode; message: string }> {
+export async function replayFailure(error: unknown, session: SessionRef, logger: Logger): Promise<{ code: ErrorCode; message: string }> {
   const cause = await unlessDeleted(error, session);
   if (cause !== error && cause instanceof GatewayError) return { code: cause.code, message: cause.message };
-  log.error({ error }, "replay failed");
+  logger.error({ error }, "replay failed");
   return REPLAY_FAILURE;
 }

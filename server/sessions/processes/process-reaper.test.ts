@@ -9,7 +9,7 @@ test("the reaper has a timer only while there are processes, and the idle time o
   onTestFinished(() => void vi.useRealTimers());
   const processes: HostedProcesses[] = [];
   const hosts = { processes, processesOf: () => undefined, endProcesses: async () => void processes.pop() };
-  const reaper = new ProcessReaper({ hosts, isInUse: async () => false, isPermitted: async () => true, now: Date.now, log: testLog() });
+  const reaper = new ProcessReaper({ hosts, isInUse: async () => false, isPermitted: async () => true, now: Date.now, logger: testLog() });
   reaper.start();
   for (const _round of [1, 2]) {
     expect(vi.getTimerCount()).toBe(0);

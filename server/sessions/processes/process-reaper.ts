@@ -6,7 +6,7 @@ import type { AgentHosts } from "../hosting/agent-hosts.ts";
 /** Time between two runs, in ms. */
 const REAP_MS = 2_000;
 
-export interface ProcessReaperOptions extends Pick<ModuleContext, "log" | "now"> {
+export interface ProcessReaperOptions extends Pick<ModuleContext, "logger" | "now"> {
   readonly hosts: Pick<AgentHosts, "processes" | "processesOf" | "endProcesses">;
   /** Whether a connection is attached to a process of the session, or a turn has run since a time. */
   readonly isInUse: (session: HostedProcesses, since: number) => Promise<boolean>;
@@ -53,12 +53,12 @@ export class ProcessReaper {
 
   /** Never rejects. */
   async #run(): Promise<void> {
-    const { hosts, now, log } = this.#options;
+    const { hosts, now, logger } = this.#options;
     const sessions = hosts.processes;
     this.#usedAt = new Map(sessions.map(({ sessionId }) => [sessionId, this.#usedAt.get(sessionId) ?? now()]));
     const check = (session: HostedProcesses) =>
       this.#check(session).catch((error: unknown) => {
-        log.warn({ sessionId: session.sessionId, error }, "checking the processes of a session failed");
+        logger.warn({ sessionId: session.sessionId, error }, "checking the processes of a session failed");
       });
     await Promise.all(sessions.map(check));
   }

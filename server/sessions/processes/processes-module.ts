@@ -16,7 +16,7 @@ interface Needs {
 }
 
 /** Serves the terminals of sessions. */
-export function processesModule({ storage, config, gate, log, now }: ModuleContext, { parts, people, previews }: Needs) {
+export function processesModule({ storage, config, gate, logger, now }: ModuleContext, { parts, people, previews }: Needs) {
   const { hosts, directory, records, broadcaster } = parts;
   const service = new ProcessesService(hosts, broadcaster);
   const starter = new ProcessStarter({ ...parts, storage, isDevelopment: config.devMode });
@@ -32,7 +32,7 @@ export function processesModule({ storage, config, gate, log, now }: ModuleConte
       (await people.members.current(tenantId, userId))?.may("session:write") === true &&
       (await records.findFor({ tenantId, userId }, sessionId).catch(nullIfDeleted)) !== null,
     now,
-    log,
+    logger,
   });
   // The agent hosts are disconnected before a cluster releases the sessions that the next gateway does not need.
   const leftAtStop = new Set<string>();

@@ -123,7 +123,7 @@ export class SessionRuntime {
     const charges = new TurnCharges({
       credits: () => this.#credits(),
       onUnfunded: (turnId, { code, message }) => this.#loop.dispatch({ kind: "revoke", turnId, code, message }),
-      log: logger,
+      logger,
     });
     this.#charges = charges;
     const loop = new SessionLoop(initialState(record.status, queued, record.archived ? "archived" : null, withdrawn), {

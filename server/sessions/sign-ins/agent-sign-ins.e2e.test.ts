@@ -24,7 +24,7 @@ async function open(given: Partial<AgentSignInsOptions> = {}) {
   const surroundings = {
     sandboxPolicy: { isolationOf: () => undefined },
     homes: { provide: async () => ({}) },
-    log: pino({ enabled: false }),
+    logger: pino({ enabled: false }),
   };
   const run: AgentSignInsOptions["run"] = (signIn) => runSignIn({ ...options, ...surroundings }, signIn);
   const keeper = { recordStart: async () => undefined, keep: async () => undefined };
@@ -41,7 +41,7 @@ async function open(given: Partial<AgentSignInsOptions> = {}) {
       ...options,
       catalogues: testCatalogues(options.catalogue),
       launchSettings: new LaunchSettings(),
-      log: surroundings.log,
+      logger: surroundings.logger,
     }).check("agent", ADA);
   return { signIns, start, check, folder };
 }

@@ -17,7 +17,7 @@ import type { SessionHomes } from "../homes/session-homes.ts";
 import { newRecord } from "../session-record.ts";
 import { SignInHome } from "./sign-in-home.ts";
 
-export interface SignInRunOptions extends Pick<ModuleContext, "log"> {
+export interface SignInRunOptions extends Pick<ModuleContext, "logger"> {
   readonly catalogue: Pick<AgentCatalogue, "driven">;
   readonly sandboxPolicy: Pick<SandboxPolicy, "isolationOf">;
   readonly homes: Pick<SessionHomes, "provide">;
@@ -39,7 +39,7 @@ export interface SignInRun extends Pick<SignInContext, "methodId" | "signal" | "
  * @throws AgentError
  */
 export async function runSignIn(options: SignInRunOptions, run: SignInRun): Promise<SignInFiles> {
-  const { catalogue, layout, log } = options;
+  const { catalogue, layout, logger } = options;
   const { agentType, isPersonal } = run;
   const { runtime, entry } = catalogue.driven(agentType);
   const id = scratchSessionId();
@@ -58,7 +58,7 @@ export async function runSignIn(options: SignInRunOptions, run: SignInRun): Prom
       launchSettings,
       workspace,
       report,
-      warn: (message, detail) => log.warn({ agentType, ...detail }, message),
+      warn: (message, detail) => logger.warn({ agentType, ...detail }, message),
     });
     await signInRuntime(runtime, { ...run, sandbox, workspace, environment }).finally(() => sandbox.close());
     const files = await scratch.signInFiles(entry);
@@ -70,7 +70,7 @@ export async function runSignIn(options: SignInRunOptions, run: SignInRun): Prom
     const { code, message } = agentFailure(error, "AGENT_UNAVAILABLE");
     throw new AgentError({ code, message: `${message}\n${notice}` }, { isSafe: true });
   } finally {
-    await removeTree(layout.session(id)).catch((error: unknown) => log.warn({ error }, "removing the home of a sign-in failed"));
+    await removeTree(layout.session(id)).catch((error: unknown) => logger.warn({ error }, "removing the home of a sign-in failed"));
   }
 }
 

@@ -53,7 +53,7 @@ export interface TestSessions extends TestStorage {
 export async function openTestSessions(): Promise<TestSessions> {
   const stored = await openTestStorage();
   const agents = new ScriptedAgents();
-  const uploads = new Uploads({ storage: stored.storage, quotaOf: async () => Number.MAX_SAFE_INTEGER, log: testLog(), now: Date.now });
+  const uploads = new Uploads({ storage: stored.storage, quotaOf: async () => Number.MAX_SAFE_INTEGER, logger: testLog(), now: Date.now });
   const launchSettings = new LaunchSettings();
   const directory = new SessionDirectory({
     hooks: NO_HOOKS,
@@ -61,7 +61,7 @@ export async function openTestSessions(): Promise<TestSessions> {
     gate: new TenantGate(),
     storage: stored.storage,
     uploads,
-    eventLog: stored.log,
+    eventLog: stored.logger,
     broadcaster: new Broadcaster(),
     sandboxPolicy: { isolationOf: () => undefined },
     catalogues: testCatalogues(agents.catalogue),

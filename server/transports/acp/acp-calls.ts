@@ -21,7 +21,7 @@ import { rejectionFrame } from "./json-rpc.ts";
 import type { PromptMethods } from "./prompt-methods.ts";
 import { announcedCommands, type SessionMethods } from "./session-methods.ts";
 
-export interface AcpCallsOptions extends Pick<ModuleContext, "metrics" | "log"> {
+export interface AcpCallsOptions extends Pick<ModuleContext, "metrics" | "logger"> {
   readonly agent: AgentMethods;
   readonly sessions: SessionMethods;
   readonly prompts: PromptMethods;
@@ -108,7 +108,7 @@ export class AcpCalls {
       client.channel.send(resultFrame(id, result), route);
       this.#afterwards(client, call, result);
     } catch (error) {
-      const rejection = toGatewayError(error, () => this.#options.log.child({ clientId: client.clientId, method }));
+      const rejection = toGatewayError(error, () => this.#options.logger.child({ clientId: client.clientId, method }));
       outcome = rejection.code;
       this.#recordDenial(client, method, rejection);
       client.channel.send(rejectionFrame(id, rejection), route);
@@ -140,7 +140,7 @@ export class AcpCalls {
   }
 
   async #notified(client: AcpConnection, method: string, params: Params): Promise<void> {
-    const { log, prompts } = this.#options;
+    const { logger, prompts } = this.#options;
     try {
       if (method === "$/cancel_request") client.cancelCall(params["requestId"]);
       if (method !== "session/cancel") return;
@@ -150,7 +150,7 @@ export class AcpCalls {
     } catch (error) {
       // Notifications have no response, so errors caused by the client are dropped.
       if (error instanceof GatewayError) this.#recordDenial(client, method, error);
-      else log.error({ clientId: client.clientId, error }, "failed to handle a notification");
+      else logger.error({ clientId: client.clientId, error }, "failed to handle a notification");
     }
   }
 

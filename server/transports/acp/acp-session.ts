@@ -22,7 +22,7 @@ import { Prompts } from "./prompts.ts";
 const PAGE_BYTES = 256 * 1024;
 const PAGE_EVENTS = 5000;
 
-export interface AcpSessionOptions extends Pick<ModuleContext, "log"> {
+export interface AcpSessionOptions extends Pick<ModuleContext, "logger"> {
   readonly session: SessionRuntime;
   readonly client: AcpClient;
   /** The member that the client belongs to. */
@@ -78,14 +78,14 @@ export class AcpSession implements Subscriber {
   #awaited: { seq: number; resolve: () => void }[] = [];
 
   constructor(options: AcpSessionOptions) {
-    const { session, client, member, history, log } = options;
+    const { session, client, member, history, logger } = options;
     this.session = session;
     this.#options = options;
     this.prompts = new Prompts({
       session,
       member,
       history,
-      log,
+      logger,
       host: clientHost(client, session.record.id, () => this.cwd),
       onOwnTurn: (turnId) => this.#subscription?.updates.ownTurn(turnId),
       reached: (seq) => this.#reached(seq),
@@ -201,13 +201,13 @@ export class AcpSession implements Subscriber {
   }
 
   #createRequests(updates: SessionUpdates): ForwardedRequests {
-    const { session, client, member, log } = this.#options;
+    const { session, client, member, logger } = this.#options;
     return new ForwardedRequests({
       session,
       client,
       member,
       permissionRequest: (request) => permissionRequest(request, updates.toolCall(request.turnId, request.toolCallId), this.cwd),
-      log,
+      logger,
       isUnanswerable: (request) => this.#isUnanswerable(request),
     });
   }

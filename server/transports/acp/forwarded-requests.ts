@@ -13,7 +13,7 @@ import { choiceAnswer, choiceRequest, elicitation, elicitationAnswer, permission
 /** A question or permission request of an agent. */
 export type UserRequest = PermissionRequested | QuestionRequested;
 
-export interface ForwardedRequestsOptions extends Pick<ModuleContext, "log"> {
+export interface ForwardedRequestsOptions extends Pick<ModuleContext, "logger"> {
   readonly session: SessionRuntime;
   readonly client: AcpClient;
   /** The member that answers. */
@@ -78,7 +78,7 @@ export class ForwardedRequests {
   }
 
   async #forward(request: UserRequest, withdrawn: AbortSignal): Promise<void> {
-    const { client, log, isUnanswerable } = this.#options;
+    const { client, logger, isUnanswerable } = this.#options;
     try {
       const question = this.#mayAnswer ? this.#questionFor(request) : null;
       const answer = question === null ? null : await question(withdrawn);
@@ -88,7 +88,7 @@ export class ForwardedRequests {
       this.#rejected.add(request.requestId);
       if (isUnanswerable(request)) await this.#answer(request, DISMISSED);
     } catch (error) {
-      log.warn({ error }, "failed to answer a request of an agent");
+      logger.warn({ error }, "failed to answer a request of an agent");
     }
   }
 

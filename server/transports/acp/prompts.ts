@@ -13,7 +13,7 @@ export interface PromptInput extends AcpPromptMeta {
   readonly attachments: Attachment[];
 }
 
-export interface PromptsOptions extends Pick<ModuleContext, "log"> {
+export interface PromptsOptions extends Pick<ModuleContext, "logger"> {
   readonly session: SessionRuntime;
   /** The member that the client belongs to. */
   readonly member: Membership;
@@ -170,12 +170,12 @@ export class Prompts {
   }
 
   async #stop(): Promise<void> {
-    const { session, member, log } = this.#options;
+    const { session, member, logger } = this.#options;
     try {
       await session.turn.stop(member.userId);
     } catch (error) {
       // The turn has ended by itself, or is already being stopped.
-      if (!(error instanceof GatewayError && error.code === "NO_ACTIVE_TURN")) log.warn({ error }, "failed to stop a turn");
+      if (!(error instanceof GatewayError && error.code === "NO_ACTIVE_TURN")) logger.warn({ error }, "failed to stop a turn");
     }
   }
 

@@ -46,7 +46,7 @@ const PAGE = 50;
 const PATH_LENGTH = 4096;
 const SESSION_ID = new RegExp(SCALARS.SessionId.pattern);
 
-export interface SessionMethodsOptions extends Pick<ModuleContext, "log"> {
+export interface SessionMethodsOptions extends Pick<ModuleContext, "logger"> {
   readonly sessions: SessionsService;
   readonly directory: SessionFinder<SessionRuntime>;
   readonly catalogues: Catalogues;
@@ -247,12 +247,12 @@ export class SessionMethods {
       http: null,
       address: client.channel.address,
       correlationId: client.clientId,
-      log: () => this.#options.log,
+      logger: () => this.#options.logger,
     });
   }
 
   #logOf({ client: { clientId } }: AcpCaller, session: SessionRuntime): Logger {
-    return this.#options.log.child({ clientId, sessionId: session.record.id });
+    return this.#options.logger.child({ clientId, sessionId: session.record.id });
   }
 }
 

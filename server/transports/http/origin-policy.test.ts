@@ -11,7 +11,7 @@ const FOREIGN = "https://news.example";
 
 function errorFor(headers: IncomingHttpHeaders, devMode = true): string | null {
   const proxies = new ReverseProxies({ trustedProxies: [], publicUrl: "https://tunnel.example/gateway" });
-  const policy = new OriginPolicy({ devMode, allowedOrigins: [LISTED], proxies, log: { warn: () => undefined } });
+  const policy = new OriginPolicy({ devMode, allowedOrigins: [LISTED], proxies, logger: { warn: () => undefined } });
   return policy.devModeError({ headers: { host: "127.0.0.1:8080", ...headers } } as IncomingMessage)?.message ?? null;
 }
 

@@ -9,7 +9,7 @@ export interface OriginPolicyOptions {
   /** Origins of pages that may connect, besides the gateway's own. */
   readonly allowedOrigins: readonly string[];
   readonly proxies: Pick<ReverseProxies, "publicUrl" | "isOwnPage">;
-  readonly log: Pick<Logger, "warn">;
+  readonly logger: Pick<Logger, "warn">;
 }
 
 const LOOPBACK_ORIGIN = /^[a-z][a-z\d+.-]*:\/\/(?:localhost|127\.0\.0\.1|\[::1\])(?::\d+)?$/;
@@ -51,7 +51,7 @@ export class OriginPolicy {
   devModeError(request: IncomingMessage): GatewayError | null {
     if (!this.#options.devMode) return null;
     const error = this.#hostError(request.headers) ?? this.#pageError(request);
-    if (error !== null) this.#log(request.headers, error);
+    if (error !== null) this.#logger(request.headers, error);
     return error;
   }
 
@@ -81,10 +81,10 @@ export class OriginPolicy {
   }
 
   /** Logs a rejection once, because browsers hide the response from the developer of the page. */
-  #log({ origin, host }: IncomingHttpHeaders, { message }: GatewayError): void {
+  #logger({ origin, host }: IncomingHttpHeaders, { message }: GatewayError): void {
     const key = `${origin} ${host}`;
     if (this.#logged.size >= MAX_LOGGED || this.#logged.has(key)) return;
     this.#logged.add(key);
-    this.#options.log.warn({ origin, host, reason: message }, "rejected a request of another site");
+    this.#options.logger.warn({ origin, host, reason: message }, "rejected a request of another site");
   }
 }

@@ -12,8 +12,8 @@ import { problemHeaders, toProblem } from "./problem.ts";
 const LINGER_MS = 30_000;
 
 /** Responds to a request with an error. */
-export function sendProblem(error: FastifyError | GatewayError, request: FastifyRequest, reply: FastifyReply, log: () => Logger): void {
-  const shown = toGatewayError(translateFastifyError(error, request), log);
+export function sendProblem(error: FastifyError | GatewayError, request: FastifyRequest, reply: FastifyReply, logger: () => Logger): void {
+  const shown = toGatewayError(translateFastifyError(error, request), logger);
   if (shown.data.size !== undefined) reply.header("content-range", `bytes */${shown.data.size}`);
   sendProblemDetails(toProblem(shown, request.id), request, reply);
 }

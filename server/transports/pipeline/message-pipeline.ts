@@ -45,7 +45,7 @@ export interface MessageRouter<Connection> {
   route(connection: Connection, frame: Buffer, decoded: DecodedMessage, handle: () => Promise<string>): Promise<string>;
 }
 
-export interface MessagePipelineOptions<Connection> extends Pick<ModuleContext, "tracing" | "log"> {
+export interface MessagePipelineOptions<Connection> extends Pick<ModuleContext, "tracing" | "logger"> {
   handlers: Handlers<Call<SessionRuntime, Connection>>;
   sessions: SessionFinder<SessionRuntime>;
   lifecycle: Lifecycle;
@@ -106,7 +106,7 @@ export class MessagePipeline<Connection extends MessageConnection> {
 
   /** @throws OwnedElsewhereError if there is a router */
   async #handle(connection: Connection, rateLimit: RateLimitResult, { row, message }: DecodedMessage): Promise<string> {
-    const log = () => this.#logFor(connection, message);
+    const logger = () => this.#logFor(connection, message);
     try {
       this.#options.lifecycle.check();
       const { membership } = connection;
@@ -118,7 +118,7 @@ export class MessagePipeline<Connection extends MessageConnection> {
       // Drop queued messages if the gateway has closed the connection. If the client has closed it, handle them.
       if (connection.wasClosed) throw new GatewayError("INVALID_STATE", "The connection is closed.");
       const { address, clientId: correlationId } = connection;
-      const call = new Call({ membership, connection, session, http: null, address, correlationId, log });
+      const call = new Call({ membership, connection, session, http: null, address, correlationId, logger });
       if (session !== null) session.runningRequests++;
       try {
         const reply = (await row.handle(this.#options.handlers, message, call)) as { ref?: string };
@@ -134,7 +134,7 @@ export class MessagePipeline<Connection extends MessageConnection> {
       return "ok";
     } catch (error) {
       if (error instanceof OwnedElsewhereError && this.#options.router !== undefined) throw error;
-      const refusal = toGatewayError(error, log);
+      const refusal = toGatewayError(error, logger);
       const { membership, address, clientId } = connection;
       if (refusal.code === "FORBIDDEN" && membership !== null) {
         this.#options.denials.add({ membership, address, correlationId: clientId, action: message.type });
@@ -144,7 +144,7 @@ export class MessagePipeline<Connection extends MessageConnection> {
   }
 
   #logFor({ clientId, address, membership }: Connection, message: DecodedMessage["message"]): Logger {
-    return this.#options.log.child({
+    return this.#options.logger.child({
       clientId,
       address,
       ...(membership === null ? {} : { tenantId: membership.tenantId, userId: membership.userId }),

@@ -25,7 +25,7 @@ function open(options: object = {}) {
       sessions: { findFor: async () => session },
       tracing: { start: () => ({ end: () => undefined }) },
       denials: { add },
-      log: testLog(),
+      logger: testLog(),
       lifecycle,
       metrics: { recordMessage },
       ...options,

@@ -34,7 +34,7 @@ async function prepared() {
   const grants = new PreviewGrants({ hold: ignore, release: ignore }, now);
   const permissionsOf = async () => state.member.identity.permissions;
   const targets = new PreviewTargets(stub({ layout, now, apiKeys: { permissionsOf }, directory: { findFor: async () => state } }));
-  const previews = new PreviewServer({ hosts, grants, targets, log: stub({ warn: ignore }) });
+  const previews = new PreviewServer({ hosts, grants, targets, logger: stub({ warn: ignore }) });
   const server = createServer((request, response) => previews.request(request, response)).listen(0, "127.0.0.1");
   await once(server, "listening");
   onTestFinished(() => void server.close().closeAllConnections());

@@ -50,8 +50,8 @@ async function served() {
   const warnings: string[] = [];
   const hosts = new PreviewHosts({ devMode: false, previewDomain: "previews.example", allowedOrigins: [], isCluster: false });
   const grants = new PreviewGrants({ hold: () => undefined, release: () => undefined }, Date.now);
-  const log = stub({ warn: (_fields: object, message: string) => warnings.push(message) });
-  const previews = new PreviewServer({ hosts, grants, targets: stub({ admit }), log });
+  const logger = stub({ warn: (_fields: object, message: string) => warnings.push(message) });
+  const previews = new PreviewServer({ hosts, grants, targets: stub({ admit }), logger });
   const server = createServer((request, response) => previews.request(request, response) || response.end("gateway"));
   server.on("upgrade", (request, socket, head) => previews.upgrade(request, socket, head) || socket.end("HTTP/1.1 418 Gateway\r\n\r\n"));
   const url = `http://127.0.0.1:${await listening(server)}`;

@@ -16,7 +16,7 @@ export interface PreviewServerOptions {
   readonly hosts: PreviewHosts;
   readonly grants: PreviewGrants;
   readonly targets: PreviewTargets;
-  readonly log: Pick<Logger, "warn">;
+  readonly logger: Pick<Logger, "warn">;
 }
 
 /** The two kinds of requests, which differ in how they are answered. */
@@ -80,7 +80,7 @@ export class PreviewServer {
       if (page !== null) exchange.sendPage(page);
     } catch (error) {
       const isKnown = error instanceof GatewayError;
-      if (!isKnown) this.#options.log.warn({ error }, "serving a preview failed");
+      if (!isKnown) this.#options.logger.warn({ error }, "serving a preview failed");
       const [status, text] = isKnown ? [toProblem(error, "").status, error.message] : [502, "The request failed. Try again."];
       exchange.sendPage(noticePage(status, "This page is not available", text));
     }

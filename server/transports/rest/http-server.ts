@@ -40,7 +40,7 @@ import { addDocs } from "./pages/docs.ts";
 import { addFavicon } from "./pages/welcome.ts";
 import type { RequestLimits } from "./request-limits.ts";
 
-export interface HttpServerOptions extends Pick<ModuleContext, "gateways" | "metrics" | "tracing" | "log"> {
+export interface HttpServerOptions extends Pick<ModuleContext, "gateways" | "metrics" | "tracing" | "logger"> {
   /** Accepts the connections. */
   server: Server;
   pipeline: Pick<OperationPipeline, "authenticate" | "handle">;
@@ -73,7 +73,7 @@ interface RequestState {
   readonly response: OpenResponse;
   span: Span | null;
   /** Creates the logger of the request. */
-  log: () => Logger;
+  logger: () => Logger;
 }
 
 /** State of each request that is being handled. */
@@ -92,8 +92,8 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
   const cors = new CorsPolicy(origins);
   const states: RequestStates = new WeakMap();
   const reject = (error: FastifyError | GatewayError, request: FastifyRequest, reply: FastifyReply) => {
-    const unrouted = () => options.log.child({ requestId: request.id, method: request.method });
-    sendProblem(error, request, reply, states.get(request)?.log ?? unrouted);
+    const unrouted = () => options.logger.child({ requestId: request.id, method: request.method });
+    sendProblem(error, request, reply, states.get(request)?.logger ?? unrouted);
   };
   const app = Fastify({
     serverFactory: (handler) => {
@@ -146,10 +146,10 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
   app.setErrorHandler((error, request, reply) => reject(error as FastifyError, request, reply));
   app.setNotFoundHandler((request, reply) => reject(unknownPathError(), request, reply));
   for (const row of ROUTES.filter(({ authenticated }) => !authenticated)) addRoute(app, row, states, options);
-  const routeUpgrade = addWebSocketRoutes(app, options.webSockets, options.log);
+  const routeUpgrade = addWebSocketRoutes(app, options.webSockets, options.logger);
   addConsole(app, options);
   addFavicon(app);
-  addDocs(app, { log: options.log, reject, proxies });
+  addDocs(app, { logger: options.logger, reject, proxies });
   app.register(async (withoutToken) => {
     // Another gateway may just have created or suspended the tenant, or changed a member's rights.
     withoutToken.addHook("preHandler", () => options.gateways.sync());
@@ -214,7 +214,7 @@ function addRoute(app: FastifyInstance, row: RouteRow, states: RequestStates, op
       metrics.recordRequest({ operation: row.operation, status: reply.statusCode, durationMs: reply.elapsedTime });
     },
     handler: async (request, reply) => {
-      const { caller, response, log } = states.get(request) as RequestState;
+      const { caller, response, logger } = states.get(request) as RequestState;
       response.checkAccess();
       const { method, url, params, query, headers, body } = request;
       const baseUrl = proxies.publicUrl ?? proxies.prefixOf(request.raw);
@@ -224,7 +224,7 @@ function addRoute(app: FastifyInstance, row: RouteRow, states: RequestStates, op
       const gatewayUrl = proxies.urlFor(request.raw) ?? baseUrl;
       const target = { method, url, params, query, headers, body, form: request.raw, baseUrl, gatewayUrl };
       const input = { ...target, closed, end, address, requestId: request.id };
-      const { reply: answer, replied } = await pipeline.handle(row, input, caller?.membership ?? null, log);
+      const { reply: answer, replied } = await pipeline.handle(row, input, caller?.membership ?? null, logger);
       try {
         // A stream of events would never end. A download ends by itself.
         const isEndless = answer.headers["content-type"]?.startsWith(SSE_TYPE) ?? false;
@@ -256,16 +256,16 @@ function isWithoutBody(headers: IncomingHttpHeaders): boolean {
 }
 
 /** Starts the trace and the log of a request. */
-function begin(row: RouteRow, request: FastifyRequest, response: OpenResponse, { log, tracing, proxies }: HttpServerOptions): RequestState {
+function begin(row: RouteRow, request: FastifyRequest, response: OpenResponse, { logger, tracing, proxies }: HttpServerOptions): RequestState {
   const state: RequestState = {
     takesBody: row.validators.body !== undefined || isUpload(row),
     caller: null,
     response,
     span: row.authenticated ? startSpan(row, request, tracing) : null,
-    log: () => {
+    logger: () => {
       const membership = state.caller?.membership;
       const { sessionId } = request.params as { sessionId?: string };
-      return log.child({
+      return logger.child({
         requestId: request.id,
         operation: row.operation,
         address: proxies.callerOf(request.raw),

@@ -41,17 +41,17 @@ export class Idempotency {
   readonly #storage: Storage;
   readonly #gateways: Pick<Gateways, "id" | "isGone">;
   readonly #now: () => number;
-  readonly #log: Logger;
+  readonly #logger: Logger;
   /** Keys of the requests that are being handled here. Other unfinished ones are being handled by another gateway, or were interrupted by a kill. */
   readonly #running = new Set<string>();
   readonly #claims = new SerialQueue();
 
   /** @param log for keys that could not be stored or released */
-  constructor(storage: Storage, gateways: Pick<Gateways, "id" | "isGone">, now: () => number, log: Logger) {
+  constructor(storage: Storage, gateways: Pick<Gateways, "id" | "isGone">, now: () => number, logger: Logger) {
     this.#storage = storage;
     this.#gateways = gateways;
     this.#now = now;
-    this.#log = log;
+    this.#logger = logger;
   }
 
   /** Returns the request of a user with a key. */
@@ -122,7 +122,7 @@ export class Idempotency {
   }
 
   #failed({ tenantId }: Membership, error: unknown): void {
-    this.#log.warn({ tenantId, error }, "failed to store or release an Idempotency-Key");
+    this.#logger.warn({ tenantId, error }, "failed to store or release an Idempotency-Key");
   }
 
   /** Claims a key, or returns its stored response. @param isRunning whether a request with this key is being handled */

@@ -95,7 +95,7 @@ async function callTool(
 ): Promise<{ json: string; isError: boolean }> {
   const { row } = tool;
   const { operation } = row;
-  const log = () => call.log.child({ tool: tool.definition.name });
+  const logger = () => call.logger.child({ tool: tool.definition.name });
   const startedAt = performance.now();
   const end = (status: number, json: string) => {
     metrics.recordRequest({ operation, status, durationMs: performance.now() - startedAt });
@@ -105,12 +105,12 @@ async function callTool(
     // The message that carries the call has been counted as a read.
     const counted = row.requestClass === "read" ? null : await limits.count(row.requestClass, call.membership);
     if (counted?.rejection) throw counted.rejection;
-    const { reply, replied } = await pipeline().handle(row, toolRequest(tool, given, call), call.membership, log);
+    const { reply, replied } = await pipeline().handle(row, toolRequest(tool, given, call), call.membership, logger);
     replied();
     if (reply.stream !== undefined) throw new Error(`${operation} has answered a tool call with a stream.`);
     return end(reply.status, reply.body);
   } catch (error) {
-    const problem = toProblem(toGatewayError(error, log), call.actor.correlationId ?? "");
+    const problem = toProblem(toGatewayError(error, logger), call.actor.correlationId ?? "");
     const details = problem.details?.map(({ path, message }) => ({ path: path.replace(ERROR_LOCATION, ""), message }));
     return end(problem.status, JSON.stringify({ ...problem, details }));
   }

@@ -111,9 +111,9 @@ export class OperationPipeline {
    *
    * @throws GatewayError
    */
-  async handle(row: RouteRow, request: HttpRequest, membership: Membership | null, log: () => Logger): Promise<HandledRequest> {
+  async handle(row: RouteRow, request: HttpRequest, membership: Membership | null, logger: () => Logger): Promise<HandledRequest> {
     try {
-      const running = this.#run(row, request, membership, log);
+      const running = this.#run(row, request, membership, logger);
       return await (membership === null || row.forOperators ? running : this.#options.gate.track(membership.tenantId, running));
     } catch (error) {
       if (membership !== null && error instanceof GatewayError && error.code === "FORBIDDEN") {
@@ -124,14 +124,14 @@ export class OperationPipeline {
     }
   }
 
-  async #run(row: RouteRow, request: HttpRequest, membership: Membership | null, log: () => Logger): Promise<HandledRequest> {
+  async #run(row: RouteRow, request: HttpRequest, membership: Membership | null, logger: () => Logger): Promise<HandledRequest> {
     const input = decodeInput(row, request);
     const session = membership === null ? null : await authorize(row, input, membership, this.#options.sessions);
     if (membership !== null && !row.forOperators) {
       await replaceAddresses(row.operation, input, (reference) => this.#options.members.userIdOf(membership.tenantId, reference));
     }
     const { closed, end, baseUrl, gatewayUrl, address, requestId, isRelayed = false } = request;
-    const http = { accept: request.headers.accept ?? "", baseUrl, gatewayUrl, closed, end, log, isRelayed };
+    const http = { accept: request.headers.accept ?? "", baseUrl, gatewayUrl, closed, end, logger, isRelayed };
     const key = row.idempotent ? (input["idempotencyKey"] as string | undefined) : undefined;
     const { idempotency } = this.#options;
     const idempotent = membership === null || key === undefined ? null : idempotency.request(membership, key);
@@ -158,7 +158,7 @@ export class OperationPipeline {
               once: async (start) => (await once(idempotent, start)).body,
             },
           }),
-      log,
+      logger,
     });
     let form: ReceivedForm | null = null;
     if (session !== null) session.runningRequests++;

@@ -20,7 +20,7 @@ import { translateFastifyError, unknownPathError } from "../http/send-problem.ts
 import { parseJsonInSlices } from "../pipeline/decode.ts";
 import type { RequestLimits } from "./request-limits.ts";
 
-export interface ScimRoutesOptions extends Pick<ModuleContext, "log"> {
+export interface ScimRoutesOptions extends Pick<ModuleContext, "logger"> {
   readonly scim: Scim;
   readonly limits: Pick<RequestLimits, "countScim">;
   readonly proxies: ReverseProxies;
@@ -35,11 +35,11 @@ const WRITES = ["POST", "PUT", "PATCH", "DELETE"];
 const UNSUPPORTED = ["Bulk", "Me", ".search", "Users/.search", "Groups/.search"];
 
 /** Serves SCIM 2.0 (RFC 7644), by which the directory of a company manages members. */
-export function addScimRoutes(app: FastifyInstance, { scim, limits, proxies, log }: ScimRoutesOptions): void {
+export function addScimRoutes(app: FastifyInstance, { scim, limits, proxies, logger }: ScimRoutesOptions): void {
   const calls = new WeakMap<FastifyRequest, ScimCall>();
   app.removeAllContentTypeParsers();
   app.addContentTypeParser("*", { parseAs: "buffer" }, (_request, body, done) => done(null, body));
-  app.setErrorHandler((error: FastifyError, request, reply) => sendError(error, request, reply, log));
+  app.setErrorHandler((error: FastifyError, request, reply) => sendError(error, request, reply, logger));
   // Before the body is read.
   app.addHook("onRequest", async (request, reply) => {
     reply.headers({ "cache-control": "no-store", "x-content-type-options": "nosniff", "x-request-id": request.id });
@@ -146,14 +146,14 @@ function integer(request: FastifyRequest, name: string): number | undefined {
   return text === undefined ? undefined : Number(text);
 }
 
-function sendError(error: FastifyError | ScimError, request: FastifyRequest, reply: FastifyReply, log: Logger): FastifyReply {
+function sendError(error: FastifyError | ScimError, request: FastifyRequest, reply: FastifyReply, logger: Logger): FastifyReply {
   if (error instanceof ScimError) {
     return reply
       .code(error.status)
       .type(MEDIA_TYPE)
       .send(JSON.stringify(errorMessage(error.status, error.message, error.scimType)));
   }
-  const shown = toGatewayError(translateFastifyError(error, request), () => log.child({ requestId: request.id, operation: "scim" }));
+  const shown = toGatewayError(translateFastifyError(error, request), () => logger.child({ requestId: request.id, operation: "scim" }));
   const problem = toProblem(shown, request.id);
   reply.code(problem.status).headers(problemHeaders(problem)).type(MEDIA_TYPE);
   return reply.send(JSON.stringify(errorMessage(problem.status, problem.detail)));

@@ -23,7 +23,7 @@ import type { Lifecycle } from "../pipeline/lifecycle.ts";
 import type { UpgradeGuard } from "../websocket/upgrade-guard.ts";
 import type { SocketIoPeers } from "./socket-io-peers.ts";
 
-export interface GatewayHostOptions extends Pick<ModuleContext, "gate" | "log"> {
+export interface GatewayHostOptions extends Pick<ModuleContext, "gate" | "logger"> {
   readonly guard: UpgradeGuard;
   readonly rooms: RoomDirectory;
   readonly access: OpenAccess;
@@ -57,7 +57,7 @@ export function bindRooms(options: GatewayHostOptions): SocketIoBinding {
       }),
     authenticateMs: ADMISSION_MS,
     describeError,
-    onError: (error, where) => options.log.error({ error, where }, "request by Socket.IO failed"),
+    onError: (error, where) => options.logger.error({ error, where }, "request by Socket.IO failed"),
     sendBufferBytes: LIMITS.sendBufferBytes,
   });
   const { peers } = options;

@@ -74,7 +74,7 @@ export class SocketIoEndpoint {
   }
 
   #rejection(error: unknown) {
-    return toGatewayError(error, () => this.#options.log);
+    return toGatewayError(error, () => this.#options.logger);
   }
 }
 

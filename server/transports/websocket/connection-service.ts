@@ -67,7 +67,7 @@ export class ConnectionService implements ConnectionHandlers<ClientCall> {
     });
     call.afterReply(() => {
       replay.run(snapshot.lastSeq).catch(async (error: unknown) => {
-        const failure = await replayFailure(error, session, call.log);
+        const failure = await replayFailure(error, session, call.logger);
         this.#leave(connection, sessionId);
         connection.send(serializeError({ ...failure, messageType: type, sessionId }));
       });

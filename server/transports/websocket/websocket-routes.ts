@@ -38,9 +38,9 @@ export const UPGRADE_CONSTRAINT = {
 };
 
 /** Adds a route for each endpoint, so that upgrades pass the hooks of `app` as requests do. Requires `UPGRADE_CONSTRAINT`. */
-export function addWebSocketRoutes(app: FastifyInstance, endpoints: readonly WebSocketEndpoint[], log: Logger): UpgradeListener {
+export function addWebSocketRoutes(app: FastifyInstance, endpoints: readonly WebSocketEndpoint[], logger: Logger): UpgradeListener {
   // Left to listen to the server, the plugin would accept an upgrade at every route, and only then close it.
-  const sources = new Map(endpoints.map((endpoint) => [endpoint.path, addRoute(app, endpoint, log)]));
+  const sources = new Map(endpoints.map((endpoint) => [endpoint.path, addRoute(app, endpoint, logger)]));
   const paths = [...sources.keys()].join(" or ");
   return (request, socket: Socket & { _httpMessage?: unknown }, head) => {
     const source = sources.get(request.url?.split("?")[0] ?? "");
@@ -54,7 +54,7 @@ export function addWebSocketRoutes(app: FastifyInstance, endpoints: readonly Web
 }
 
 /** Returns the emitter from which the route takes its upgrades. */
-function addRoute(app: FastifyInstance, endpoint: WebSocketEndpoint, log: Logger): EventEmitter {
+function addRoute(app: FastifyInstance, endpoint: WebSocketEndpoint, logger: Logger): EventEmitter {
   const source = new EventEmitter();
   const accepted = new WeakMap<IncomingMessage, AcceptedUpgrade & { readonly request: FastifyRequest; release(): void }>();
   const options: ServerOptions = {
@@ -74,7 +74,7 @@ function addRoute(app: FastifyInstance, endpoint: WebSocketEndpoint, log: Logger
     scope.setErrorHandler((error: FastifyError, { raw, id }, reply) => {
       // After a reply, the plugin destroys the socket at once, and a client that has sent more would lose the response.
       reply.hijack();
-      const shown = toGatewayError(error, () => log.child({ requestId: id }));
+      const shown = toGatewayError(error, () => logger.child({ requestId: id }));
       rejectUpgrade(raw, raw.socket, shown, id);
     });
     scope.addHook("preHandler", async (request, reply) => {

@@ -25,7 +25,7 @@ export class BucketObjects {
 
   static async open(bucket: BucketConfig, signal: AbortSignal): Promise<BucketObjects> {
     const { S3Store } = await import("../../../files/uploads/objects/s3-store.ts");
-    return new BucketObjects(new S3Store({ bucket, log: createLogger("silent") }), signal);
+    return new BucketObjects(new S3Store({ bucket, logger: createLogger("silent") }), signal);
   }
 
   /** Opens an object; null if it does not exist. Reading it fails if its content does not match its hash. @throws CommandFailure */

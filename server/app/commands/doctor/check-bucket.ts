@@ -20,7 +20,7 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
 
 /** Checks whether the bucket of uploaded files can be listed. Writes nothing. */
 export async function checkBucket(bucket: BucketConfig): Promise<Finding> {
-  const store = new S3Store({ bucket, log: createLogger("silent"), timeoutMs: ATTEMPT_MS });
+  const store = new S3Store({ bucket, logger: createLogger("silent"), timeoutMs: ATTEMPT_MS });
   try {
     await store.probe();
     return { check: "bucket", status: "ok", message: `The bucket ${bucket.name} can be listed.` };

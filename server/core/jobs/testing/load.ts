@@ -30,8 +30,8 @@ await storage.transact(registry, [
   { sql: "CREATE TABLE IF NOT EXISTS changes (number INTEGER PRIMARY KEY, name TEXT, lane TEXT)", params: [] },
   { sql: "CREATE TABLE IF NOT EXISTS effects (number INTEGER PRIMARY KEY, name TEXT, lane TEXT)", params: [] },
 ]);
-const log = testLog(fail);
-const jobs = new JobRunner({ storage, log, now: Date.now, delayAfter: () => 5 });
+const logger = testLog(fail);
+const jobs = new JobRunner({ storage, logger, now: Date.now, delayAfter: () => 5 });
 jobs.defineJob({
   type: "test.effect",
   timeLimit: 60_000,
@@ -43,7 +43,7 @@ jobs.defineJob({
     return [{ sql: "INSERT INTO effects (name, lane) VALUES (?, ?)", params: [name, lane] }];
   },
 });
-const readers = new JournalReaders({ storage, log });
+const readers = new JournalReaders({ storage, logger });
 readers.defineReader({
   name: "test",
   read: (_tenantId, entries) =>

@@ -28,7 +28,7 @@ export async function openTestJobs(definitions: readonly JobDefinition<never>[],
   const clock = { ahead: 0 };
   const runner = new JobRunner({
     storage,
-    log: testLog((line) => warnings.push(line)),
+    logger: testLog((line) => warnings.push(line)),
     now: () => Date.now() + clock.ahead,
   });
   for (const definition of definitions) runner.defineJob(definition);

@@ -17,10 +17,10 @@ interface Needs {
 }
 
 /** Posts the results of automations at GitHub, and fetches the webhooks that they have missed. */
-export function githubResultsModule({ storage, log, now }: ModuleContext, { people, integrations, automations, repositories }: Needs) {
+export function githubResultsModule({ storage, logger, now }: ModuleContext, { people, integrations, automations, repositories }: Needs) {
   const { members } = people;
   const options = { ...automations.automations.stores, storage, github: integrations.github, members, now };
-  const proposals = unattendedProposals({ ...repositories.proposalParts, storage, members, log });
+  const proposals = unattendedProposals({ ...repositories.proposalParts, storage, members, logger });
   return {
     jobs: [postJob({ ...options, proposals }), redeliverJob(options)],
     tenantsToStart: () => options.automations.tenantsWithGithub(),

@@ -4,7 +4,7 @@ import type { StepStore } from "../steps/step-store.ts";
 import type { AgentTurn, AgentTurns } from "../turns/agent-turns.ts";
 import type { AgentTurnResult } from "../turns/turn-outcome.ts";
 
-export interface RunAgentsOptions extends Pick<ModuleContext, "log"> {
+export interface RunAgentsOptions extends Pick<ModuleContext, "logger"> {
   readonly agents: Pick<AgentTurns, "run">;
   readonly steps: Pick<StepStore, "list">;
   readonly background: Pick<BackgroundSessions, "closeUnusedAgent">;
@@ -34,14 +34,14 @@ export class RunAgents {
 
   /** Ends the agents that nobody else uses. One that cannot be reached ends when it is idle. */
   async close(tenantId: string, runId: string): Promise<void> {
-    const { steps, background, log } = this.#options;
+    const { steps, background, logger } = this.#options;
     // An earlier attempt may have done some of the steps.
     for (const { sessionId } of await steps.list(tenantId, runId)) if (sessionId !== null) this.#sessionIds.add(sessionId);
     const close = (sessionId: string) =>
       background
         .closeUnusedAgent({ tenantId, sessionId }, AbortSignal.timeout(TIMEOUT_MS))
         .catch(nullIfDeleted)
-        .catch((error: unknown) => log.warn({ tenantId, sessionId, error }, "ending the agent of a run failed"));
+        .catch((error: unknown) => logger.warn({ tenantId, sessionId, error }, "ending the agent of a run failed"));
     await Promise.all([...this.#sessionIds].map(close));
   }
 }

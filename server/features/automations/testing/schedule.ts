@@ -30,7 +30,7 @@ await storage.transact(registry, [
   { sql: "CREATE TRIGGER IF NOT EXISTS keep_runs BEFORE DELETE ON automation_runs BEGIN SELECT RAISE(IGNORE); END", params: [] },
 ]);
 const automations = new AutomationStore(storage);
-const jobs = new JobRunner({ storage, now: Date.now, log: testLog(fail) });
+const jobs = new JobRunner({ storage, now: Date.now, logger: testLog(fail) });
 // With this clock no planned time is late, so that a slow machine does not reach the limit of catching up.
 jobs.defineJob(fireJob(automations, () => 0));
 jobs.defineJob({

@@ -90,7 +90,7 @@ export class AgentTurns {
   }
 
   async #create({ owner, newSession, terms, onCreated, correlationId }: AgentTurn): Promise<string> {
-    const { sessions, log } = this.#options;
+    const { sessions, logger } = this.#options;
     requirePermission(owner, "session:create");
     const { name, projectId, metadata } = newSession;
     const agentType = newSession.agentType ?? (await sessions.defaultAgent(owner.tenantId, projectId));
@@ -104,7 +104,7 @@ export class AgentTurns {
       ...(terms && { settings: terms.settings }),
       ...(projectId === undefined ? {} : { projectId }),
     } as const;
-    const call = Call.forMember<SessionRuntime, Subscriber>({ membership: owner, session: null, correlationId, log: () => log });
+    const call = Call.forMember<SessionRuntime, Subscriber>({ membership: owner, session: null, correlationId, logger: () => logger });
     const { session } = await sessions.createSession(message, call, { restrictions: terms?.restrictions ?? null }, onCreated);
     return session.id;
   }

@@ -21,7 +21,7 @@ import { readFailedPush } from "../../repositories/remotes/session-pushes.ts";
 import { answerRequests, type RequestPolicy } from "../../turn-calls/request-policy.ts";
 import { type AgentTurnResult, turnOutcome } from "./turn-outcome.ts";
 
-export interface LocalTurnOptions extends Pick<ModuleContext, "storage" | "log"> {
+export interface LocalTurnOptions extends Pick<ModuleContext, "storage" | "logger"> {
   readonly turns: Pick<TurnsService, "acceptTurn">;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
 }
@@ -75,7 +75,7 @@ export async function runLocalTurn(options: LocalTurnOptions, session: SessionRu
     if (limit !== null && toScaled(credits, CREDIT_DECIMALS) > limit) overspent.abort();
   };
   const { owner: membership, correlationId, terms } = turn;
-  const call = Call.forMember<SessionRuntime, Subscriber>({ membership, session, correlationId, log: () => options.log });
+  const call = Call.forMember<SessionRuntime, Subscriber>({ membership, session, correlationId, logger: () => options.logger });
   const onChange = () => terms && answerRequests(call, ownTurn, terms.requests);
   const follower = new TurnFollower({ session, broadcaster, storage, onSpent, onChange });
   try {

@@ -107,11 +107,11 @@ export class RunGroup {
   }
 
   async #removeFolders(): Promise<void> {
-    const { layout, log } = this.#services;
+    const { layout, logger } = this.#services;
     try {
       for (const folder of await scratchFolders(layout, this.#name)) await removeTree(folder);
     } catch (error) {
-      log.warn({ error }, "removing the folder of a test run failed");
+      logger.warn({ error }, "removing the folder of a test run failed");
     }
   }
 }

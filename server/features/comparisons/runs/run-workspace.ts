@@ -26,7 +26,7 @@ import { setIndexEntries } from "../../repositories/deliveries/trees.ts";
 import { affectsSetup, type SetupInputs, watchInputs } from "./setup-inputs.ts";
 import type { TestRunRequest } from "./test-run.ts";
 
-export interface RunServices extends Pick<SessionParts, "launchSettings" | "catalogues">, Pick<ModuleContext, "log"> {
+export interface RunServices extends Pick<SessionParts, "launchSettings" | "catalogues">, Pick<ModuleContext, "logger"> {
   readonly git: Pick<SessionParts["git"], "sandboxes">;
   readonly layout: Layout;
   readonly filler: Pick<WorkspaceFiller, "fill">;
@@ -128,7 +128,7 @@ export class RunWorkspace {
 
   /** Runs a command with what a terminal of the session receives, which includes no credentials. */
   async run(command: RepositoryCommand): Promise<CommandExit> {
-    const { launchSettings, catalogues, log } = this.#services;
+    const { launchSettings, catalogues, logger } = this.#services;
     const [tenantId, session, workspace] = [this.#tenantId, this.#session, this.#workspace];
     const filesPlaced = async () => undefined;
     const given = await launchSettings.collect({ tenantId, session, workspace, filesPlaced, signal: command.signal, isTerminal: true });
@@ -138,7 +138,7 @@ export class RunWorkspace {
       ...given.secrets,
       ...[...catalogues.operator.entries.keys()].flatMap((agentType) => catalogues.operator.secrets(agentType)),
     ];
-    return runCommand({ entry: undefined, workspace, launchSettings: { ...given, environment, secrets }, log }, command);
+    return runCommand({ entry: undefined, workspace, launchSettings: { ...given, environment, secrets }, logger }, command);
   }
 
   /** Writes the workspace as `.` and the home as `~`. Their paths reveal the data folder, and do not exist after the run. */
@@ -154,10 +154,10 @@ export class RunWorkspace {
 
   /** Never rejects. */
   async remove(): Promise<void> {
-    const { git, repositories, layout, log } = this.#services;
+    const { git, repositories, layout, logger } = this.#services;
     const { id } = this.#session;
     await Promise.all([git.sandboxes.release(id), repositories.end(id)]);
-    await removeTree(layout.session(id)).catch((error: unknown) => log.warn({ error }, "removing the folder of a test run failed"));
+    await removeTree(layout.session(id)).catch((error: unknown) => logger.warn({ error }, "removing the folder of a test run failed"));
   }
 
   #savedPath(folder: string): string {

@@ -9,7 +9,7 @@ import { RunGroup } from "./run-group.ts";
 import type { RunServices } from "./run-workspace.ts";
 import type { TestRunRequest, TestRunResult } from "./test-run.ts";
 
-interface RunnerContext extends Pick<ModuleContext, "log"> {
+interface RunnerContext extends Pick<ModuleContext, "logger"> {
   readonly storage: Pick<ModuleContext["storage"], "layout">;
   readonly config: Pick<ModuleContext["config"], "devMode">;
 }
@@ -35,7 +35,7 @@ export class TestRunner {
   readonly #stop = new AbortController();
 
   constructor(
-    { storage, config, log }: RunnerContext,
+    { storage, config, logger }: RunnerContext,
     {
       git,
       launchSettings,
@@ -44,7 +44,7 @@ export class TestRunner {
     }: Pick<RunServices, "git"> & Pick<SessionParts, "launchSettings" | "catalogues" | "sandboxPolicy">,
     { filler, repositories }: Pick<RunServices, "filler" | "repositories">,
   ) {
-    this.#services = { layout: storage.layout, git, launchSettings, catalogues, filler, repositories, log };
+    this.#services = { layout: storage.layout, git, launchSettings, catalogues, filler, repositories, logger };
     this.#policy = sandboxPolicy;
     this.#isDevelopment = config.devMode;
   }
@@ -113,7 +113,7 @@ export class TestRunner {
 
   #failure(error: unknown, signal: AbortSignal): TestRunResult {
     const isExplained = error instanceof GitError || error instanceof GatewayError || error instanceof AgentError;
-    if (!isExplained && !signal.aborted) this.#services.log.warn({ error }, "preparing a test run failed");
+    if (!isExplained && !signal.aborted) this.#services.logger.warn({ error }, "preparing a test run failed");
     return {
       status: "error",
       message: isExplained ? error.message : "The run could not be prepared. The gateway's log has the reason.",

@@ -22,7 +22,7 @@ import type { Participants } from "./participants.ts";
 import { requestPost, typedAnswer } from "./request-post.ts";
 import type { ThreadFollowers } from "./thread-followers.ts";
 
-export interface ConversationsOptions extends Pick<ModuleContext, "log" | "now"> {
+export interface ConversationsOptions extends Pick<ModuleContext, "logger" | "now"> {
   readonly tenantId: string;
   /** Name of the integration. */
   readonly name: string;
@@ -54,12 +54,12 @@ export class Conversations {
 
   constructor(options: ConversationsOptions) {
     this.#options = options;
-    const { store, log, now } = options;
+    const { store, logger, now } = options;
     this.#inbox = new MessageInbox({
       store,
       handle: (message) => this.#pass(message),
       onFailure: async ({ thread, author }, error) => this.#reportError(thread, author, error),
-      log,
+      logger,
       now,
     });
   }
@@ -113,8 +113,8 @@ export class Conversations {
 
   /** Shows in threads what has happened in their sessions. Never rejects. */
   async refresh(): Promise<void> {
-    const { followers, log } = this.#options;
-    await followers.refresh().catch((error: unknown) => log.warn({ error }, "reading the conversations failed"));
+    const { followers, logger } = this.#options;
+    await followers.refresh().catch((error: unknown) => logger.warn({ error }, "reading the conversations failed"));
   }
 
   /** Stops handling messages. Those that are not handled yet stay stored. */
@@ -169,7 +169,7 @@ export class Conversations {
   }
 
   async #begin({ thread, id, sessionName, isDirect }: IncomingMessage, member: Member): Promise<Conversation> {
-    const { name, agentOf, projectId, sessions, store, log } = this.#options;
+    const { name, agentOf, projectId, sessions, store, logger } = this.#options;
     requirePermission(member, "session:create");
     const message = {
       type: "create_session",
@@ -179,7 +179,7 @@ export class Conversations {
       metadata: { [name]: { thread } },
       ...(projectId === undefined ? {} : { projectId }),
     } as const;
-    const call = Call.forMember<SessionRuntime, Subscriber>({ membership: member, session: null, correlationId: id, log: () => log });
+    const call = Call.forMember<SessionRuntime, Subscriber>({ membership: member, session: null, correlationId: id, logger: () => logger });
     const { session } = await sessions.createSession(message, call, undefined, (record) => [store.begin(thread, record.id, isDirect)]);
     return { thread, sessionId: session.id, shownSeq: 0 };
   }
@@ -208,7 +208,7 @@ export class Conversations {
 
   /** Reads the files of a message. Returns a note about those that cannot be read. */
   async #attachments(files: readonly IncomingFile[]): Promise<{ attachments: InlineAttachment[]; note: string }> {
-    const { channel, log } = this.#options;
+    const { channel, logger } = this.#options;
     const attachments: InlineAttachment[] = [];
     let note = "";
     for (const file of files.slice(0, ATTACHMENTS)) {
@@ -217,7 +217,7 @@ export class Conversations {
         const { name, mimeType, content } = await channel.read(file);
         attachments.push({ name: name.slice(0, 255), mimeType: mimeType.slice(0, 127), data: content.toString("base64") });
       } catch (error) {
-        log.warn({ error }, "reading an attached file failed");
+        logger.warn({ error }, "reading an attached file failed");
         note += `\n\n(The attached file ${file.name} could not be read.)`;
       }
     }
@@ -243,19 +243,19 @@ export class Conversations {
   }
 
   #reportError(thread: string, personId: string, error: unknown): void {
-    this.#notify(thread, personId, toGatewayError(error, () => this.#options.log).message);
+    this.#notify(thread, personId, toGatewayError(error, () => this.#options.logger).message);
   }
 
   /** Explains to a person why their message or click has no effect. The thread does not wait for it. */
   #notify(thread: string, personId: string, text: string): void {
-    const { channel, store, log } = this.#options;
+    const { channel, store, logger } = this.#options;
     const { signal } = this.#closing;
     void this.#notices.run(thread, async () => {
       try {
         signal.throwIfAborted();
         await channel.notify(thread, personId, text, (await store.ofThread(thread)) !== null);
       } catch (error) {
-        if (!signal.aborted) log.warn({ error }, "sending an error to a thread failed");
+        if (!signal.aborted) logger.warn({ error }, "sending an error to a thread failed");
       }
     });
   }

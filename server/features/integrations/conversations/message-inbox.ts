@@ -6,7 +6,7 @@ import { SerialQueue } from "../../../core/util/queues.ts";
 import type { IncomingMessage } from "./channel.ts";
 import type { ConversationStore } from "./conversation-store.ts";
 
-export interface MessageInboxOptions extends Pick<ModuleContext, "log" | "now"> {
+export interface MessageInboxOptions extends Pick<ModuleContext, "logger" | "now"> {
   readonly store: Pick<ConversationStore, "ofThread" | "receive" | "handled" | "unhandled">;
   /** Handles a message. Called again if it fails for a reason that may pass. */
   readonly handle: (message: IncomingMessage) => Promise<void>;
@@ -76,7 +76,7 @@ export class MessageInbox {
       try {
         await this.#handle(message);
       } catch (error) {
-        if (!this.#closing.signal.aborted) this.#options.log.error({ error }, "handling a message failed");
+        if (!this.#closing.signal.aborted) this.#options.logger.error({ error }, "handling a message failed");
       }
       waiting.delete(id);
       if (waiting.size === 0) this.#waiting.delete(thread);

@@ -17,7 +17,7 @@ import { Participants } from "./participants.ts";
 import { ThreadFollowers } from "./thread-followers.ts";
 
 /** Parts of the gateway that conversations use. */
-export interface ConversationParts extends Pick<ModuleContext, "storage" | "log" | "now"> {
+export interface ConversationParts extends Pick<ModuleContext, "storage" | "logger" | "now"> {
   readonly members: MemberDirectory;
   readonly owners: OwnerCalls;
   readonly broadcaster: Broadcaster;
@@ -37,7 +37,7 @@ export function openConversations(
   { tenantId, name, settings, channel }: { tenantId: string; name: string; settings: IntegrationSettings; channel: Channel },
 ): Conversations {
   const { storage, members, owners, broadcaster, sessions, background, catalogues, publicUrl, now } = parts;
-  const log = parts.log.child({ tenantId, integration: name });
+  const logger = parts.logger.child({ tenantId, integration: name });
   const store = new ConversationStore(storage, tenantId, name);
   const participants = new Participants({ storage, members }, tenantId, settings.strangers ?? null);
   const followers = new ThreadFollowers({
@@ -52,7 +52,7 @@ export function openConversations(
     publicUrl,
     isFromThread: (clientTurnId) => Conversations.isFromThread(name, clientTurnId),
     onCall: (error) => reportCall(parts, tenantId, name, error),
-    logger: log,
+    logger,
   });
   const { agentType, projectId } = settings;
   const agentOf = async () => {
@@ -60,19 +60,19 @@ export function openConversations(
     return agentType ?? ofProject ?? (await catalogues.of(tenantId)).defaultType();
   };
   return new Conversations({
-    ...{ tenantId, name, agentOf, projectId, channel, store, participants, followers, sessions, background, log, now },
+    ...{ tenantId, name, agentOf, projectId, channel, store, participants, followers, sessions, background, logger, now },
   });
 }
 
 /** Shows people whether a connection works, after a call to the service. @param error null if the call succeeded */
-export function reportCall({ integrations, log }: ConversationParts, tenantId: string, name: string, error: unknown): void {
+export function reportCall({ integrations, logger }: ConversationParts, tenantId: string, name: string, error: unknown): void {
   if (error === null) {
     void integrations.worked(tenantId, name);
   } else if (error instanceof RejectedError) {
-    log.warn({ tenantId, integration: name, error }, "a service has rejected a message");
+    logger.warn({ tenantId, integration: name, error }, "a service has rejected a message");
   } else if (error instanceof StorageError) {
     // A fault of the gateway, about which the people of a tenant can do nothing.
-    log.warn({ tenantId, integration: name, error }, "storing the state of a conversation failed");
+    logger.warn({ tenantId, integration: name, error }, "storing the state of a conversation failed");
   } else {
     void integrations.failed(tenantId, name, error instanceof Error ? error.message : "The service does not answer.");
   }

@@ -21,7 +21,7 @@ export class GithubJournal {
     try {
       await this.#storage.transact({ kind: "registry", tenantId: call.membership.tenantId }, [entry]);
     } catch (error) {
-      call.log.error({ error, type, ...data }, "failed to record in the journal what was created at GitHub");
+      call.logger.error({ error, type, ...data }, "failed to record in the journal what was created at GitHub");
     }
   }
 }

@@ -64,7 +64,7 @@ export class LinearConnection {
       channel: new LinearChannel(tenantId, this.#api, settings),
     });
     this.#over = this.#run().catch((error: unknown) => {
-      if (!this.#closing.signal.aborted) parts.log.error({ tenantId, error }, "the connection to Linear has ended");
+      if (!this.#closing.signal.aborted) parts.logger.error({ tenantId, error }, "the connection to Linear has ended");
     });
   }
 

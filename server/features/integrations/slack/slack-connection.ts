@@ -37,7 +37,7 @@ export class SlackConnection {
     this.#options = options;
     this.#over = this.#run().catch((error: unknown) => {
       if (!this.#closing.signal.aborted)
-        options.parts.log.error({ tenantId: options.tenantId, error }, "the connection to Slack has ended");
+        options.parts.logger.error({ tenantId: options.tenantId, error }, "the connection to Slack has ended");
     });
   }
 

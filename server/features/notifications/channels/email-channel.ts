@@ -6,7 +6,7 @@ import type { SendEmail } from "../../../identity/provider/email.ts";
 import { emailOf } from "./email.ts";
 import type { Channel, Message, Recipient } from "./message.ts";
 
-export interface EmailChannelOptions extends Pick<ModuleContext, "config" | "log"> {
+export interface EmailChannelOptions extends Pick<ModuleContext, "config" | "logger"> {
   readonly members: Pick<MemberDirectory, "read">;
 }
 
@@ -29,7 +29,7 @@ export class EmailChannel implements Channel {
   }
 
   async send(to: Recipient, message: Message): Promise<number> {
-    const { config, log } = this.#options;
+    const { config, logger } = this.#options;
     const { mail, publicUrl } = config;
     const address = await this.addressOf(to);
     if (mail === null || publicUrl === null || address === null) return 0;
@@ -41,7 +41,7 @@ export class EmailChannel implements Channel {
     try {
       await this.#sendMail(email);
     } catch (error) {
-      log.warn({ tenantId: to.tenantId, error }, "sending a notification email failed");
+      logger.warn({ tenantId: to.tenantId, error }, "sending a notification email failed");
       throw new GatewayError("INTEGRATION_UNAVAILABLE", "The mail server rejected the email. The gateway's log has its response.");
     }
     return 1;

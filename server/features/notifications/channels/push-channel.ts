@@ -25,7 +25,7 @@ const MAX_BUTTONS = 2;
 const TITLE_LENGTH = 200;
 const TOPIC_LENGTH = 32;
 
-export interface PushChannelOptions extends Pick<ModuleContext, "log"> {
+export interface PushChannelOptions extends Pick<ModuleContext, "logger"> {
   readonly store: ConfigStore;
   readonly keys: Pick<PushKeys, "get">;
   /** Devices name the URLs of their push services themselves, so it must contact none in private networks. */
@@ -83,7 +83,7 @@ export class PushChannel implements Channel {
 
   /** Sends a message to a device. Returns the status; 0 if the push service cannot be reached. */
   async #post(to: Recipient, subscription: PushSubscription, payload: string, topic: string): Promise<number> {
-    const { keys, fetch, publicUrl, log } = this.#options;
+    const { keys, fetch, publicUrl, logger } = this.#options;
     const { generateRequestDetails } = await import("web-push");
     const subject = publicUrl?.startsWith("https:") ? new URL(publicUrl).origin : NO_ADDRESS;
     try {
@@ -100,11 +100,11 @@ export class PushChannel implements Channel {
         body: new Uint8Array(body),
       });
       if (!response.ok && !GONE.has(response.status)) {
-        log.warn({ tenantId: to.tenantId, status: response.status }, "a push service rejected a message");
+        logger.warn({ tenantId: to.tenantId, status: response.status }, "a push service rejected a message");
       }
       return response.status;
     } catch (error) {
-      log.warn({ tenantId: to.tenantId, error }, "a push message failed");
+      logger.warn({ tenantId: to.tenantId, error }, "a push message failed");
       return 0;
     }
   }

@@ -25,7 +25,7 @@ async function sentTo(webhookUrl: string, text = MESSAGE.entry.text): Promise<We
       return new Response("ok");
     },
     publicUrl: "https://gateway.example",
-    log: testLog(),
+    logger: testLog(),
   });
   expect(await channel.send({ tenantId: "acme", userId: "ada" } as never, { ...MESSAGE, entry: { ...MESSAGE.entry, text } })).toBe(1);
   return bodies[0] as WebhookNotification;

@@ -41,7 +41,7 @@ const CHATS: Readonly<Record<string, Chat>> = {
   rocketChat: { address: /\/hooks\/\w{17,24}\/\w{48}$/, length: 5000 },
 };
 
-export interface WebhookChannelOptions extends Pick<ModuleContext, "log"> {
+export interface WebhookChannelOptions extends Pick<ModuleContext, "logger"> {
   readonly settings: Pick<NotificationSettingsStore, "read">;
   /** Contacts no private networks, unless the operator permits them. */
   readonly fetch: typeof fetch;
@@ -58,7 +58,7 @@ export class WebhookChannel implements Channel {
   }
 
   async send(to: Recipient, message: Message): Promise<number> {
-    const { settings, fetch, publicUrl, log } = this.#options;
+    const { settings, fetch, publicUrl, logger } = this.#options;
     const { webhookUrl } = (await settings.read(to.tenantId, to.userId)).settings;
     if (webhookUrl === undefined) return 0;
     const response = await fetch(webhookUrl, {
@@ -66,7 +66,7 @@ export class WebhookChannel implements Channel {
       headers: { "content-type": "application/json" },
       body: JSON.stringify(webhookBodyOf(webhookUrl, message, publicUrl)),
     }).catch((error: unknown) => {
-      log.warn({ tenantId: to.tenantId, error }, "a notification by webhook failed");
+      logger.warn({ tenantId: to.tenantId, error }, "a notification by webhook failed");
       const reason = error instanceof HostNotPermittedError ? error.message : "The URL does not respond.";
       throw new GatewayError("INTEGRATION_UNAVAILABLE", reason);
     });

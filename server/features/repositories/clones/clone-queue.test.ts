@@ -27,7 +27,7 @@ async function startQueue(fields: Partial<SessionRecord> = { source: { ...SOURCE
     directory: { find: async (_tenantId: string, id: string) => ({ record: recordOf(id, fields), cloned }) } as never,
     git: { checkpoints: { take }, setFields } as never,
     layout,
-    log: testLog(({ msg }) => warnings.push(msg)),
+    logger: testLog(({ msg }) => warnings.push(msg)),
   });
   return { queue, layout, fill, take, cloned, reports, warnings };
 }

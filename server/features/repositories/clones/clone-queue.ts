@@ -13,7 +13,7 @@ import type { GitFields, SessionRecord } from "../../../sessions/session-record.
 import { isUnconfigured } from "./clone-config.ts";
 import type { WorkspaceFiller } from "./workspace-filler.ts";
 
-export interface CloneQueueOptions extends Pick<ModuleContext, "log"> {
+export interface CloneQueueOptions extends Pick<ModuleContext, "logger"> {
   readonly filler: Pick<WorkspaceFiller, "fill">;
   readonly directory: Pick<SessionDirectory, "find">;
   readonly git: Pick<SessionGit, "checkpoints" | "setFields">;
@@ -86,9 +86,9 @@ export class CloneQueue {
   }
 
   async #cloneAndReport(tenantId: string, sessionId: string, signal: AbortSignal): Promise<string | null> {
-    const { filler, directory, git, layout, log } = this.#options;
+    const { filler, directory, git, layout, logger } = this.#options;
     const warn = (message: string) => (error: unknown) => {
-      if (!signal.aborted) log.warn({ tenantId, sessionId, error }, message);
+      if (!signal.aborted) logger.warn({ tenantId, sessionId, error }, message);
     };
     let report = async (_state: CloneState): Promise<void> => undefined;
     try {

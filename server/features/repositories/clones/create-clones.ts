@@ -10,16 +10,16 @@ import { WorkspaceFiller } from "./workspace-filler.ts";
 
 /** Creates the service for the clones of sessions, and the hooks that its module has to call. */
 export function createClones(
-  { storage, gateways, config, log }: ModuleContext,
+  { storage, gateways, config, logger }: ModuleContext,
   { directory, owners, launchSettings, catalogues, git }: SessionParts,
   given: Pick<SessionClonesOptions, "remotes" | "mirrors" | "gitAccess" | "github">,
 ) {
   const [{ layout }, isDevelopment] = [storage, config.devMode];
   const filler = new WorkspaceFiller({ ...given, storage, sandboxes: git.sandboxes, isDevelopment });
-  const queue = new CloneQueue({ filler, directory, git, layout, log });
-  const setups = new SetupCommands({ layout, directory, catalogue: catalogues.operator, isDevelopment, log });
+  const queue = new CloneQueue({ filler, directory, git, layout, logger });
+  const setups = new SetupCommands({ layout, directory, catalogue: catalogues.operator, isDevelopment, logger });
   const continueOnOwner = owners.define("session.clone", ({ record }, { tenantId }): void => clones.continueClone(tenantId, record));
-  const clones = new SessionClones({ ...given, storage, queue, setups, log, ...(gateways.isCluster && { continueOnOwner }) });
+  const clones = new SessionClones({ ...given, storage, queue, setups, logger, ...(gateways.isCluster && { continueOnOwner }) });
   // Another gateway would begin a second clone in the same folder.
   directory.keepWhile((sessionId) => queue.has(sessionId));
   gateways.onGone(() => {
@@ -28,7 +28,7 @@ export function createClones(
         if (directory.isActive(tenantId) && isResponsible(gateways, tenantId)) await clones.resume(tenantId);
       }
     };
-    resumeAll().catch((error: unknown) => log.warn({ error }, "continuing with repositories failed"));
+    resumeAll().catch((error: unknown) => logger.warn({ error }, "continuing with repositories failed"));
   });
   launchSettings.add((starting) => clones.provide(starting));
   launchSettings.add(readOnlyGit);

@@ -10,7 +10,7 @@ import { reportAsLines } from "../../../sessions/agent/sandbox-reports.ts";
 import type { SetupOutput } from "./setup-output.ts";
 
 export interface CommandPlace extends Pick<SandboxOptions, "entry" | "workspace" | "launchSettings"> {
-  readonly log: Logger;
+  readonly logger: Logger;
 }
 
 export interface RepositoryCommand {
@@ -34,7 +34,7 @@ const SUPERVISOR = 'exec 3<&0 </dev/null; ( (read -r line <&3; kill -9 0) >/dev/
 
 /** Runs a command of a repository in a new sandbox. Resolves when all of its processes have ended. */
 export async function runCommand(
-  { entry, workspace, launchSettings, log }: CommandPlace,
+  { entry, workspace, launchSettings, logger }: CommandPlace,
   { name, command, timeLimitMs, output, signal }: RepositoryCommand,
 ): Promise<CommandExit> {
   const { home, environment } = launchSettings;
@@ -46,7 +46,7 @@ export async function runCommand(
     launchSettings: { ...launchSettings, home: home && { path: home.path, mounts: home.mounts } },
     report: reportAsLines((line) => output.add(`\n${secrets.remove(line)}\n`)),
     reportsAllHosts: true,
-    warn: (message, detail) => log.warn({ ...detail }, message),
+    warn: (message, detail) => logger.warn({ ...detail }, message),
   });
   try {
     const env = { ...minimalEnvironment(process.env), ...environment };
@@ -64,7 +64,7 @@ export async function runCommand(
       return { exitCode: null, isLate: true, message: `The ${name} command took longer than ${inWords(timeLimitMs)}.` };
     return exitCode === null ? { exitCode, message: `The ${name} command was killed.` } : { exitCode };
   } catch (error) {
-    log.warn({ purpose: name, error }, "starting a command of a repository failed");
+    logger.warn({ purpose: name, error }, "starting a command of a repository failed");
     return { exitCode: null, message: error instanceof AgentError ? error.message : `The ${name} command could not be started.` };
   } finally {
     await sandbox.close();

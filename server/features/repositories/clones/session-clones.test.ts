@@ -26,7 +26,7 @@ async function startService(given: object = {}) {
   const remotes = { ofSession: vi.fn(async (): Promise<Remote | null> => remoteOf("site")), ofRepository: vi.fn() };
   const forSession = vi.fn(async (_origin: Remote, _session: { id: string }) => ({ url: "url", ...ACCESS }));
   const gitAccess = { forSession, end: vi.fn(), serves: (_tenantId: string, id: string) => id !== "unserved" };
-  const clones = new SessionClones({ storage: { layout }, queue, setups, remotes, gitAccess, log: testLog(), ...given } as never);
+  const clones = new SessionClones({ storage: { layout }, queue, setups, remotes, gitAccess, logger: testLog(), ...given } as never);
   return { clones, layout, queue, setups, remotes, gitAccess };
 }
 
@@ -122,7 +122,7 @@ test("a session stays loaded while it is cloned, and the clones of active tenant
     ofTenant: async () => [{ record: recordOf("a") }],
   };
   const { service, ...module } = createClones(
-    { storage, gateways: { id: "one", others: [], onGone }, config: {}, log: testLog() } as never,
+    { storage, gateways: { id: "one", others: [], onGone }, config: {}, logger: testLog() } as never,
     { directory, owners: { define: vi.fn() }, launchSettings: { add: vi.fn(), addLast: vi.fn() }, catalogues: {}, git: {} } as never,
     {} as never,
   );

@@ -25,7 +25,7 @@ import type { SetupCommands } from "./setup-commands.ts";
 import { findSource } from "./source-finder.ts";
 import { storeUncommitted } from "./uncommitted.ts";
 
-export interface SessionClonesOptions extends Pick<ModuleContext, "storage" | "log"> {
+export interface SessionClonesOptions extends Pick<ModuleContext, "storage" | "logger"> {
   readonly remotes: Remotes;
   readonly mirrors: Mirrors;
   readonly gitAccess: GitAccess;
@@ -87,8 +87,8 @@ export class SessionClones implements SessionRepositories {
 
   /** Continues the clones that an earlier process has begun, and the access of agents that have outlived it. Never rejects. */
   async resume(tenantId: string): Promise<void> {
-    const { storage, gitAccess, continueOnOwner, log } = this.#options;
-    const warn = (error: unknown) => log.warn({ tenantId, error }, "continuing with repositories failed");
+    const { storage, gitAccess, continueOnOwner, logger } = this.#options;
+    const warn = (error: unknown) => logger.warn({ tenantId, error }, "continuing with repositories failed");
     for (const session of (await sessionsUsingRepository(storage, tenantId, LIVE_SESSION_STATUS).catch(warn)) ?? []) {
       if ((session.source ?? session.repository)?.state !== "cloning") {
         if (gitAccess.serves(tenantId, session.id)) await this.#access(tenantId, session).catch(warn);

@@ -18,7 +18,7 @@ async function startSetup(command: string, { isDevelopment = true, runsCommands 
   await planSetup(layout, "a", command);
   const events: Record<string, unknown>[] = [];
   const directory = { find: async () => ({ append: (added: typeof events) => events.push(...added) }) } as never;
-  const setups = new SetupCommands({ layout, directory, catalogue: catalogueOf(runsCommands), isDevelopment, log: testLog() });
+  const setups = new SetupCommands({ layout, directory, catalogue: catalogueOf(runsCommands), isDevelopment, logger: testLog() });
   const filesPlaced = vi.fn(async (_folder: string) => undefined);
   const run = (starting: Partial<StartingSession> = {}, launchSettings: Partial<AgentLaunchSettings> = {}) =>
     setups.run(

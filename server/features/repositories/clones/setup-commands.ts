@@ -14,7 +14,7 @@ import type { SessionDirectory } from "../../../sessions/directory/session-direc
 import { runCommand } from "./run-command.ts";
 import { SetupOutput } from "./setup-output.ts";
 
-export interface SetupCommandsOptions extends Pick<ModuleContext, "log"> {
+export interface SetupCommandsOptions extends Pick<ModuleContext, "logger"> {
   readonly layout: Layout;
   readonly directory: Pick<SessionDirectory, "find">;
   readonly catalogue: Pick<AgentCatalogue, "driven" | "runsCommands">;
@@ -105,13 +105,13 @@ export class SetupCommands {
     given: AgentLaunchSettings,
     output: SetupOutput,
   ): Promise<Exit> {
-    const { isDevelopment, log } = this.#options;
+    const { isDevelopment, logger } = this.#options;
     const catalogue = tenantCatalogue ?? this.#options.catalogue;
     const { entry } = catalogue.driven(session.agentType);
     if (given.isolation === undefined && !isDevelopment && !catalogue.runsCommands(session.agentType)) {
       return { exitCode: null, message: "The set-up command needs a sandbox, or an agent that runs commands on the gateway's machine." };
     }
-    const place = { entry, workspace, launchSettings: given, log: log.child({ sessionId: session.id }) };
+    const place = { entry, workspace, launchSettings: given, logger: logger.child({ sessionId: session.id }) };
     const { isLate: _isLate, ...exit } = await runCommand(place, {
       name: "set-up",
       command,

@@ -20,7 +20,7 @@ interface Needs {
 
 /** Creates the operations and the job for pushes and pull requests. */
 export function pullRequestParts(
-  { storage, config, now, log }: ModuleContext,
+  { storage, config, now, logger }: ModuleContext,
   { git, directory, owners, records }: SessionParts,
   { github, remotes, gitAccess, branches }: Needs,
 ) {
@@ -32,7 +32,7 @@ export function pullRequestParts(
     gitAccess,
     github,
     branches,
-    log,
+    logger,
   });
   const pullRequests = new PullRequests({ storage, git, remotes, hosts, pusher, devMode: config.devMode, now });
   directory.keepWhile((sessionId) => pullRequests.isBusy(sessionId));

@@ -24,7 +24,7 @@ export interface ProposalParts {
   readonly pullRequests: Pick<PullRequests, "propose">;
 }
 
-interface Options extends ProposalParts, Pick<ModuleContext, "storage" | "log"> {
+interface Options extends ProposalParts, Pick<ModuleContext, "storage" | "logger"> {
   readonly members: Pick<MemberDirectory, "current">;
 }
 
@@ -52,10 +52,10 @@ function needsReview(cause: string): GatewayError {
   return new GatewayError("INVALID_STATE", safeMessage(`${cause} Review the changes of the session, and push them yourself.`));
 }
 
-export function unattendedProposals({ owners, diffs, commits, pullRequests, storage, members, log }: Options): UnattendedProposals {
+export function unattendedProposals({ owners, diffs, commits, pullRequests, storage, members, logger }: Options): UnattendedProposals {
   async function callFor(session: SessionRuntime, { tenantId, userId, correlationId }: SessionKey & Work): Promise<SessionCall> {
     const membership = await requireMember(members, { tenantId, userId });
-    return Call.forMember({ membership, session, correlationId, log: () => log });
+    return Call.forMember({ membership, session, correlationId, logger: () => logger });
   }
   return {
     commit: owners.define("session.commit_work", (session, work) =>

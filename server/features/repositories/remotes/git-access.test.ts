@@ -51,7 +51,7 @@ async function prepared(kind: Remote["kind"], location: string, maxBytes = 2 ** 
     owns: () => true,
     onPush: async () => undefined,
   });
-  const mirrors = new Mirrors({ gitAccess, queue: new SerialQueue(), log: createLogger("silent"), maxBytes });
+  const mirrors = new Mirrors({ gitAccess, queue: new SerialQueue(), logger: createLogger("silent"), maxBytes });
   onTestFinished(() => gitAccess.close());
   /** Returns the output of a script, whether or not it fails. */
   const shell = async ({ environment }: RemoteAccess, script: string) => {

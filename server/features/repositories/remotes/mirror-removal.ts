@@ -10,7 +10,7 @@ import { originsOfSessions } from "../../../sessions/session-store.ts";
 import { mirrorKey } from "./mirrors.ts";
 import type { RepositoryStore } from "./repository-store.ts";
 
-export interface MirrorRemovalOptions extends Pick<ModuleContext, "storage" | "log"> {
+export interface MirrorRemovalOptions extends Pick<ModuleContext, "storage" | "logger"> {
   readonly store: Pick<RepositoryStore, "all">;
   /** The queue of `Mirrors`. */
   readonly queue: Queue;
@@ -26,7 +26,7 @@ export class MirrorRemoval {
 
   /** Never rejects. */
   async removeUnused(tenantId: string): Promise<void> {
-    const { storage, queue, log } = this.#options;
+    const { storage, queue, logger } = this.#options;
     const folder = storage.layout.mirrors(tenantId);
     try {
       const entries = await namesIn(folder);
@@ -44,7 +44,7 @@ export class MirrorRemoval {
         });
       }
     } catch (error) {
-      log.warn({ tenantId, error }, "removing mirrors failed");
+      logger.warn({ tenantId, error }, "removing mirrors failed");
     }
   }
 

@@ -14,12 +14,12 @@ import { MirrorRemoval } from "./mirror-removal.ts";
 import { Mirrors, mirrorKey } from "./mirrors.ts";
 import type { Remote } from "./remote.ts";
 
-const log = createLogger("silent");
+const logger = createLogger("silent");
 
 async function prepared() {
   const folder = await temporaryFolder();
   const fetching = vi.fn(async (_origin: Remote): Promise<void> => undefined);
-  const mirrors = new Mirrors({ gitAccess: stub({ forGateway: fetching }), queue: new SerialQueue(), log });
+  const mirrors = new Mirrors({ gitAccess: stub({ forGateway: fetching }), queue: new SerialQueue(), logger });
   const remoteOf = (name: string, tenantId = "acme"): Remote => stub({ tenantId, name, mirror: join(folder, name) });
   return { mirrors, fetching, remoteOf, create: (name: string) => writeWorkspaceFile(folder, `${name}/HEAD`, "ref: refs/heads/a/b\n") };
 }
@@ -99,7 +99,7 @@ test("only mirrors that neither a repository nor a session has are removed, also
     return task();
   };
   const storage = { layout, query: async () => [{ source: JSON.stringify({ repositoryId: "borrowed" }), repository: null }] };
-  await new MirrorRemoval(stub({ storage, store: { all: async () => repositories }, queue: { run }, log })).removeUnused("acme");
+  await new MirrorRemoval(stub({ storage, store: { all: async () => repositories }, queue: { run }, logger })).removeUnused("acme");
   expect((await readdir(layout.mirrors("acme"))).sort()).toEqual(kept);
   expect(mirrorKey({ tenantId: "acme", mirror: "/a/shop" })).not.toBe(mirrorKey({ tenantId: "globex", mirror: "/a/shop" }));
 });

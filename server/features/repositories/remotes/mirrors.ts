@@ -12,7 +12,7 @@ import { createMirror, headOf, updateMirror } from "./mirror-git.ts";
 import type { Remote } from "./remote.ts";
 import type { GitAccess } from "./git-access.ts";
 
-export interface MirrorsOptions extends Pick<ModuleContext, "log"> {
+export interface MirrorsOptions extends Pick<ModuleContext, "logger"> {
   readonly gitAccess: Pick<GitAccess, "forGateway">;
   /** Orders the writers of a mirror on all gateways. */
   readonly queue: Queue;
@@ -147,7 +147,7 @@ export class Mirrors {
   }
 
   async #update(entry: Entry): Promise<void> {
-    const { gitAccess, queue, log, maxBytes = LIMITS.cloneBytes } = this.#options;
+    const { gitAccess, queue, logger, maxBytes = LIMITS.cloneBytes } = this.#options;
     const { remote, stop } = entry;
     const { tenantId, mirror } = remote;
     const startedAt = performance.now();
@@ -173,7 +173,7 @@ export class Mirrors {
     } catch (error) {
       if (stop.signal.aborted) throw new GitError("Fetching the repository was cancelled.");
       const isSafe = error instanceof GitError || error instanceof GatewayError;
-      if (!isSafe) log.warn({ tenantId, error }, "mirroring a repository failed");
+      if (!isSafe) logger.warn({ tenantId, error }, "mirroring a repository failed");
       entry.failure = isSafe ? error.message : "The repository could not be mirrored. The gateway's log has the reason.";
       throw new GitError(entry.failure);
     }

@@ -14,7 +14,7 @@ import { FailedPushes, recordPush } from "./session-pushes.ts";
 
 /** Creates the services that find, reach and mirror remotes. */
 export function createRemoteParts(
-  { storage, gateways, config, log, now }: ModuleContext,
+  { storage, gateways, config, logger, now }: ModuleContext,
   { directory }: SessionParts,
   { github }: Integrations,
   credentials: RemotesOptions["credentials"],
@@ -37,6 +37,6 @@ export function createRemoteParts(
     onPush: (tenantId, sessionId, updates) => storage.transact({ kind: "registry", tenantId }, recordPush(sessionId, updates, now())),
   });
   const queue = gateways.queue("mirrors");
-  const mirrors = new Mirrors({ gitAccess, queue, log });
-  return { store, folders, remotes, branches, gitAccess, mirrors, removal: new MirrorRemoval({ storage, store, queue, log }) };
+  const mirrors = new Mirrors({ gitAccess, queue, logger });
+  return { store, folders, remotes, branches, gitAccess, mirrors, removal: new MirrorRemoval({ storage, store, queue, logger }) };
 }

@@ -8,7 +8,7 @@ import { AGENT_SENDER_PREFIX, readLog } from "./agent-events.ts";
 import { type AgentKey, type AgentProgress, type AgentStore, storeBacklog } from "./agent-store.ts";
 import { NO_EVENTS, withEvents } from "./backlog.ts";
 
-export interface AgentListenerOptions extends Pick<ModuleContext, "log"> {
+export interface AgentListenerOptions extends Pick<ModuleContext, "logger"> {
   readonly tenantId: string;
   readonly key: AgentKey;
   readonly rooms: Pick<Rooms, "on">;
@@ -69,7 +69,7 @@ export class AgentListener {
 
   /** Reads until nothing is unread. Never rejects. */
   async #readAll(): Promise<void> {
-    const { tenantId, key, store, log } = this.#options;
+    const { tenantId, key, store, logger } = this.#options;
     const { signal } = this.#closing;
     this.#isReading = true;
     while (this.#hasNews && !signal.aborted) {
@@ -79,7 +79,7 @@ export class AgentListener {
         await store.change(tenantId, key, (progress) => this.#read(progress));
       } catch (error) {
         if (signal.aborted) break;
-        log.warn({ error }, "reading the events of a room for an agent failed");
+        logger.warn({ error }, "reading the events of a room for an agent failed");
         this.#hasNews = true;
         pause = RETRY_MS;
       }

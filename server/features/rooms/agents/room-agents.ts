@@ -15,7 +15,7 @@ import { AgentListener } from "./agent-listener.ts";
 import { type AgentKey, type AgentProgress, type AgentStore, deleteProgress, laneOf } from "./agent-store.ts";
 import type { PlacedAgent, PlacedAgents } from "./answer-job.ts";
 
-export interface RoomAgentsOptions extends Pick<ModuleContext, "gateways" | "log" | "now"> {
+export interface RoomAgentsOptions extends Pick<ModuleContext, "gateways" | "logger" | "now"> {
   readonly directory: Pick<RoomDirectory, "use" | "onOpen">;
   readonly sessions: Pick<OwnerCalls, "define">;
   readonly store: AgentStore;
@@ -87,7 +87,7 @@ export class RoomAgents implements PlacedAgents {
     for (const room of rooms.list()) update(room);
     const unwatch = rooms.watch(({ type, room }) => (type === "deleted" ? this.#seat(tenant, room, { agents: [] }) : update(room)));
     this.#deleteStale(tenant).catch((error: unknown) =>
-      this.#options.log.warn({ tenantId: tenant.tenantId, error }, "deleting the progress of former agents failed"),
+      this.#options.logger.warn({ tenantId: tenant.tenantId, error }, "deleting the progress of former agents failed"),
     );
     return () => {
       unwatch();
@@ -107,13 +107,13 @@ export class RoomAgents implements PlacedAgents {
       seats.delete(agentType);
       listener.close();
       this.#remove(tenantId, listener.key).catch((error: unknown) =>
-        this.#options.log.warn({ tenantId: tenant.tenantId, error }, "deleting the progress of former agents failed"),
+        this.#options.logger.warn({ tenantId: tenant.tenantId, error }, "deleting the progress of former agents failed"),
       );
     }
     const since = updatedAt === undefined ? now() : Date.parse(updatedAt);
-    const log = this.#options.log.child({ tenantId });
+    const logger = this.#options.logger.child({ tenantId });
     for (const { agentType, events: names } of agents) {
-      const listener = seats.get(agentType) ?? new AgentListener({ tenantId, key: agentKey(room, agentType), rooms, room, store, log });
+      const listener = seats.get(agentType) ?? new AgentListener({ tenantId, key: agentKey(room, agentType), rooms, room, store, logger });
       seats.set(agentType, listener);
       listener.follow({ names, since });
     }

@@ -10,7 +10,7 @@ import { parsedRecord } from "../../../core/util/json.ts";
 import { SupervisedProcess } from "../../../core/util/supervised-process.ts";
 import type { OwnKeys } from "./own-keys.ts";
 
-export interface OwnConcordanceOptions extends Pick<ModuleContext, "log"> {
+export interface OwnConcordanceOptions extends Pick<ModuleContext, "logger"> {
   /** Data folder. */
   readonly folder: string;
   readonly keys: OwnKeys;
@@ -86,7 +86,7 @@ export class OwnConcordance {
   #keep(): SupervisedProcess {
     return new SupervisedProcess({
       start: () => this.#start(),
-      onExit: (how) => this.#options.log.warn({ how }, "embedded Concordance exited, restarting it"),
+      onExit: (how) => this.#options.logger.warn({ how }, "embedded Concordance exited, restarting it"),
     });
   }
 
@@ -102,7 +102,7 @@ export class OwnConcordance {
   }
 
   #start(): ChildProcess {
-    const { folder, keys, log } = this.#options;
+    const { folder, keys, logger } = this.#options;
     const args = ["--node-id", NODE_ID, "--bootstrap", "--listen", this.#address, "--data-dir", folder];
     const { PATH, HOME, TMPDIR, NODE_COMPILE_CACHE } = process.env;
     const child = spawn(process.execPath, [...PROGRAM, ...args, "--log-level", "warn", "--until-stdin-ends"], {
@@ -125,20 +125,20 @@ export class OwnConcordance {
       this.#address = address;
       void this.#resolveWhenReady(address);
     });
-    createInterface({ input: child.stderr }).on("line", (line) => logChildLine(log, line));
+    createInterface({ input: child.stderr }).on("line", (line) => logChildLine(logger, line));
     return child;
   }
 }
 
 /** Forwards a log line of the embedded Concordance to the gateway's log. */
-function logChildLine(log: Logger, line: string): void {
+function logChildLine(logger: Logger, line: string): void {
   const entry = parsedRecord(line);
   if (entry === null) {
     // A line that is not JSON explains why the process could not start.
-    log.warn({ concordance: line }, "embedded Concordance log output");
+    logger.warn({ concordance: line }, "embedded Concordance log output");
     return;
   }
   const { level, time: _time, msg, ...facts } = entry;
   const known = LEVELS.find((name) => name === level);
-  if (known !== undefined) log[known]({ concordance: facts }, String(msg));
+  if (known !== undefined) logger[known]({ concordance: facts }, String(msg));
 }

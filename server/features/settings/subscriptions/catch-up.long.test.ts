@@ -26,7 +26,7 @@ async function started() {
   const updates: Update[] = [];
   const notify = (text: string) => void updates.push((JSON.parse(text) as { params: Update }).params);
   const subscription = new Subscription({ notify }, new Member("ada", "acme", "", "owner"), "config:read");
-  const catchUpFrom = (since: number) => new CatchUp({ client, reader, log: createLogger("silent") }, watched, subscription, since);
+  const catchUpFrom = (since: number) => new CatchUp({ client, reader, logger: createLogger("silent") }, watched, subscription, since);
   const set = async (keys: readonly string[], value: unknown = 1) =>
     (await client.batch(keys.map((key) => ({ op: "set", namespace: NAMESPACE, key, value })))).revision;
   return { cluster, client, subscription, updates, catchUpFrom, set };

@@ -6,7 +6,7 @@ import type { Changes, StoreClient, StoreHistory } from "../store-connection.ts"
 import type { Subscription } from "./subscription.ts";
 import type { WatchedNamespace } from "./watched-namespace.ts";
 
-export interface CatchUpOptions extends Pick<ModuleContext, "log"> {
+export interface CatchUpOptions extends Pick<ModuleContext, "logger"> {
   readonly client: StoreClient;
   readonly reader: StoreHistory;
 }
@@ -46,7 +46,7 @@ export class CatchUp {
    * @param until revision that the tenant's watch has reached
    */
   async run(until: number): Promise<void> {
-    const { reader, log } = this.#options;
+    const { reader, logger } = this.#options;
     const subscription = this.#subscription;
     let goal = until;
     let isCompacted = false;
@@ -63,8 +63,8 @@ export class CatchUp {
         }
       } catch (error) {
         isCompacted ||= error instanceof CompactedError;
-        if (isCompacted) log.warn({ error }, "missed changes of a subscription were compacted, sending the current entries");
-        else log.warn({ error }, "failed to read the missed changes of a subscription, retrying");
+        if (isCompacted) logger.warn({ error }, "missed changes of a subscription were compacted, sending the current entries");
+        else logger.warn({ error }, "failed to read the missed changes of a subscription, retrying");
         if (!(error instanceof CompactedError)) await delay(AGAIN_MS, undefined, { ref: false });
       }
     }

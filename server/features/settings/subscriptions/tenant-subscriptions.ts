@@ -11,7 +11,7 @@ import { Subscription } from "./subscription.ts";
 import type { TenantWatch } from "./tenant-watch.ts";
 import { WatchedNamespace } from "./watched-namespace.ts";
 
-export interface TenantSubscriptionsOptions extends Pick<ModuleContext, "log"> {
+export interface TenantSubscriptionsOptions extends Pick<ModuleContext, "logger"> {
   readonly client: StoreClient;
   readonly reader: StoreHistory;
   readonly watch: () => TenantWatch;

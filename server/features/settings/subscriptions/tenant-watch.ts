@@ -3,7 +3,7 @@ import { Backoff } from "../../../../packages/async/backoff.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { StoreClient, StoreWatch } from "../store-connection.ts";
 
-export interface TenantWatchOptions extends Pick<ModuleContext, "log"> {
+export interface TenantWatchOptions extends Pick<ModuleContext, "logger"> {
   readonly client: StoreClient;
   readonly namespace: string;
   /** Receives every change once, in order. */
@@ -55,7 +55,7 @@ export class TenantWatch {
   }
 
   async #run(): Promise<void> {
-    const { client, namespace, log } = this.#options;
+    const { client, namespace, logger } = this.#options;
     const backoff = new Backoff(BACKOFF);
     while (!this.#isClosed) {
       try {
@@ -74,7 +74,7 @@ export class TenantWatch {
         await watch.ended;
       } catch (error) {
         if (this.#isClosed) return;
-        log.warn({ error, namespace }, "watch of the configuration store ended, reopening it");
+        logger.warn({ error, namespace }, "watch of the configuration store ended, reopening it");
       }
       this.#lost();
       if (this.#isClosed) return;

@@ -53,12 +53,12 @@ export async function testConfiguration(addresses?: readonly string[], now = Dat
   const notes: string[] = [];
   const concordance = addresses === undefined ? null : { addresses, apiKey: "dev" };
   const config = { concordance, dataDir: await temporaryFolder() };
-  const store = new ConfigStore({ config, now, log: createLogger("silent"), recorder: NO_RECORDER });
+  const store = new ConfigStore({ config, now, logger: createLogger("silent"), recorder: NO_RECORDER });
   onTestFinished(() => store.close());
   return {
     store,
     notes,
-    service: new ConfigurationService({ store, sessions, log: testLog(({ msg }) => notes.push(msg)) }),
+    service: new ConfigurationService({ store, sessions, logger: testLog(({ msg }) => notes.push(msg)) }),
   };
 }
 

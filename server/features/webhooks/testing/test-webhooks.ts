@@ -20,14 +20,14 @@ export async function openTestWebhooks() {
   const jobs = await openTestJobs([]);
   const { storage, runner, clock } = jobs;
   const now = () => Date.now() + clock.ahead;
-  const log = testLog((line) => jobs.warnings.push(line));
+  const logger = testLog((line) => jobs.warnings.push(line));
   const secrets = new SealedSecrets(new EncryptionKeys([], `${jobs.root}/encryption-keys`));
   const webhooks = new WebhookStore(storage, secrets);
   const deliveries = new DeliveryStore(storage);
   const client = new EndpointClient({ open: restrictedRequest(["127.0.0.1"]), now });
   const sender = new WebhookSender({ storage, webhooks, deliveries, journal: new JournalReader(storage), client, now });
   runner.defineJob(sender.job);
-  const readers = new JournalReaders({ storage, log });
+  const readers = new JournalReaders({ storage, logger });
   readers.defineReader(webhooksReader(storage, webhooks, now));
   onTestFinished(() => readers.close());
   return {

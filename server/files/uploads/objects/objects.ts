@@ -24,7 +24,7 @@ export class MissingObjectError extends GatewayError {
   }
 }
 
-export interface ObjectsOptions extends Pick<ModuleContext, "gate" | "gateways" | "log"> {
+export interface ObjectsOptions extends Pick<ModuleContext, "gate" | "gateways" | "logger"> {
   readonly layout: Layout;
   /** Null if objects are kept on the disk. */
   readonly bucket: BucketConfig | null;
@@ -119,7 +119,7 @@ export class Objects {
   /** Removes an object unless it is used. Logs a failure: the next sweep tries again. */
   async release(tenantId: string, hash: string): Promise<void> {
     await this.#removeUnused(tenantId, hash).catch((error: unknown) =>
-      this.#options.log.warn({ tenantId, error }, "removing an object failed"),
+      this.#options.logger.warn({ tenantId, error }, "removing an object failed"),
     );
   }
 
@@ -196,15 +196,15 @@ export class Objects {
   }
 
   #missing(tenantId: string, hash: string): GatewayError {
-    this.#options.log.warn({ tenantId, hash }, "object is missing");
+    this.#options.logger.warn({ tenantId, hash }, "object is missing");
     return new MissingObjectError();
   }
 
   /** Returns the store for new objects. Loads the SDK of S3 only when it is needed. */
   async #store(): Promise<ObjectStore> {
-    const { bucket, log } = this.#options;
+    const { bucket, logger } = this.#options;
     if (bucket === null) return this.#disk;
-    this.#bucket ??= import("./s3-store.ts").then(({ S3Store }) => new S3Store({ bucket, log }));
+    this.#bucket ??= import("./s3-store.ts").then(({ S3Store }) => new S3Store({ bucket, logger }));
     return this.#bucket;
   }
 

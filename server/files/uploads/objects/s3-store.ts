@@ -30,7 +30,7 @@ const CONNECT_MS = 3000;
 /** Suggested delay before a request is retried, in ms. */
 const RETRY_MS = 2000;
 
-export interface S3StoreOptions extends Pick<ModuleContext, "log"> {
+export interface S3StoreOptions extends Pick<ModuleContext, "logger"> {
   readonly bucket: BucketConfig;
   /** Longest time for which the store may be silent, in ms. */
   readonly timeoutMs?: number;
@@ -41,13 +41,13 @@ export class S3Store implements ObjectStore {
   readonly #client: S3Client;
   readonly #bucket: string;
   readonly #prefix: string;
-  readonly #log: Logger;
+  readonly #logger: Logger;
   readonly #timeoutMs: number;
 
-  constructor({ bucket: { name, prefix, endpoint, addressing, region, credentials }, log, timeoutMs = 20_000 }: S3StoreOptions) {
+  constructor({ bucket: { name, prefix, endpoint, addressing, region, credentials }, logger, timeoutMs = 20_000 }: S3StoreOptions) {
     this.#bucket = name;
     this.#prefix = prefix;
-    this.#log = log;
+    this.#logger = logger;
     this.#timeoutMs = timeoutMs;
     // Each download holds a connection for as long as its client reads, so a limit would let slow clients block all others.
     const agent = { keepAlive: true, maxSockets: Number.POSITIVE_INFINITY };
@@ -173,7 +173,7 @@ export class S3Store implements ObjectStore {
   }
 
   #unavailable(tenantId: string, cause: unknown): GatewayError {
-    this.#log.warn({ tenantId, error: cause }, "object store request failed");
+    this.#logger.warn({ tenantId, error: cause }, "object store request failed");
     return new GatewayError("OBJECTS_UNAVAILABLE", "The store of files is unavailable. Retry later.", { retryAfterMs: RETRY_MS });
   }
 

@@ -32,8 +32,8 @@ export async function openUploads(bucket: BucketConfig | null) {
   });
   const clock = { now: Date.now() };
   const warnings: string[] = [];
-  const log = testLog(({ msg }) => warnings.push(msg));
-  const options = { storage, bucket, gate: new TenantGate(), log, now: () => clock.now };
+  const logger = testLog(({ msg }) => warnings.push(msg));
+  const options = { storage, bucket, gate: new TenantGate(), logger, now: () => clock.now };
   const uploads = new Uploads({ ...options, quotaOf: async () => Number.MAX_SAFE_INTEGER });
   const sweeper = new FileSweep({ ...options, uploads, resumable: new ResumableUploads(storage, uploads, options.now) });
   onTestFinished(async () => void (await Promise.all([uploads.objects.close(), storage.close()])));

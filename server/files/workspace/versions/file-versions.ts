@@ -249,7 +249,7 @@ export class FileVersions {
     given: readonly RestoreTarget[],
     options: RestoreOptions,
     commit: (changes: RestoredFile[], left: string[]) => Promise<void>,
-    log: Logger,
+    logger: Logger,
   ): Promise<void> {
     return this.#serialize(async () => {
       const known = await this.#knownFiles();
@@ -277,7 +277,7 @@ export class FileVersions {
       for (const { path, iteration, size, hash, mode, change } of restored) {
         known.set(path, { iteration, size, hash, ...modeField(mode), deleted: change === "deleted", stamp: null });
       }
-      await staged.apply(log);
+      await staged.apply(logger);
       // Without a listing, the next turn only records less about the files that it creates.
       this.#listing = await this.#list().catch(() => undefined);
     });

@@ -105,25 +105,25 @@ export class StagedRestore {
     layout: Layout,
     place: RestorePlace,
     isCommitted: (afterSeq: number) => Promise<boolean>,
-    log: Logger,
+    logger: Logger,
   ): Promise<void> {
     const text = await readFile(join(layout.restoring(place.sessionId), PLAN), "utf8").catch(nullIfMissing);
     if (text === null) return;
     const plan = parsedJson(text) as Plan | undefined;
     // A power cut can leave the plan incomplete, and the staged files with it.
     if (!plan) {
-      log.warn("discarding a damaged restore");
+      logger.warn("discarding a damaged restore");
       return rm(layout.restoring(place.sessionId), { recursive: true, force: true });
     }
     const staged = new StagedRestore(layout, place, plan);
-    if (await isCommitted(plan.afterSeq)) await staged.apply(log);
+    if (await isCommitted(plan.afterSeq)) await staged.apply(logger);
     else await staged.discard();
   }
 
   /** Changes the workspace. Call it when the events are committed. Can be repeated. */
-  async apply(log: Logger): Promise<void> {
+  async apply(logger: Logger): Promise<void> {
     const workspace = this.#workspace;
-    const attempt = (change: Promise<void>) => change.catch((error: unknown) => log.warn({ error }, "restoring a file failed"));
+    const attempt = (change: Promise<void>) => change.catch((error: unknown) => logger.warn({ error }, "restoring a file failed"));
     await whenNotHeld();
     if (this.#plan.forgetsAgent) await rm(this.#layout.agentMemory(this.#sessionId), { force: true });
     // A deleted file may be in the place of a folder that is needed.

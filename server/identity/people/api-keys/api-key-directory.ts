@@ -18,7 +18,7 @@ import type { ApiKeyStore, StoredKey } from "./api-key-store.ts";
 import type { KeyFiles } from "./key-files.ts";
 import { keyIdOf } from "./key-text.ts";
 
-export interface ApiKeyDirectoryOptions extends Pick<ModuleContext, "storage" | "log" | "now"> {
+export interface ApiKeyDirectoryOptions extends Pick<ModuleContext, "storage" | "logger" | "now"> {
   store: ApiKeyStore;
   files: KeyFiles;
   members: Pick<MemberDirectory, "membership" | "current">;
@@ -136,12 +136,12 @@ export class ApiKeyDirectory implements KeyAuthenticator {
 
   /** Stores the time of a use in the background, unless one was stored recently. */
   #recordUse(known: KnownKey): void {
-    const { store, now, log } = this.#options;
+    const { store, now, logger } = this.#options;
     const { tenantId, stored } = known;
     if (now() - known.recordedUse < USE_INTERVAL_MS) return;
     known.recordedUse = now();
     store.used(tenantId, stored.id, known.recordedUse).catch((error: unknown) => {
-      log.warn({ tenantId, error }, "failed to store the use of an API key");
+      logger.warn({ tenantId, error }, "failed to store the use of an API key");
     });
   }
 }

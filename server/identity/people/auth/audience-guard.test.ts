@@ -13,9 +13,9 @@ afterEach(() => void vi.useRealTimers());
 /** A guard over a data folder, and the lines of its log. */
 async function openGuard(dataDir: string, options: Partial<AudienceGuardOptions> = {}) {
   const lines: Record<string, unknown>[] = [];
-  const log = createLogger("info", { write: (line) => void lines.push(JSON.parse(line) as Record<string, unknown>) });
+  const logger = createLogger("info", { write: (line) => void lines.push(JSON.parse(line) as Record<string, unknown>) });
   const clock = () => performance.now();
-  const guard = await AudienceGuard.open({ configured: null, issuer: ISSUER, file: audienceFile(dataDir), log, clock, ...options });
+  const guard = await AudienceGuard.open({ configured: null, issuer: ISSUER, file: audienceFile(dataDir), logger, clock, ...options });
   return { guard, lines };
 }
 

@@ -9,7 +9,7 @@ import { ALONE, type Gateways } from "../../../core/util/gateways.ts";
 import type { Queue } from "../../../core/util/queues.ts";
 import { authFailed } from "./token-claims.ts";
 
-export interface AudienceGuardOptions extends Pick<ModuleContext, "log"> {
+export interface AudienceGuardOptions extends Pick<ModuleContext, "logger"> {
   /** Accepted audiences; `*` accepts any; null accepts those of the first accepted token. */
   configured: AuthenticationConfig["authAudience"];
   issuer: string;
@@ -55,10 +55,10 @@ export class AudienceGuard {
 
   /** Reads the stored audiences and logs the accepted ones. The next admission replaces a damaged file. */
   static async open(options: AudienceGuardOptions): Promise<AudienceGuard> {
-    const { configured, file, log } = options;
+    const { configured, file, logger } = options;
     if (configured !== null) return new AudienceGuard(options, {});
-    const guard = new AudienceGuard(options, await readOrNone(file, log));
-    if (guard.#expected === null) log.warn({ variable: VARIABLE }, "AUTH_AUDIENCE is not set: the first accepted token decides");
+    const guard = new AudienceGuard(options, await readOrNone(file, logger));
+    if (guard.#expected === null) logger.warn({ variable: VARIABLE }, "AUTH_AUDIENCE is not set: the first accepted token decides");
     else guard.#announce();
     return guard;
   }
@@ -98,9 +98,9 @@ export class AudienceGuard {
 
   /** Admits the first bearer, unless another gateway has stored another audience meanwhile. */
   async #learn<T>(audiences: readonly string[], enter: () => Promise<T>): Promise<T> {
-    const { file, issuer, log, gateways } = this.#options;
+    const { file, issuer, logger, gateways } = this.#options;
     if (gateways?.isCluster) {
-      this.#remembered = await readOrNone(file, log);
+      this.#remembered = await readOrNone(file, logger);
       this.#expected = this.#remembered[issuerKey(issuer)] ?? null;
     }
     this.check(audiences);
@@ -121,34 +121,34 @@ export class AudienceGuard {
 
   /** Writes the file. If that fails, the audience is still required, and the file is written later. */
   async #save(): Promise<void> {
-    const { file, log, clock } = this.#options;
+    const { file, logger, clock } = this.#options;
     if (clock() < this.#saveAgainAt) return;
     this.#saveAgainAt = clock() + PAUSE_MS;
     try {
       await writeAudiences(file, this.#remembered);
       this.#isSaved = true;
     } catch (error) {
-      log.error({ error, file }, "failed to store the audience");
+      logger.error({ error, file }, "failed to store the audience");
     }
   }
 
   #announce(): void {
-    const { issuer, log } = this.#options;
+    const { issuer, logger } = this.#options;
     const message = `only tokens for the remembered audience are accepted; set ${VARIABLE} to choose another, or * for any`;
-    log.warn({ issuer, audience: this.#expected, variable: VARIABLE }, message);
+    logger.warn({ issuer, audience: this.#expected, variable: VARIABLE }, message);
   }
 
   #warn(audience: readonly string[]): void {
-    const { configured, log, clock } = this.#options;
+    const { configured, logger, clock } = this.#options;
     if (configured !== null || clock() < this.#warnAgainAt) return;
     this.#warnAgainAt = clock() + PAUSE_MS;
-    log.warn({ audience, expected: this.#expected, variable: VARIABLE }, "rejected a token for another audience");
+    logger.warn({ audience, expected: this.#expected, variable: VARIABLE }, "rejected a token for another audience");
   }
 }
 
-function readOrNone(file: string, log: Logger): Promise<RememberedAudiences> {
+function readOrNone(file: string, logger: Logger): Promise<RememberedAudiences> {
   return readAudiences(file).catch((error: unknown) => {
-    log.error({ error, file }, "failed to read the stored audiences");
+    logger.error({ error, file }, "failed to read the stored audiences");
     return {};
   });
 }

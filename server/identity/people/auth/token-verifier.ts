@@ -11,7 +11,7 @@ import type { TokenVerifier } from "./authenticator.ts";
 import { IssuerKeys } from "./issuer-keys.ts";
 import { type IssuerBinding, JwtVerifier } from "./jwt-verifier.ts";
 
-export interface TokenVerifierOptions extends Pick<ModuleContext, "log" | "now"> {
+export interface TokenVerifierOptions extends Pick<ModuleContext, "logger" | "now"> {
   issuer: string;
   config: Omit<AuthenticationConfig, "authUrl">;
   /** Folder of the stored audiences: `FILES_DIR` in a cluster. */
@@ -38,21 +38,21 @@ export async function openTokenVerifier(options: TokenVerifierOptions): Promise<
 }
 
 async function openVerifier(
-  { dataDir, gateways, log, isPrepared = false, now, clock = () => performance.now() }: TokenVerifierOptions,
+  { dataDir, gateways, logger, isPrepared = false, now, clock = () => performance.now() }: TokenVerifierOptions,
   issuer: string,
   config: IssuerConfig,
   binding: IssuerBinding,
 ): Promise<JwtVerifier> {
   const onProblem = (problem: string | null) => {
-    if (problem === null) log.info({ issuer }, "fetched the token issuer's keys");
-    else log.error({ issuer, reason: problem }, "failed to fetch the token issuer's keys");
+    if (problem === null) logger.info({ issuer }, "fetched the token issuer's keys");
+    else logger.error({ issuer, reason: problem }, "failed to fetch the token issuer's keys");
   };
   const keys = new IssuerKeys({ issuer, jwksUrl: config.jwksUrl, onProblem, clock });
   if (isPrepared) void keys.prepare();
   return new JwtVerifier({
     issuer,
     keys,
-    audience: await AudienceGuard.open({ configured: config.authAudience, issuer, file: audienceFile(dataDir), gateways, log, clock }),
+    audience: await AudienceGuard.open({ configured: config.authAudience, issuer, file: audienceFile(dataDir), gateways, logger, clock }),
     claimNames: { tenant: config.authTenantClaim, email: config.authEmailClaim },
     tenant: config.authTenant,
     binding,

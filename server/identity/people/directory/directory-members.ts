@@ -21,7 +21,7 @@ export interface Directory {
   readonly actor: Actor;
 }
 
-export interface DirectoryMembersOptions extends Pick<ModuleContext, "log" | "now"> {
+export interface DirectoryMembersOptions extends Pick<ModuleContext, "logger" | "now"> {
   readonly members: Pick<MemberDirectory, "read" | "list">;
   readonly index: Pick<MembershipIndex, "add">;
   readonly roles: Pick<RoleStore, "grant">;
@@ -102,7 +102,7 @@ export class DirectoryMembers {
 
   /** @param role role of the person's groups; null if they give none */
   async #assign(directory: Directory, person: DirectoryPerson, member: MemberRow, role: string | null): Promise<void> {
-    const { roleChanges, log, now } = this.#options;
+    const { roleChanges, logger, now } = this.#options;
     const { tenantId, provider, store, actor } = directory;
     const { userId, hasGroupRole } = person;
     if (role === null ? !hasGroupRole : hasGroupRole && role === member.role) return;
@@ -116,7 +116,7 @@ export class DirectoryMembers {
       await store.transact([setRole(userId, grant.name, now()), entry, noting]);
     } catch (error) {
       if (!isConditionFailure(error)) throw error;
-      return log.warn({ tenantId, userId }, "the last owner keeps the role, although their groups give another");
+      return logger.warn({ tenantId, userId }, "the last owner keeps the role, although their groups give another");
     }
     roleChanges.apply(tenantId, userId, grant);
   }

@@ -56,7 +56,7 @@ export class InvitationsOperations implements rest.InvitationsOperations<Call> {
       await this.#options.mail({ email, inviter: (!hasUnverifiedEmail && ownEmail) || userId, tenantId, role, expiresAt, link });
       return true;
     } catch (error) {
-      call.log.warn({ error }, "sending an invitation email failed");
+      call.logger.warn({ error }, "sending an invitation email failed");
       return false;
     }
   }

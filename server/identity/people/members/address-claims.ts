@@ -8,7 +8,7 @@ import { type ClaimAnswers, type Grounds, placeholderAddress } from "../../provi
 import type { MemberDirectory } from "./member-directory.ts";
 import { listUnvouched, type MemberRow, releaseEmail, verifiedEmailOf } from "./member-store.ts";
 
-export interface AddressClaimsOptions extends Pick<ModuleContext, "storage" | "platform" | "modules" | "log" | "now"> {
+export interface AddressClaimsOptions extends Pick<ModuleContext, "storage" | "platform" | "modules" | "logger" | "now"> {
   readonly members: Pick<MemberDirectory, "read" | "storeEmail" | "markUnverified">;
   readonly sessions: Pick<SessionDirectory, "storedTenants">;
   /** See `Invitations.addressOf`. */
@@ -22,7 +22,7 @@ export interface AddressClaimsOptions extends Pick<ModuleContext, "storage" | "p
 
 /** Returns the answers to the identity process about built-in accounts that have not confirmed their address. */
 export function claimAnswers(options: AddressClaimsOptions): ClaimAnswers {
-  const { storage, platform, modules, members, sessions, log, now } = options;
+  const { storage, platform, modules, members, sessions, logger, now } = options;
 
   /** Returns the current and former memberships of a person, by tenant. */
   const rowsOf = async (userId: string): Promise<Map<string, MemberRow>> => {
@@ -53,7 +53,7 @@ export function claimAnswers(options: AddressClaimsOptions): ClaimAnswers {
     async unconfirmed({ userIds }) {
       const unconfirmed = new Set(userIds);
       for (const tenantId of await sessions.storedTenants()) {
-        await review(tenantId, unconfirmed).catch((error: unknown) => log.warn({ tenantId, error }, "reviewing addresses failed"));
+        await review(tenantId, unconfirmed).catch((error: unknown) => logger.warn({ tenantId, error }, "reviewing addresses failed"));
       }
       return true;
     },

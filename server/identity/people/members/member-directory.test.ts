@@ -26,7 +26,7 @@ async function openDirectory(options: Partial<MemberDirectoryOptions> = {}) {
     sessions: { openTenant },
     index: NO_INDEX,
     autoJoinRole: "member",
-    log: unexpected,
+    logger: unexpected,
     now: () => 7,
     ...options,
   });
@@ -125,7 +125,7 @@ test("the email of a newer token is taken over after a restart, and where none w
   await directory.membership(claims("ada", "old@example.com"));
   await directory.membership(claims("bob", ""));
   const [openTenant, now] = [async () => undefined, () => 8];
-  const next = new MemberDirectory({ storage, sessions: { openTenant }, index: NO_INDEX, autoJoinRole: "member", log: unexpected, now });
+  const next = new MemberDirectory({ storage, sessions: { openTenant }, index: NO_INDEX, autoJoinRole: "member", logger: unexpected, now });
   expect(await next.membership(claims("ada", "new@example.com"))).toMatchObject({ email: "new@example.com" });
   expect(await next.membership(claims("bob", "bob@example.com"))).toMatchObject({ email: "bob@example.com" });
   await expect.poll(() => Promise.all([emailOf("ada"), emailOf("bob")])).toEqual(["new@example.com", "bob@example.com"]);
@@ -134,7 +134,7 @@ test("the email of a newer token is taken over after a restart, and where none w
 
 test("an email that cannot be written down keeps nobody out, and is noted", async () => {
   const notes: unknown[] = [];
-  const { directory, close } = await openDirectory({ log: testLog(({ tenantId, msg }) => notes.push([tenantId, msg])) });
+  const { directory, close } = await openDirectory({ logger: testLog(({ tenantId, msg }) => notes.push([tenantId, msg])) });
   await directory.membership(claims("ada", "old@example.com"));
   const held = await directory.membership(claims("ada", "old@example.com"));
   await close();

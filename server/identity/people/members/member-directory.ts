@@ -26,7 +26,7 @@ const UNCONFIRMED = "A member claims this email address, but nobody has confirme
 
 type Person = Required<Omit<NewMember, "role">>;
 
-export interface MemberDirectoryOptions extends Pick<ModuleContext, "storage" | "log" | "now"> {
+export interface MemberDirectoryOptions extends Pick<ModuleContext, "storage" | "logger" | "now"> {
   sessions: Pick<SessionDirectory, "openTenant">;
   gateways?: Pick<Gateways, "sync">;
   index: Pick<MembershipIndex, "add">;
@@ -233,12 +233,12 @@ export class MemberDirectory {
   }
 
   async #writeEmail(tenantId: string, { userId, email, hasUnverifiedEmail }: Person): Promise<void> {
-    const { storage, now, log } = this.#options;
+    const { storage, now, logger } = this.#options;
     const statement = setEmail(userId, email, hasUnverifiedEmail, now());
     const subject = `members/${userId}`;
     const entry = journalEntry(byUser(userId), { type: "member.email_changed", subject, data: {}, before: {}, after: {} });
     await storage.transact({ kind: "registry", tenantId }, [statement, entry]).catch((error: unknown) => {
-      log.warn({ tenantId, error }, "failed to store a member's new email");
+      logger.warn({ tenantId, error }, "failed to store a member's new email");
     });
   }
 }

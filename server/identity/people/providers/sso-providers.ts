@@ -5,7 +5,7 @@ import type { SsoProviders as Found, SignedInPerson, SsoProvider } from "../../p
 import type { AutoJoin } from "../invitations/auto-join.ts";
 import { maxAgeOf, type ProviderStore, type StoredProvider } from "./provider-store.ts";
 
-export interface SsoProvidersOptions extends Pick<ModuleContext, "log"> {
+export interface SsoProvidersOptions extends Pick<ModuleContext, "logger"> {
   readonly store: ProviderStore;
   readonly sessions: Pick<SessionDirectory, "openTenant" | "isUsable" | "storedTenants" | "isActive">;
   readonly domains: Pick<EmailDomains, "confirmedDomains">;
@@ -43,7 +43,7 @@ export class SsoProviders {
         .filter((tenantId) => sessions.isActive(tenantId))
         .map((tenantId) =>
           this.#ofTenant(tenantId).catch((error: unknown) => {
-            this.#options.log.warn({ tenantId, error }, "failed to read the sign-in providers");
+            this.#options.logger.warn({ tenantId, error }, "failed to read the sign-in providers");
             unreadable.push(tenantId);
             return [];
           }),
@@ -77,10 +77,10 @@ export class SsoProviders {
   }
 
   async #withSecret(tenantId: string, provider: StoredProvider, domains: readonly string[]): Promise<SsoProvider> {
-    const { store, log } = this.#options;
+    const { store, logger } = this.#options;
     const { name, company, issuer, clientId, endpoints } = provider;
     const clientSecret = await store.secretOf(tenantId, provider).catch((error: unknown) => {
-      log.warn({ tenantId, error }, "failed to decrypt the secret of a sign-in provider");
+      logger.warn({ tenantId, error }, "failed to decrypt the secret of a sign-in provider");
       return null;
     });
     const { groupsClaim = "groups", groupsScope = [] } = provider.rules;

@@ -27,7 +27,7 @@ export function callOf(membership: Membership = new Member("ada", "acme", "", "o
     http,
     address: null,
     correlationId: "",
-    log: testLog,
+    logger: testLog,
   });
 }
 
@@ -58,7 +58,7 @@ export async function openPeople(hasAccounts = false) {
   const builtinIdentity = hasAccounts ? { providerNetworks: ["127.0.0.1"] } : null;
   const config = { builtinIdentity, autoJoinRole: "member", operators: ["olga"], mail: null };
   const people = peopleModule(
-    stub({ storage, platform, gate, gateways: ALONE, config, secrets: TEST_SECRETS, modules, log: testLog(), now: () => clock.now }),
+    stub({ storage, platform, gate, gateways: ALONE, config, secrets: TEST_SECRETS, modules, logger: testLog(), now: () => clock.now }),
     {
       parts: stub({ directory, broadcaster: { announce: () => undefined, announceToEach: () => undefined } }),
       verifier: { verify: async (token) => JSON.parse(token) as Claims },

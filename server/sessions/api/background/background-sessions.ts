@@ -13,7 +13,7 @@ import type { SessionCall } from "../../session-call.ts";
 import type { OpenRequest } from "../../state/session-state.ts";
 import type { TurnsService } from "../turns-service.ts";
 
-export interface BackgroundSessionsOptions extends Pick<ModuleContext, "log"> {
+export interface BackgroundSessionsOptions extends Pick<ModuleContext, "logger"> {
   readonly owners: Pick<OwnerCalls, "define">;
   readonly turns: Pick<TurnsService, "runTurn" | "answerQuestion">;
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog" | "participants">;
@@ -78,7 +78,7 @@ export function backgroundSessions(options: BackgroundSessionsOptions): Backgrou
         address,
         isAutomatic: true,
         correlationId,
-        log: () => log,
+        logger: () => log,
       });
       await handle(message, call);
       call.replied();

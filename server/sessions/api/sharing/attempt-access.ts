@@ -24,7 +24,7 @@ declare module "../../../core/storage/change-notifications.ts" {
   }
 }
 
-export interface AttemptAccessOptions extends Pick<ModuleContext, "storage" | "log"> {
+export interface AttemptAccessOptions extends Pick<ModuleContext, "storage" | "logger"> {
   /** Shared by all gateways. */
   readonly queue: Queue;
   readonly directory: Pick<SessionDirectory, "loaded">;
@@ -50,7 +50,7 @@ export class AttemptAccess {
   constructor(options: AttemptAccessOptions) {
     this.#options = options;
     options.storage.onNotification("session.access_inherited", (news, { tenantId }) => {
-      this.#applyHere(tenantId, news).catch((error: unknown) => options.log.warn({ tenantId, error }, "updating an attempt failed"));
+      this.#applyHere(tenantId, news).catch((error: unknown) => options.logger.warn({ tenantId, error }, "updating an attempt failed"));
     });
   }
 
@@ -138,7 +138,7 @@ export class AttemptAccess {
 
   /** Presents changed attempts to their readers, and as new to those who have gained access. Never rejects. */
   async #announce(tenantId: string, changes: readonly AttemptChange[]): Promise<void> {
-    const { list, broadcaster, log } = this.#options;
+    const { list, broadcaster, logger } = this.#options;
     const announce = async ({ before, after }: AttemptChange) => {
       const without = readersOf(before);
       for (const session of await list.present(tenantId, [after])) {
@@ -147,7 +147,7 @@ export class AttemptAccess {
         await broadcaster.announceEverywhere(textFrame(serializeSessionUpdated({ session })), to);
       }
     };
-    await Promise.all(changes.map(announce)).catch((error: unknown) => log.warn({ tenantId, error }, "announcing an attempt failed"));
+    await Promise.all(changes.map(announce)).catch((error: unknown) => logger.warn({ tenantId, error }, "announcing an attempt failed"));
   }
 }
 

@@ -30,7 +30,7 @@ const COMPRESS = {
 };
 
 export interface ConsoleOptions {
-  readonly log: Logger;
+  readonly logger: Logger;
   readonly proxies: ReverseProxies;
   /** Returns how people get a token; null if the gateway requires none. */
   readonly signIn: () => Promise<SignIn | null>;
@@ -46,10 +46,10 @@ const ACCOUNT_PAGES = [JOIN, "/sign-in", "/account", "/device", "/reset-password
 const YEAR_S = 31_536_000;
 
 /** Serves the web console, and its assets. `/` is the console for browsers, and describes the gateway to programs. */
-export function addConsole(app: FastifyInstance, { log, proxies, signIn, identity, previews }: ConsoleOptions): void {
+export function addConsole(app: FastifyInstance, { logger, proxies, signIn, identity, previews }: ConsoleOptions): void {
   let loading: Promise<ConsoleFiles> | undefined;
   const files = () => {
-    if (loading === undefined) warnIfOutdated(BUILT_CONSOLE, log);
+    if (loading === undefined) warnIfOutdated(BUILT_CONSOLE, logger);
     loading ??= ConsoleFiles.load();
     return loading;
   };

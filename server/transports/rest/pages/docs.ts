@@ -72,7 +72,7 @@ const STATIC_FILES = [
 type Reject = (error: FastifyError | GatewayError, request: FastifyRequest, reply: FastifyReply) => void;
 
 export interface DocsOptions {
-  readonly log: Logger;
+  readonly logger: Logger;
   readonly reject: Reject;
   readonly proxies: ReverseProxies;
 }
@@ -81,7 +81,7 @@ export interface DocsOptions {
  * Serves the manual, the reference, the machine-readable documents, and the interactive REST reference. The latter is several megabytes large,
  * so it is loaded on the first request.
  */
-export function addDocs(app: FastifyInstance, { log, reject, proxies }: DocsOptions): void {
+export function addDocs(app: FastifyInstance, { logger, reject, proxies }: DocsOptions): void {
   let rest: Promise<FastifyInstance> | undefined;
   const tryRest = async (request: { raw: Parameters<FastifyInstance["routing"]>[0] }, reply: RestReply) => {
     rest ??= createRestPage(reject).catch((error: unknown) => {
@@ -100,7 +100,7 @@ export function addDocs(app: FastifyInstance, { log, reject, proxies }: DocsOpti
   app.get(`${REST_PREFIX}/*`, tryRest);
   let isChecked = false;
   const send = (address: string, request: FastifyRequest, reply: FastifyReply) => {
-    if (!isChecked) warnIfOutdated(BUILT_DOCS, log);
+    if (!isChecked) warnIfOutdated(BUILT_DOCS, logger);
     isChecked = true;
     return sendFile(address, request, reply, proxies);
   };

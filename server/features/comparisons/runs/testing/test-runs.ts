@@ -37,7 +37,7 @@ export async function startRuns(repository: Omit<NewRepository, "kind">, env: Re
   const [tenantId, session] = await eventually(() => spies.checkpoints.mock.lastCall ?? assert.fail("The clone has no checkpoint."));
   const checkpoints = part<Checkpoints>("checkpoints");
   const runner = new TestRunner(
-    { storage: { layout: new Layout(gateway.dataDir) }, config: { devMode: true }, log: createLogger("warn") },
+    { storage: { layout: new Layout(gateway.dataDir) }, config: { devMode: true }, logger: createLogger("warn") },
     {
       git: { sandboxes: part("sandboxes") },
       launchSettings: part("launchSettings"),

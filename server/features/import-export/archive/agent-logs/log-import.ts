@@ -101,13 +101,13 @@ export class LogImport {
     const session = await conversationSession(conversation, this.#context, `${product}/${this.#context.userId}`);
     if (session === null) return null;
     const checkout = { folder: shown(folder), branch: shown(branch), remote: shown(remote) };
-    const log = { product, entry, checkout, updatedAt };
+    const logger = { product, entry, checkout, updatedAt };
     if (session.record !== null || session.isRecounted) this.#context.tally.add(omitted.take());
-    if (session.record === null) return { ...session, log };
+    if (session.record === null) return { ...session, logger };
     const importedFrom = { product, id: shown(id), folder: checkout.folder, branch: checkout.branch, updatedAt };
     return {
       ...session,
-      log,
+      logger,
       record: { ...session.record, metadata: { importedFrom }, instructions: handover(messages, checkout.folder) },
     };
   }

@@ -35,7 +35,7 @@ async function prepared() {
     gitAccess: { forGateway: (_origin, work) => work({ url, environment: { GIT_ALLOW_PROTOCOL: "file" }, secrets: [] }) },
     sandboxes: { use: (_tenantId, _session, _given, work) => work(stub({ sandbox: OUTSIDE, workspace })) },
     github: stub({ ask: async () => ({ default_branch: "main" }) }),
-    log: createLogger("silent"),
+    logger: createLogger("silent"),
   });
   const session = { record: { id: ID, source: null, repository: { owner: "acme", name: "shop", ref: "v1" } }, deletion: null };
   const refIn = (folder: string, ref: string) =>

@@ -21,7 +21,7 @@ import { checkSubmodules } from "./submodule-check.ts";
 /** Maximum duration of a push, in ms. */
 const PUSH_MS = 3 * LIMITS.cloneTimeout;
 
-export interface PusherOptions extends BranchSources, Pick<ModuleContext, "log"> {
+export interface PusherOptions extends BranchSources, Pick<ModuleContext, "logger"> {
   readonly layout: Layout;
   readonly checkpoints: Pick<Checkpoints, "storeOf" | "take">;
   readonly gitAccess: Pick<GitAccess, "forGateway">;
@@ -79,10 +79,10 @@ export class Pusher {
   /** Shows the agent what the server has. For a folder, `origin` is the folder itself, which a push does not change. Never rejects. */
   async #track({ session, remote: { tenantId, kind }, commit }: PushRequest, { branch, previous }: Pushed): Promise<void> {
     if (kind === "folder" || previous === commit || session.deletion !== null) return;
-    const { sandboxes, log } = this.#options;
+    const { sandboxes, logger } = this.#options;
     await sandboxes
       .use(tenantId, session.record, {}, (place) => updateTrackingBranch(place, branch, commit))
-      .catch((error: unknown) => log.warn({ tenantId, sessionId: session.record.id, error }, "updating a remote-tracking branch failed"));
+      .catch((error: unknown) => logger.warn({ tenantId, sessionId: session.record.id, error }, "updating a remote-tracking branch failed"));
   }
 
   /** Returns the session's store, once it has the commit. */

@@ -24,8 +24,8 @@ export async function testVerifier(issuer: string, options: TestVerifierOptions 
   const config = readAuthentication({ AUTH_URL: issuer, ...env }, problems);
   if (problems.length > 0) throw new Error(problems.join("\n"));
   const dataDir = options.dataDir ?? join(await temporaryFolder(), "data");
-  const log = createLogger("trace", { write: (line) => void lines.push(JSON.parse(line) as Record<string, unknown>) });
-  const verifier = await openTokenVerifier({ issuer: config.authUrl ?? issuer, config, dataDir, log, now });
+  const logger = createLogger("trace", { write: (line) => void lines.push(JSON.parse(line) as Record<string, unknown>) });
+  const verifier = await openTokenVerifier({ issuer: config.authUrl ?? issuer, config, dataDir, logger, now });
   onTestFinished(() => verifier.close());
   return verifier;
 }
