@@ -10,7 +10,7 @@ import { execute, findEndpoint, type HttpServerOptions, needsBody, type Requeste
 
 /** Serves the REST API of a node: the endpoints of the spec. */
 export function createRequestListener(options: HttpServerOptions): RequestListener {
-  const { log, onAnswered } = options;
+  const { logger, onAnswered } = options;
   return async (request, response) => {
     const began = performance.now();
     let endpoint: RequestedEndpoint | undefined;
@@ -21,7 +21,7 @@ export function createRequestListener(options: HttpServerOptions): RequestListen
     } catch (error) {
       // Nobody receives the response.
       if (request.socket.destroyed) return;
-      await sendError(toKnownError(error, log, endpoint?.path ?? ""), request, response);
+      await sendError(toKnownError(error, logger, endpoint?.path ?? ""), request, response);
     }
     if (endpoint !== undefined) onAnswered(endpoint.row.operation, response.statusCode, performance.now() - began);
   };

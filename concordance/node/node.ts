@@ -213,7 +213,7 @@ export class ConcordanceNode {
 
   start(): void {
     const { clockKeeper } = this.#parts;
-    clockKeeper.clock.hold(Math.max(this.#machine.clock, lastProposedAt(this.#parts.raft.logger)));
+    clockKeeper.clock.hold(Math.max(this.#machine.clock, lastProposedAt(this.#parts.raft.log)));
     clockKeeper.start(() => {
       this.#releaseClock();
       return { leads: this.isLeader, expires: this.#machine.nextExpiry() !== null };

@@ -55,7 +55,7 @@ export async function announce(options: AnnounceOptions): Promise<void> {
 }
 
 async function untilRegistered(options: AnnounceOptions, wasMember: boolean): Promise<void> {
-  const { node, log, stopped } = options;
+  const { node, logger, stopped } = options;
   let lastReason = "";
   for (let attempt = 0; !stopped.aborted && node.problem === null; attempt += 1) {
     try {
@@ -63,7 +63,7 @@ async function untilRegistered(options: AnnounceOptions, wasMember: boolean): Pr
     } catch (error) {
       const { message: reason } = error as Error;
       const isTemporary = error instanceof ConcordanceError && ERROR_CODES[error.code].retryable;
-      if (reason !== lastReason) log[isTemporary ? "info" : "warn"]({ reason }, "registering with the cluster failed, retrying");
+      if (reason !== lastReason) logger[isTemporary ? "info" : "warn"]({ reason }, "registering with the cluster failed, retrying");
       lastReason = reason;
     }
     await delay(RETRY_MS, undefined, { signal: stopped }).catch(() => undefined);

@@ -54,7 +54,7 @@ export async function openNode({ options, address, link, logger, onPersisted, on
   // Files of the state are opened after the log, which locks the folder. Its thread starts before, while this one reads the log.
   const openingLog = Promise.resolve().then(() => openLog(dataDir, { onPersisted, onFailure }));
   const openingState = openState(dataDir, { onFailure, logBase: openingLog.then(({ stored }) => stored.base) });
-  const [{ logger: logFile, stored }, { state: stateFile, saved, machine }] = await Promise.all([openingLog, openingState]);
+  const [{ log: logFile, stored }, { state: stateFile, saved, machine }] = await Promise.all([openingLog, openingState]);
   for (const notice of stored.notices) logger.warn({ notice }, "log recovered after an unclean shutdown");
   let { identity } = stored;
   const isNewCluster = identity === null && options.bootstrap;

@@ -8,7 +8,7 @@ import { Layout } from "../core/storage/data-folder/layout.ts";
 /**
  * Returns the agents of `AGENTS_FILE`.
  *
- * @param log receives a warning for each unknown field
+ * @param logger receives a warning for each unknown field
  */
 export async function configuredAgents(config: Config, logger?: Pick<Logger, "warn">): Promise<AgentsFile> {
   const { agentsFile, podium } = config;

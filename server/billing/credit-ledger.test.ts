@@ -23,14 +23,14 @@ const HOUR = 3_600_000;
 
 /** A tenant with a session and so many credits; null for one that was never granted any. */
 async function ledgerWith(credits: string | null, budget: Budget = {}) {
-  const { storage, logger } = await openTestStorage();
+  const { storage, log } = await openTestStorage();
   const { id: sessionId } = await registerSession(storage);
   if (credits !== null) await grant(storage, TENANT, credits);
   let time = Date.parse("2026-12-31T22:00:00Z");
   const budgets = new BudgetStore(storage);
   await budgets.write(TENANT, budget, { actor: "system", address: null, correlationId: null });
   const ledger = new CreditLedger(storage, budgets, () => time);
-  const sessionLog = new SessionLog(logger, TENANT, sessionId, 0);
+  const sessionLog = new SessionLog(log, TENANT, sessionId, 0);
   const of = (session: string, tenantId = TENANT) => {
     const turns = ledger.forSession(tenantId, session, PRICING);
     return {

@@ -142,12 +142,12 @@ test.each(["constructor", "toString", "__proto__"])("an agent can report a cost 
 });
 
 test("whatever an agent reports, the cost stays within what the ledger can store", () => {
-  const most = { inputTokens: Number.MAX_SAFE_INTEGER, outputTokens: Number.MAX_SAFE_INTEGER };
+  const peak = { inputTokens: Number.MAX_SAFE_INTEGER, outputTokens: Number.MAX_SAFE_INTEGER };
   const pricing = { reserve: "1", inputTokens: "1000", outputTokens: "1000", cost: { USD: "1000" } };
   for (const usage of [
-    most,
-    { ...most, models: [{ model: "m", ...most }] },
-    { ...most, cost: { amount: "999999999999", currency: "USD" } },
+    peak,
+    { ...peak, models: [{ model: "m", ...peak }] },
+    { ...peak, cost: { amount: "999999999999", currency: "USD" } },
   ]) {
     expect(fromMicros(turnCost(pricing, usage).total)).toBe("1000000000");
   }

@@ -3,7 +3,6 @@ import type { Catalogues } from "../agents/catalogue.ts";
 import type { SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
 import type { CreditLedger } from "../billing/credit-ledger.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
-import type { Logger } from "../core/observability/logger.ts";
 import type { HydratedSession } from "../core/storage/projections/session-database.ts";
 import type { Uploads } from "../files/uploads/uploads.ts";
 import type { LaunchSettings } from "./agent/launch-settings.ts";
@@ -14,8 +13,7 @@ import type { Broadcaster } from "./log/broadcaster.ts";
 import type { ActiveSession } from "./runtime/session-activity.ts";
 
 /** Services that all sessions share. The directory passes this object to each session, whose parts call them. */
-export interface SessionServices extends Pick<ModuleContext, "storage" | "gate" | "metrics" | "tracing" | "now"> {
-  readonly logger: Logger;
+export interface SessionServices extends Pick<ModuleContext, "storage" | "gate" | "metrics" | "tracing" | "logger" | "now"> {
   readonly eventLog: EventLog;
   readonly broadcaster: Broadcaster;
   readonly catalogues: Catalogues;

@@ -239,7 +239,7 @@ export async function sessionsUsingRepository(storage: Reader, tenantId: string,
 }
 
 /** Returns one session's `source` and `repository` for each repository that sessions have begun with. */
-export async function originsOfSessions(storage: Reader, tenantId: string) {
+export async function remotesOfSessions(storage: Reader, tenantId: string) {
   const sql = `SELECT source, repository FROM sessions WHERE id IN (
     SELECT min(id) FROM sessions WHERE source IS NOT NULL OR repository IS NOT NULL
     GROUP BY source ->> 'repositoryId', repository ->> 'owner', repository ->> 'name')`;

@@ -119,7 +119,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     this.#secrets = new ConfiguredSecrets(entry, process.env, context.launchSettings.secrets);
     const clean = (text: string) => this.#secrets.remove(text);
     this.#lastOutput = new LastOutput(clean);
-    this.#logger = new AgentLog(context.warn, clean);
+    this.#log = new AgentLog(context.warn, clean);
     this.#setup = new AgentSetup(context, knownAgentOf(entry));
     this.#reports = new SessionReports((title) => {
       if (!showsAddition(title, context.launchSettings.instructions)) context.titleChanged?.(title);
@@ -149,7 +149,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
         if (output?.isReady && !this.#pending.isWaiting) return undefined;
         return Promise.resolve(output?.ready()).then(() => this.#pending.whenEmpty());
       },
-      logger: this.#logger,
+      log: this.#log,
       clean,
       onText: (line) => {
         this.#authentication.printed(line);
@@ -180,7 +180,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
       () => this.known?.forgetsCancelledPrompt === true,
     );
     this.#stderrRead = readStderr(group.stderr, (line) => {
-      this.#logger.warn("agent wrote to standard error", line);
+      this.#log.warn("agent wrote to standard error", line);
       this.#lastOutput.push(line, performance.now());
     });
     this.exited = this.#watchExit();
@@ -292,7 +292,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
       earlier: this.#earlierTerminals,
     });
     const mapper = new EventMapper({ root: this.root, output, usage: this.#usage, now, unfinished: this.#unfinished, terminals });
-    const hosted = new HostedTerminals({ root: this.root, output: terminals, warn: (message, text) => this.#logger.warn(message, text) });
+    const hosted = new HostedTerminals({ root: this.root, output: terminals, warn: (message, text) => this.#log.warn(message, text) });
     const turn = new AcpTurn(output, mapper, hosted, terminals);
     if (this.#session?.canFork) this.#writer?.revise();
     this.#usage.beginTurn();
@@ -444,7 +444,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     await this.#context.sandbox.close();
     void this.#turn?.hosted.close();
     this.#turn?.end("The agent exited before the tool call was completed.");
-    this.#logger.flush();
+    this.#log.flush();
     if (this.#isShuttingDown) return null;
     if (broken !== null) return broken.failure;
     if (exitStatus === null) return { code: "AGENT_FAILED", message: this.#explain("closed its standard output.") };

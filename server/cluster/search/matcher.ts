@@ -32,7 +32,7 @@ const PERIOD = "SELECT min(id + 0) AS first, max(id + 0) AS last FROM tenant_sea
 const CHECK = `
   SELECT id FROM tenant_search_documents
   WHERE id = ANY ($1) AND time + 0 >= $2 AND time + 0 < $3 AND left(subject, ${SESSION_PATH_LENGTH}) <> ALL ($4)`;
-const BEGINNING = `
+const WITH_PREFIX = `
   SELECT term FROM (SELECT term, uses FROM tenant_search_vocabulary WHERE term BETWEEN $1 AND $2 ORDER BY term LIMIT ${EXAMINED_PREFIXES}) AS words
   WHERE length(term) <= $3 ORDER BY uses DESC, term LIMIT ${MAX_PREFIX}`;
 const CONTAINING = "SELECT term, uses FROM tenant_search_vocabulary WHERE id = ANY ($1) AND strpos(term, $2) > 0 ORDER BY id LIMIT $3";
@@ -100,8 +100,8 @@ class PostgresMatcher implements Matcher {
       .map(({ term }) => term);
   }
 
-  async prefix(prefix: string, maxLength: number): Promise<string[]> {
-    return (await this.#query<{ term: string }>(BEGINNING, [prefix, prefix + LAST_CHARACTER, maxLength])).map(({ term }) => term);
+  async withPrefix(prefix: string, maxLength: number): Promise<string[]> {
+    return (await this.#query<{ term: string }>(WITH_PREFIX, [prefix, prefix + LAST_CHARACTER, maxLength])).map(({ term }) => term);
   }
 
   async similar(meaning: Meaning, limit: number): Promise<number[]> {

@@ -266,7 +266,7 @@ export class JobRunner {
     tenant.expect(this.#options.now() + TAKE_AGAIN_MS);
   }
 
-  /** Takes due jobs of a tenant: in each pool as many as there is room for, and no more than `most`. */
+  /** Takes due jobs of a tenant: in each pool as many as there is room for, and no more than `max`. */
   async #take(tenant: TenantJobs, max = Number.POSITIVE_INFINITY): Promise<void> {
     const { storage, now } = this.#options;
     const room = this.#pools.map(({ total, perTenant, used }, pool) => Math.min(max, total - used, perTenant - (tenant.used[pool] ?? 0)));

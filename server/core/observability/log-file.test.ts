@@ -9,9 +9,9 @@ import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 
 const PROGRAM = `
   import { createLogger } from ${JSON.stringify(new URL("logger.ts", import.meta.url).href)};
-  const log = createLogger("info");
+  const logger = createLogger("info");
   process.addListener("message", (text) => {
-    log.info(text);
+    logger.info(text);
     if (text === "last") process.exit(0);
     process.send("logged");
   });`;

@@ -79,9 +79,9 @@ function logDiagnostics(level: DiagnosticLevel): void {
   if (level === "none") return;
   const logger: Logger = createLogger("trace");
   const as = (method: "error" | "warn" | "info" | "debug" | "trace") => (message: string) =>
-    log[method]({ reason: message }, "OpenTelemetry");
-  const logger = { error: as("error"), warn: as("warn"), info: as("info"), debug: as("debug"), verbose: as("trace") };
-  diag.setLogger(logger, DiagLogLevel[level.toUpperCase() as keyof typeof DiagLogLevel]);
+    logger[method]({ reason: message }, "OpenTelemetry");
+  const methods = { error: as("error"), warn: as("warn"), info: as("info"), debug: as("debug"), verbose: as("trace") };
+  diag.setLogger(methods, DiagLogLevel[level.toUpperCase() as keyof typeof DiagLogLevel]);
 }
 
 /*

@@ -14,9 +14,9 @@ const state = { type: "session_state", status: "activating", previous: "inactive
 const delta = (text: string) => ({ type: "text_delta", turnId: "11111111-1111-4111-8111-111111111111", text }) as const;
 
 test("applyWal writes committed events to the session database, in order and as published", async () => {
-  const { storage, logger, published } = await openTestStorage();
+  const { storage, log, published } = await openTestStorage();
   const { id } = await registerSession(storage);
-  const session = new SessionLog(logger, "acme", id, 0);
+  const session = new SessionLog(log, "acme", id, 0);
   for (let count = 0; count < 1000; count++) session.append(delta(`piece ${count}`));
   await session.whenCommitted(1000);
   const stored = await storedEvents(storage, id);
@@ -25,18 +25,18 @@ test("applyWal writes committed events to the session database, in order and as 
 });
 
 test("a lone surrogate in a log of an earlier version is read as U+FFFD", async () => {
-  const { storage, logger } = await openTestStorage();
+  const { storage, log } = await openTestStorage();
   const { id } = await registerSession(storage);
-  const session = new SessionLog(logger, "acme", id, 0);
+  const session = new SessionLog(log, "acme", id, 0);
   session.appendJson(JSON.stringify({ ...delta("half \ud83d"), sessionId: id, seq: 1, ts: 1 }));
   await session.whenCommitted(1);
   expect(await storedEvents(storage, id)).toEqual([expect.objectContaining({ text: "half \ufffd" })]);
 });
 
 test("the row in the registry is updated from the log", async () => {
-  const { storage, logger } = await openTestStorage();
+  const { storage, log } = await openTestStorage();
   const { id } = await registerSession(storage);
-  const session = new SessionLog(logger, "acme", id, 0);
+  const session = new SessionLog(log, "acme", id, 0);
   session.append(state);
   session.append({
     type: "turn_complete",
@@ -62,7 +62,7 @@ test("events that were only in the write-ahead log are available after a restart
   const first = await openTestStorage();
   const { id } = await registerSession(first.storage);
   const layout = new Layout(first.root);
-  const session = new SessionLog(first.logger, "acme", id, 0);
+  const session = new SessionLog(first.log, "acme", id, 0);
   session.append(state);
   await session.whenCommitted(1);
   // The write-ahead log as left by a killed process: the event was not applied.
@@ -80,7 +80,7 @@ test("applying a write-ahead log twice has no further effect", async () => {
   const first = await openTestStorage();
   const { id } = await registerSession(first.storage);
   const layout = new Layout(first.root);
-  const session = new SessionLog(first.logger, "acme", id, 0);
+  const session = new SessionLog(first.log, "acme", id, 0);
   for (let count = 0; count < 10; count++) session.append(delta(String(count)));
   await session.whenCommitted(10);
   const [segment = ""] = await readdir(layout.journal);
@@ -123,7 +123,7 @@ test("deleting a session removes its row, its folder and its events in the write
   const first = await openTestStorage();
   const { id } = await registerSession(first.storage);
   const layout = new Layout(first.root);
-  const session = new SessionLog(first.logger, "acme", id, 0);
+  const session = new SessionLog(first.log, "acme", id, 0);
   session.append(state);
   await session.recordDeletion(BY_GATEWAY);
   const [segment = ""] = await readdir(layout.journal);
@@ -148,9 +148,9 @@ test("a deleted session that cannot be removed from the registry does not affect
   const refusal = "CREATE TRIGGER refusal BEFORE DELETE ON sessions BEGIN SELECT RAISE(ABORT, 'not this one'); END";
   await first.storage.transact(registry, [{ sql: refusal, params: [] }]);
   const [deletedLog, otherLog, earlyLog] = [
-    new SessionLog(first.logger, "acme", deleted.id, 0),
-    new SessionLog(first.logger, "acme", other.id, 0),
-    new SessionLog(first.logger, "globex", early.id, 0),
+    new SessionLog(first.log, "acme", deleted.id, 0),
+    new SessionLog(first.log, "acme", other.id, 0),
+    new SessionLog(first.log, "globex", early.id, 0),
   ];
   deletedLog.append(state);
   earlyLog.append(state);
@@ -180,11 +180,11 @@ test("a deleted session that cannot be removed from the registry does not affect
 });
 
 test("an unreadable write-ahead log is reported once, and its events are available once it is readable", async () => {
-  const { storage, logger, faults } = await openTestStorage();
+  const { storage, log, faults } = await openTestStorage();
   const { id } = await registerSession(storage);
   const { journal } = storage.layout;
   await rename(journal, `${journal}.aside`);
-  const session = new SessionLog(logger, "acme", id, 0);
+  const session = new SessionLog(log, "acme", id, 0);
   session.append(state);
   await session.whenCommitted(1);
   await expect.poll(() => faults).toHaveLength(1);
@@ -200,9 +200,9 @@ test("an unreadable write-ahead log is reported once, and its events are availab
 });
 
 test("more sessions than open databases can be used", async () => {
-  const { storage, logger } = await openTestStorage(undefined, 8);
+  const { storage, log } = await openTestStorage(undefined, 8);
   const sessions = await Promise.all(Array.from({ length: 40 }, () => registerSession(storage)));
-  const logs = sessions.map(({ id }) => new SessionLog(logger, "acme", id, 0));
+  const logs = sessions.map(({ id }) => new SessionLog(log, "acme", id, 0));
   for (let round = 0; round < 5; round++) {
     for (const session of logs) session.append(delta(`round ${round}`));
     await Promise.all(logs.map((session) => session.whenCommitted(round + 1)));
@@ -216,7 +216,7 @@ test("a corrupt session database is reported, its events are parked, and other s
   const layout = new Layout(first.root);
   await mkdir(layout.session(broken.id), { recursive: true });
   await writeFile(layout.sessionDatabase(broken.id), "this is no database".repeat(100));
-  const [brokenLog, healthyLog] = [new SessionLog(first.logger, "acme", broken.id, 0), new SessionLog(first.logger, "acme", healthy.id, 0)];
+  const [brokenLog, healthyLog] = [new SessionLog(first.log, "acme", broken.id, 0), new SessionLog(first.log, "acme", healthy.id, 0)];
   brokenLog.append(state);
   healthyLog.append(state);
   await brokenLog.whenCommitted(1);
@@ -258,7 +258,7 @@ test("a session database restored from a backup starts a new epoch, and others k
   const first = await openTestStorage();
   const { id, epoch } = await registerSession(first.storage);
   const layout = new Layout(first.root);
-  const session = new SessionLog(first.logger, "acme", id, 0);
+  const session = new SessionLog(first.log, "acme", id, 0);
   session.append(state);
   await session.whenCommitted(1);
   expect((await first.storage.hydrate("acme", id))?.row.epoch).toBe(epoch);
@@ -277,7 +277,7 @@ test("a session database restored from a backup starts a new epoch, and others k
 test("a log that is shorter than in the registry starts a new epoch", async () => {
   const first = await openTestStorage();
   const { id, epoch } = await registerSession(first.storage);
-  const session = new SessionLog(first.logger, "acme", id, 0);
+  const session = new SessionLog(first.log, "acme", id, 0);
   session.append(state);
   await session.whenCommitted(1);
   await first.storage.applyWal({ sessionId: id });

@@ -113,10 +113,10 @@ export class Writer {
         applier.rooms.apply(tenantId);
         return null;
       },
-      openRoomLog: async ({ position, tenantId, logger, mayHaveLostEvents }: WriterCalls["openRoomLog"]["request"]) => {
+      openRoomLog: async ({ position, tenantId, log, mayHaveLostEvents }: WriterCalls["openRoomLog"]["request"]) => {
         applier.ingest(position);
         applier.rooms.apply(tenantId);
-        const state = openRoomLog(pool.get({ kind: "rooms", tenantId }), logger, mayHaveLostEvents);
+        const state = openRoomLog(pool.get({ kind: "rooms", tenantId }), log, mayHaveLostEvents);
         // The row of a log must be on the disk before its events.
         if (mayHaveLostEvents || state.lastSeq === 0) await syncer?.syncPrimary();
         return state;

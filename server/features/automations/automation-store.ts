@@ -92,7 +92,7 @@ export class AutomationStore {
   }
 }
 
-/** Returns the statements that add an automation. The first one fails if the tenant has `most` automations. */
+/** Returns the statements that add an automation. The first one fails if the tenant has `max` automations. */
 export function insertAutomation(automation: StoredAutomation, max: number, by: Actor): Statement[] {
   const { id, definition, state, anchor, createdBy, createdAt, updatedAt } = automation;
   const { names, placeholders, values } = toSql(CHANGEABLE, automation);

@@ -20,7 +20,7 @@ const PLACEHOLDER = /\{\{\s*([A-Za-z][\w-]*(?:\.[\w-]+)*)\s*\}\}/g;
  * empty, a list or an object becomes JSON. Placeholders whose first name is unknown are left alone, because prompts may contain the templates
  * of other programs.
  *
- * @param most length of the result in code points. To keep it, the longest data is shortened and marked, but never the template's own text.
+ * @param max length of the result in code points. To keep it, the longest data is shortened and marked, but never the template's own text.
  */
 export async function renderTemplate(template: string, data: TemplateData, max: number = SCALARS.Prompt.maxLength): Promise<string> {
   const insertions = new Map<string, Insertion>();

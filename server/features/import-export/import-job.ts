@@ -97,13 +97,13 @@ async function importSessions(context: ImportContext, items: ImportedItems, with
     const records = sessions.flatMap(({ record }) => record ?? []);
     if (!dryRun) await placeSessions(sessions, context, items, by.origin);
     else for (const { id } of records) for (const path of staging.foldersOf(id)) await removeTree(path);
-    for (const { originalId, id, record, logger } of sessions) {
+    for (const { originalId, id, record, log } of sessions) {
       const isImported = record !== null || items.earlier("sessions").has(id);
       tally.count("sessions", isImported ? "done" : "existing");
       if (isImported) imported.push(id);
       // Nothing is added to a session that exists and is hidden from the caller.
       const existing = isImported ? null : await readSession(context.storage, context.tenantId, id);
-      if (existing !== null && logger !== undefined) logged.compare(logger, existing);
+      if (existing !== null && log !== undefined) logged.compare(log, existing);
       if (originalId !== null && (existing === null || maySee(by.userId, existing))) context.sessions.set(originalId, id);
       if (record === null || agentTypes.has(record.agentType)) continue;
       agentTypes.add(record.agentType);

@@ -80,20 +80,20 @@ test("a restored database starts a new epoch, so that clients do not mistake new
 test("events for a corrupt database are parked, do not block other tenants, and are applied after repair", async () => {
   const dataDir = await temporaryFolder();
   const { storage } = await openTestStorage(dataDir);
-  const logger = { logId: "00000000-0000-4000-8000-000000000001", roomId: "chat", since: 0 };
+  const log = { logId: "00000000-0000-4000-8000-000000000001", roomId: "chat", since: 0 };
   const texts = [new EventFormat("chat").write(1, 1, { event: "message", from: "ada", data: null }, "null", undefined)];
   const tenants = ["acme", "globex"];
-  for (const tenantId of tenants) await storage.openRoomLog(tenantId, logger);
+  for (const tenantId of tenants) await storage.openRoomLog(tenantId, log);
   await storage.closeRooms("acme");
   const path = storage.layout.rooms("acme");
   const intact = await readFile(path);
   await writeFile(path, "This is no database.".repeat(100));
-  await storage.commit([...tenants, "purged"].map((tenantId) => ({ kind: SECTION.roomEvents, tenantId, ...logger, firstSeq: 1, texts })));
+  await storage.commit([...tenants, "purged"].map((tenantId) => ({ kind: SECTION.roomEvents, tenantId, ...log, firstSeq: 1, texts })));
   await expect(storage.applyRoomEvents("acme")).rejects.toMatchObject({ failure: "corrupt" });
-  expect(await storage.openRoomLog("globex", logger)).toMatchObject({ lastSeq: 1 });
+  expect(await storage.openRoomLog("globex", log)).toMatchObject({ lastSeq: 1 });
   await rm(path);
   await writeFile(path, intact);
-  expect(await storage.openRoomLog("acme", logger)).toMatchObject({ lastSeq: 1 });
+  expect(await storage.openRoomLog("acme", log)).toMatchObject({ lastSeq: 1 });
   await storage.applyRoomEvents("purged");
   expect([storage.layout.parkedRoomEvents("acme"), storage.layout.tenant("purged")].filter((file) => existsSync(file))).toEqual([]);
 });

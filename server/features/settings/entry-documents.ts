@@ -29,7 +29,7 @@ export async function readDocument(tenant: TenantConfiguration, namespace: strin
  *
  * @param patch new values by key
  * @param at JSON Pointer to the patch in the request
- * @param most maximum number of keys
+ * @param max maximum number of keys
  * @throws GatewayError INVALID_MESSAGE
  */
 export function patchOperations(

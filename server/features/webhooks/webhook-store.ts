@@ -97,7 +97,7 @@ export class WebhookStore {
   /**
    * Stores a new webhook.
    *
-   * @param most maximum number of webhooks of the tenant
+   * @param max maximum number of webhooks of the tenant
    * @throws StorageError `condition` if the tenant has that many
    */
   async insert(tenantId: string, webhook: NewWebhookRow, secret: string, max: number, actor: Actor): Promise<void> {

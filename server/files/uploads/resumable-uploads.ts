@@ -242,7 +242,7 @@ function uploadKey(tenantId: string, uploadId: string): string {
   return `${tenantId}/${uploadId}`;
 }
 
-/** Reads bytes that the gateway has already. @throws GatewayError FILE_TOO_LARGE if there are more than `most` */
+/** Reads bytes that the gateway has already. @throws GatewayError FILE_TOO_LARGE if there are more than `max` */
 async function discard(bytes: AsyncIterable<Uint8Array>, max: number, size: number): Promise<void> {
   let room = max;
   for await (const { length } of bytes) {

@@ -93,7 +93,7 @@ async function setUp(settings: IdentitySettings, store: AccountStore, isNew: boo
     now: Date.now,
     countShared: store.isShared ? countShared : undefined,
   });
-  const auth = createAuth({ settings, secrets, database, refreshTokens, companies, events, gateway, onProblem: logger });
+  const auth = createAuth({ settings, secrets, database, refreshTokens, companies, events, gateway, onProblem: log });
   const { runMigrations, compileMigrations } = await getMigrations(auth.options);
   store.beforeMigration((await auth.$context).version, await compileMigrations());
   await runMigrations();
@@ -193,15 +193,15 @@ function closeToOthers(folder: string): void {
   try {
     chmodSync(folder, 0o700);
   } catch (error) {
-    logger("warn", `Other users may be able to read the accounts: ${(error as Error).message}`);
+    log("warn", `Other users may be able to read the accounts: ${(error as Error).message}`);
   }
 }
 
 function onError(error: unknown): void {
-  logger("error", String((error as Error).stack));
+  log("error", String((error as Error).stack));
 }
 
 /** Writes a line that the gateway takes over into its log. */
-function logger(level: string, msg: string): void {
+function log(level: string, msg: string): void {
   process.stderr.write(`${JSON.stringify({ level, msg })}\n`);
 }

@@ -75,15 +75,15 @@ test.each(["/two-factor/verify-totp", "/change-password", "/device"])("guesses a
 test("after too many wrong passwords, those of the address are checked one at a time", async () => {
   const { ask, statuses } = limited();
   await statuses(CHECKS.max, () => ask("/sign-in/email", { handle }));
-  const running = { now: 0, most: 0 };
+  const running = { now: 0, peak: 0 };
   const slow = async () => {
-    running.most = Math.max(running.most, ++running.now);
+    running.peak = Math.max(running.peak, ++running.now);
     await new Promise(setImmediate);
     running.now--;
     return Response.json({});
   };
   expect(await statuses(251, () => ask("/sign-in/email", { handle: slow }))).toEqual([...times(250, 200), 429]);
-  expect(running.most).toBe(1);
+  expect(running.peak).toBe(1);
 });
 
 test("the passwords of an address that arrive at once are bounded before the first has failed", async () => {

@@ -17,7 +17,7 @@ import type { TurnsService } from "./turns-service.ts";
 
 const NEW_SESSION = "Create a new session.";
 const MCP_SERVERS = "Use the session's endpoint /mcp-servers.";
-/** Fields of a session, or of its creation, that `update` cannot change. Of a clone only the origin counts: its state changes by itself. */
+/** Fields of a session, or of its creation, that `update` cannot change. Of a clone only the remote counts: its state changes by itself. */
 const FIXED_FIELDS = {
   agentType: NEW_SESSION,
   instructions: NEW_SESSION,

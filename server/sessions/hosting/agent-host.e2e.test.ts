@@ -42,7 +42,7 @@ async function startAgent(socket: string, workspace: string, mark: string, prepa
     receive(messages: readonly HostMessage[]) {
       for (const message of messages) {
         if (message.type === "call") {
-          const value = { workspace, launchSettings: { environment: {}, instructions: "", secrets: [] } };
+          const value = { workspace, provisions: { environment: {}, instructions: "", secrets: [] } };
           void delay(preparationMs).then(() => link.send({ type: "result", sessionId: SESSION, id: message.id, outcome: { value } }));
         }
         if (message.type === "input" && message.input.kind === "activated") isReady.resolve();

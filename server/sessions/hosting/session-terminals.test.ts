@@ -26,7 +26,7 @@ test("a process shows a host that was rejected before its terminal had opened", 
     process: { id: "process", command: "true", createdBy: "ada", createdAt: 1 },
     entry: { runtime: "acp", command: "true" },
     workspace: await temporaryFolder(),
-    launchSettings: NO_LAUNCH_SETTINGS,
+    provisions: NO_LAUNCH_SETTINGS,
     columns: 80,
     rows: 24,
   });

@@ -61,7 +61,7 @@ export async function openTestSessions(): Promise<TestSessions> {
     gate: new TenantGate(),
     storage: stored.storage,
     uploads,
-    eventLog: stored.logger,
+    eventLog: stored.log,
     broadcaster: new Broadcaster(),
     sandboxPolicy: { isolationOf: () => undefined },
     catalogues: testCatalogues(agents.catalogue),

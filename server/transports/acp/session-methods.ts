@@ -226,8 +226,8 @@ export class SessionMethods {
     return client.exclusively(id, async () => {
       const present = client.sessions.get(id);
       client.checkSessionLimit(id);
-      const log = this.#logOf({ client, member }, session);
-      const view = present ?? new AcpSession({ session, client, member, broadcaster, events, history, log });
+      const logger = this.#logOf({ client, member }, session);
+      const view = present ?? new AcpSession({ session, client, member, broadcaster, events, history, logger });
       client.sessions.set(id, view);
       try {
         return await view.open(opening);

@@ -46,7 +46,7 @@ export class Idempotency {
   readonly #running = new Set<string>();
   readonly #claims = new SerialQueue();
 
-  /** @param log for keys that could not be stored or released */
+  /** @param logger for keys that could not be stored or released */
   constructor(storage: Storage, gateways: Pick<Gateways, "id" | "isGone">, now: () => number, logger: Logger) {
     this.#storage = storage;
     this.#gateways = gateways;

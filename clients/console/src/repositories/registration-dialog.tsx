@@ -59,22 +59,22 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
       () => {
         if (repository === undefined) {
           const about = { ...(name === "" ? {} : { name }), ...(isFolder || credential === "" ? {} : { credential }) };
-          const setup = { ...(setupCommand === "" ? {} : { setupCommand }), ...(copyFiles.length === 0 ? {} : { copyFiles }) };
+          const preparation = { ...(setupCommand === "" ? {} : { setupCommand }), ...(copyFiles.length === 0 ? {} : { copyFiles }) };
           const tests = {
             ...(testCommand && { testCommand }),
             ...(testPaths.length > 0 && { testPaths }),
             ...(testTimeLimitMs !== null && { testTimeLimitMs }),
           };
           return rest.repositories.create({
-            body: { kind: kind as NewRepository["kind"], location: location.trim(), ...about, ...setup, ...tests },
+            body: { kind: kind as NewRepository["kind"], location: location.trim(), ...about, ...preparation, ...tests },
           });
         }
         // Naming a credential takes a further permission, even if it is the same one.
         const access = credential === (repository.credential ?? "") ? {} : { credential: credential || null };
-        const setup = { setupCommand: setupCommand || null, copyFiles, testCommand, testPaths, testTimeLimitMs };
+        const preparation = { setupCommand: setupCommand || null, copyFiles, testCommand, testPaths, testTimeLimitMs };
         // Sending an unchanged location would undo a move by somebody else.
         const place = location === repository.location ? {} : { location: location.trim() };
-        return rest.repositories.update({ repositoryId: repository.id, body: { name, ...place, ...access, ...setup } });
+        return rest.repositories.update({ repositoryId: repository.id, body: { name, ...place, ...access, ...preparation } });
       },
       { ...FIELD_NAMES, location: isFolder ? FIELD_NAMES.folder : FIELD_NAMES.url },
     );

@@ -11,7 +11,7 @@ export class Pacer {
   /** Times of the last messages, the oldest first. */
   readonly #times: number[] = [];
 
-  /** @param most maximum number of messages within the gateway's window */
+  /** @param max maximum number of messages within the gateway's window */
   constructor(max: number = LIMITS.messagesPerWindow) {
     this.#max = max;
   }

@@ -103,7 +103,7 @@ export class AgentStream {
       if (error instanceof AgentError) return error;
       // The pipe was closed.
       if (typeof (error as NodeJS.ErrnoException).code === "string") return null;
-      this.#options.logger.warn("failed to handle the output of an agent", String(error));
+      this.#options.log.warn("failed to handle the output of an agent", String(error));
       return new AgentError({ code: "INTERNAL", message: "Internal error of the gateway." });
     } finally {
       closeQuietly(incoming);
@@ -199,7 +199,7 @@ export class AgentStream {
   }
 
   #drop(text: string): void {
-    this.#options.logger.warn("ignored invalid output of an agent", text);
+    this.#options.log.warn("ignored invalid output of an agent", text);
   }
 
   #send(message: AnyMessage): void {

@@ -37,14 +37,14 @@ export async function openTestStorage(root?: string, openDatabases = 20): Promis
   });
   let closing: Promise<void> | undefined;
   const close = () => {
-    closing ??= logger
+    closing ??= log
       .flush()
       .then(() => cluster?.leave())
       .then(() => storage.close());
     return closing;
   };
   onTestFinished(close);
-  return { root: folder, storage, logger, published, faults, close };
+  return { root: folder, storage, log, published, faults, close };
 }
 
 /** Adds a session to the registry of a tenant. */

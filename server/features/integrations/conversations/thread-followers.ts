@@ -109,14 +109,14 @@ export class ThreadFollowers {
     const conversation = await store.ofThread(thread);
     if (conversation === null) return;
     const { sessionId } = conversation;
-    const { logger, broadcaster } = await this.#logOf(sessionId);
+    const { log, broadcaster } = await this.#logOf(sessionId);
     const posts = new ThreadPosts(isFromThread);
     const url = publicUrl === null ? null : `${publicUrl.replace(/\/$/, "")}/s/${sessionId}`;
     const contextOf = async (post: Post) => ({ author: await this.#authorOf(post), url });
     const recipient = await store.recipientOf(sessionId);
     const mayShow = () => this.#options.participants.mayShowTo(recipient);
     const writer = new ThreadWriter({ channel, store, thread, sessionId, posts, mayShow, contextOf, url, onCall, signal });
-    await new SessionFollower({ broadcaster, events, store, posts, writer, signal }).follow(logger, conversation);
+    await new SessionFollower({ broadcaster, events, store, posts, writer, signal }).follow(log, conversation);
   }
 
   #logOf(sessionId: string): Promise<FollowedLog> {
@@ -127,11 +127,11 @@ export class ThreadFollowers {
     return owners.reach<FollowedLog>(
       key,
       signal,
-      async ({ logger }) => ({ logger, broadcaster }),
+      async ({ log }) => ({ log, broadcaster }),
       async () => {
         const { committedSeq } = await sessions.summary(key, signal);
-        const logger = new RemoteLog({ key, committedSeq, sessions, events, logger });
-        return { logger, broadcaster: logger };
+        const log = new RemoteLog({ key, committedSeq, sessions, events, logger });
+        return { log, broadcaster: log };
       },
     );
   }

@@ -7,7 +7,7 @@ const TURN = { turnId: "t1", sessionId: "s1" };
 const USAGE = { inputTokens: 0, outputTokens: 0, cost: null };
 
 /** Returns events with the fields that all of them have. */
-function logger(...events: object[]): DurableEvent[] {
+function log(...events: object[]): DurableEvent[] {
   return events.map((event, index) => ({ ...TURN, seq: index + 1, ts: 0, ...event }) as DurableEvent);
 }
 
@@ -33,7 +33,7 @@ const PERMISSION = {
 
 test("an answer grows in one post, and continues below a request", () => {
   const posts = postsOf(
-    logger(
+    log(
       STARTED,
       { type: "text_delta", text: "I look" },
       { type: "text_delta", text: " at it." },
@@ -55,23 +55,23 @@ test("an answer grows in one post, and continues below a request", () => {
 test("an empty line separates the texts around a tool call", () => {
   const say = (text: string) => ({ type: "text_delta", text });
   const tool = { type: "tool_call_start", toolCallId: "c", toolName: "ls" };
-  const { posts } = postsOf(logger(STARTED, tool, say("I look."), tool, say("## Res"), say("ult"), tool, say("\n\nDone."), COMPLETE));
+  const { posts } = postsOf(log(STARTED, tool, say("I look."), tool, say("## Res"), say("ult"), tool, say("\n\nDone."), COMPLETE));
   expect([...posts.values()]).toMatchObject([{ markdown: "I look.\n\n## Result\n\nDone." }]);
 });
 
 test("a call of a sub-agent does not split a sentence", () => {
   const start = { type: "tool_call_start", toolCallId: "c", toolName: "ls", parentToolCallId: "p" };
   const call = { type: "tool_call", toolCallId: "c", toolName: "ls" };
-  const { posts } = postsOf(logger(STARTED, { type: "text_delta", text: "I " }, start, call, { type: "text_delta", text: "wait." }));
+  const { posts } = postsOf(log(STARTED, { type: "text_delta", text: "I " }, start, call, { type: "text_delta", text: "wait." }));
   expect([...posts.values()]).toMatchObject([{ markdown: "I wait." }]);
 });
 
 test("a prompt from elsewhere is shown, one from the thread is not", () => {
-  expect([...postsOf(logger(STARTED)).posts.values()]).toEqual([
+  expect([...postsOf(log(STARTED)).posts.values()]).toEqual([
     { kind: "answer", markdown: "", isComplete: false, activity: null, runningTurn: "t1" },
   ]);
   const { clientTurnId: _here, ...elsewhere } = STARTED;
-  expect([...postsOf(logger(elsewhere)).posts.values()][0]).toEqual({ kind: "prompt", userId: "ada", text: "Fix it" });
+  expect([...postsOf(log(elsewhere)).posts.values()][0]).toEqual({ kind: "prompt", userId: "ada", text: "Fix it" });
 });
 
 test.each([
@@ -80,12 +80,12 @@ test.each([
   [{ ...COMPLETE, stopReason: "refusal" }, "The agent refused to continue."],
   [COMPLETE, "The agent finished without writing an answer."],
 ])("a turn without an answer ends with a note in its place", (end, text) => {
-  expect([...postsOf(logger(STARTED, end)).posts.values()]).toEqual([{ kind: "note", text }]);
+  expect([...postsOf(log(STARTED, end)).posts.values()]).toEqual([{ kind: "note", text }]);
 });
 
 test("a withdrawn turn and the work that an agent does by itself without text are not shown", () => {
   const { posts } = postsOf(
-    logger({ ...STARTED, withdrawn: true }, { type: "turn_started", text: "", userId: "system", startedBy: "agent" }, COMPLETE),
+    log({ ...STARTED, withdrawn: true }, { type: "turn_started", text: "", userId: "system", startedBy: "agent" }, COMPLETE),
   );
   expect(posts.size).toBe(0);
 });
@@ -101,7 +101,7 @@ test("the same events lead to the same posts, however they are divided", () => {
   );
   fc.assert(
     fc.property(fc.array(piece, { maxLength: 30 }), (pieces) => {
-      const events = logger(STARTED, ...pieces);
+      const events = log(STARTED, ...pieces);
       const before = new Map<string, unknown>();
       const posts = new ThreadPosts((clientTurnId) => clientTurnId === "here");
       for (const event of events) {

@@ -152,7 +152,7 @@ test("outside of development mode a clone has none of the user's settings, and i
     `git config user.name Grace; git config user.email grace@example.com; mkdir -p .git/info .git/hooks; echo notes > .git/info/exclude
     touch .git/hooks/pre-commit; chmod +x .git/hooks/pre-commit`,
   );
-  const { fill, layout, workspace, ofSession, progress } = await startFiller(folder, { origin: { setupCommand: "make" } });
+  const { fill, layout, workspace, ofSession, progress } = await startFiller(folder, { remote: { setupCommand: "make" } });
   await sh(folder, `mkdir -p '${workspace("a")}'; echo own > '${workspace("a")}/README.md'`);
   expect(await fill("a")).toEqual({ ref: "main", notes: [], checkout: undefined });
   expect(await sh(workspace("a"), "touch notes; git status -s; git config user.name")).toBe(" M README.md\n?? notes\nada@acme.example");

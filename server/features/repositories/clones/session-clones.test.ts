@@ -24,7 +24,7 @@ async function startService(given: object = {}) {
   const queue = { run: vi.fn(async (_tenantId: string, _id: string): Promise<string | null> => null), end: vi.fn(), close: vi.fn() };
   const setups = { run: vi.fn(async (..._given: unknown[]) => "Report"), end: vi.fn(), running: ["a"] };
   const remotes = { ofSession: vi.fn(async (): Promise<Remote | null> => remoteOf("site")), ofRepository: vi.fn() };
-  const forSession = vi.fn(async (_origin: Remote, _session: { id: string }) => ({ url: "url", ...ACCESS }));
+  const forSession = vi.fn(async (_remote: Remote, _session: { id: string }) => ({ url: "url", ...ACCESS }));
   const gitAccess = { forSession, end: vi.fn(), serves: (_tenantId: string, id: string) => id !== "unserved" };
   const clones = new SessionClones({ storage: { layout }, queue, setups, remotes, gitAccess, logger: testLog(), ...given } as never);
   return { clones, layout, queue, setups, remotes, gitAccess };

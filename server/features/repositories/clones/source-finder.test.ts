@@ -13,7 +13,7 @@ import { remoteOf, SOURCE } from "./testing/clone-records.ts";
 function finderOf(remote: Remote) {
   const defaultBranch = vi.fn(async (): Promise<string | null> => "trunk");
   const access = { url: remote.location, environment: { GIT_ALLOW_PROTOCOL: "file" } };
-  const forGateway = vi.fn((_origin: Remote, work: (given: object) => Promise<unknown>) => work(access));
+  const forGateway = vi.fn((_remote: Remote, work: (given: object) => Promise<unknown>) => work(access));
   const ofRepository = vi.fn(async () => remote);
   const options = { remotes: { ofRepository }, mirrors: { defaultBranch }, gitAccess: { forGateway } } as never;
   const find = (given: Partial<SourceReference> = {}) => findSource(options, "acme", { repositoryId: "site", ...given }, "work");

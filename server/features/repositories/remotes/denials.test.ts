@@ -204,7 +204,7 @@ test("a transfer of Git LFS keeps its method and address, and takes the login to
 const [FETCH_REFS, PUSH_REFS]: [GitCall, GitCall] = [["info/refs?service=git-upload-pack"], ["info/refs?service=git-receive-pack"]];
 
 test.each([401, 403, 404])("a request without a body that the server answers with %i is repeated with the next token", async (status) => {
-  const nextToken = vi.fn<GitAccessOptions["remotes"]["nextToken"]>(async (_origin, { retries }) => (retries === 0 ? "next" : null));
+  const nextToken = vi.fn<GitAccessOptions["remotes"]["nextToken"]>(async (_remote, { retries }) => (retries === 0 ? "next" : null));
   const remotes = { current: async (given: Remote) => given, token: async () => "token", nextToken };
   const { failure, forSession, send } = await prepared(await answering({}, status), { remotes: stub(remotes) });
   const access = await forSession();

@@ -6,7 +6,7 @@ import { removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
 import { namesIn, nullIfAbsent } from "../../../core/util/files.ts";
 import type { Queue } from "../../../core/util/queues.ts";
 import { sessionBase } from "../../../sessions/git/session-base.ts";
-import { originsOfSessions } from "../../../sessions/session-store.ts";
+import { remotesOfSessions } from "../../../sessions/session-store.ts";
 import { mirrorKey } from "./mirrors.ts";
 import type { RepositoryStore } from "./repository-store.ts";
 
@@ -50,7 +50,7 @@ export class MirrorRemoval {
 
   async #usedNames(tenantId: string): Promise<Set<string>> {
     const { storage, store } = this.#options;
-    const [repositories, sessions] = await Promise.all([store.all(tenantId), originsOfSessions(storage, tenantId)]);
+    const [repositories, sessions] = await Promise.all([store.all(tenantId), remotesOfSessions(storage, tenantId)]);
     const borrowed = sessions.map((session) => basename(sessionBase(storage.layout, tenantId, session)?.mirror ?? ""));
     return new Set([...repositories.map(({ id }) => id), ...borrowed]);
   }

@@ -18,7 +18,7 @@ const logger = createLogger("silent");
 
 async function prepared() {
   const folder = await temporaryFolder();
-  const fetching = vi.fn(async (_origin: Remote): Promise<void> => undefined);
+  const fetching = vi.fn(async (_remote: Remote): Promise<void> => undefined);
   const mirrors = new Mirrors({ gitAccess: stub({ forGateway: fetching }), queue: new SerialQueue(), logger });
   const remoteOf = (name: string, tenantId = "acme"): Remote => stub({ tenantId, name, mirror: join(folder, name) });
   return { mirrors, fetching, remoteOf, create: (name: string) => writeWorkspaceFile(folder, `${name}/HEAD`, "ref: refs/heads/a/b\n") };

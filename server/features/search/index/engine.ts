@@ -48,8 +48,8 @@ export interface Matcher {
   newest(place: "words" | "names", expression: Expression, limit: number, lowest?: number): Awaitable<number[]>;
   /** Returns words that contain a text after their first character, regardless of the filter. See `MAX_CONTAINING`. */
   containing(text: string): Awaitable<string[]>;
-  /** Returns words that begin with a text, regardless of the filter. See `MAX_BEGINNING`. */
-  prefix(prefix: string, maxLength: number): Awaitable<string[]>;
+  /** Returns words that begin with a text, regardless of the filter. See `MAX_PREFIX`. */
+  withPrefix(prefix: string, maxLength: number): Awaitable<string[]>;
   /** Returns the IDs of the documents with a similar meaning, the nearest first. */
   similar(meaning: Meaning, limit: number): Awaitable<number[]>;
   /** Reads columns of documents, in the order of their IDs in the list. */

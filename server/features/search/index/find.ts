@@ -122,11 +122,11 @@ function hitOf(document: StoredDocument, needles: readonly Needle[], matchedBy: 
 }
 
 /** Returns the words of an index that have the stem of a folded word. Omits those that begin with the word, which it matches anyway. */
-async function otherForms(matcher: Pick<Matcher, "prefix">, word: string): Promise<string[]> {
+async function otherForms(matcher: Pick<Matcher, "withPrefix">, word: string): Promise<string[]> {
   const forms = new Set<string>();
   for (const [prefix, stems] of Map.groupBy(stemsOf(word), (stem) => stem.prefix)) {
     if (prefix === word) continue;
-    for (const term of await matcher.prefix(prefix, prefix.length + MAX_ENDING)) {
+    for (const term of await matcher.withPrefix(prefix, prefix.length + MAX_ENDING)) {
       if (!term.startsWith(word) && stems.some(({ isStemOf }) => isStemOf(term))) forms.add(term);
     }
   }

@@ -17,7 +17,7 @@ import { decodeRow } from "./stored-document.ts";
 import { findNearest } from "./vectors.ts";
 import { wordTableOf, wordTablesOf } from "./word-tables.ts";
 
-const BEGINNING = `
+const WITH_PREFIX = `
   SELECT term FROM (SELECT term, uses FROM vocabulary WHERE term BETWEEN ? AND ? ORDER BY term LIMIT ${EXAMINED_PREFIXES}) AS words
   WHERE length(term) <= ? ORDER BY uses DESC, term LIMIT ${MAX_PREFIX}`;
 const CONTAINING = `
@@ -77,9 +77,9 @@ export class SqliteMatcher implements Matcher {
     return this.#index.statement(CONTAINING).pluck().all(`"${text}"`, text) as string[];
   }
 
-  prefix(prefix: string, maxLength: number): string[] {
+  withPrefix(prefix: string, maxLength: number): string[] {
     return this.#index
-      .statement(BEGINNING)
+      .statement(WITH_PREFIX)
       .pluck()
       .all(prefix, prefix + LAST_CHARACTER, maxLength) as string[];
   }

@@ -28,7 +28,7 @@ export function defaultVisibilities(store: Pick<ConfigStore, "tenant" | "mayHave
  * Returns a function that reads the quota of a tenant for files, in bytes. While the configuration store is unavailable, the quota that was
  * read last applies, so that uploads continue.
  *
- * @param most largest quota that the operator allows; null if there is no such limit
+ * @param max largest quota that the operator allows; null if there is no such limit
  */
 export function fileQuotas(store: Pick<ConfigStore, "tenant" | "mayHaveEntries">, max: number | null) {
   const read = async (tenantId: string): Promise<number> =>

@@ -76,7 +76,7 @@ export class ApiKeyStore {
   /**
    * Stores a new key.
    *
-   * @param most maximum number of keys of its owner
+   * @param max maximum number of keys of its owner
    * @throws StorageError `condition` if the owner has that many
    * @throws GatewayError FORBIDDEN if the owner was removed from the tenant
    */

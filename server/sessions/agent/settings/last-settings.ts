@@ -1,16 +1,14 @@
 import type { DurableEventBody } from "../../../../generated/gateway/serializers.ts";
 import type { AgentSettings, ContextSize } from "../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
-import type { Logger } from "../../../core/observability/logger.ts";
 
 /** Type of an event that reports settings, commands or the size of the context. */
 type SettingsEventType = "settings.updated" | "commands.updated" | "usage.updated";
 
-export interface LastSettingsOptions extends Pick<ModuleContext, "storage"> {
+export interface LastSettingsOptions extends Pick<ModuleContext, "storage" | "logger"> {
   readonly sessionId: string;
   /** Whether the session was created with an empty log, so that there is nothing to read. */
   readonly isNew: boolean;
-  readonly logger: Logger;
 }
 
 const NONE: AgentSettings = { modes: null, options: [], commands: [] };

@@ -65,7 +65,7 @@ export interface BackgroundSessions {
 const AWAIT_MS = 20_000;
 
 export function backgroundSessions(options: BackgroundSessionsOptions): BackgroundSessions {
-  const { owners, turns, broadcaster, members, log } = options;
+  const { owners, turns, broadcaster, members, logger } = options;
   const forMember = <Message>(name: string, handle: (message: Message, call: SessionCall) => Promise<unknown>) =>
     owners.define<OnBehalf & { readonly message: Message }, null>(name, async (session, request) => {
       const { correlationId, address = null, message } = request;
@@ -78,7 +78,7 @@ export function backgroundSessions(options: BackgroundSessionsOptions): Backgrou
         address,
         isAutomatic: true,
         correlationId,
-        logger: () => log,
+        logger: () => logger,
       });
       await handle(message, call);
       call.replied();

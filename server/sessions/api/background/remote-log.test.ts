@@ -17,7 +17,7 @@ test("the log of another gateway is read in pages after the last delivered event
     return 7;
   };
   const key = { tenantId: "acme", sessionId: "one" };
-  const logger = new RemoteLog({ key, committedSeq: 4, sessions: { awaitEvents }, events, logger: testLog() });
+  const log = new RemoteLog({ key, committedSeq: 4, sessions: { awaitEvents }, events, logger: testLog() });
   log.joinLog("one", {
     deliverEvents: ({ firstSeq, lastSeq }) => void story.push(`${firstSeq}-${lastSeq}`),
     flush: () => void story.push("flush"),

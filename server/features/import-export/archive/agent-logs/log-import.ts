@@ -101,13 +101,13 @@ export class LogImport {
     const session = await conversationSession(conversation, this.#context, `${product}/${this.#context.userId}`);
     if (session === null) return null;
     const checkout = { folder: shown(folder), branch: shown(branch), remote: shown(remote) };
-    const logger = { product, entry, checkout, updatedAt };
+    const log = { product, entry, checkout, updatedAt };
     if (session.record !== null || session.isRecounted) this.#context.tally.add(omitted.take());
-    if (session.record === null) return { ...session, logger };
+    if (session.record === null) return { ...session, log };
     const importedFrom = { product, id: shown(id), folder: checkout.folder, branch: checkout.branch, updatedAt };
     return {
       ...session,
-      logger,
+      log,
       record: { ...session.record, metadata: { importedFrom }, instructions: handover(messages, checkout.folder) },
     };
   }

@@ -28,7 +28,7 @@ export async function startFiller(folder: string, given: { isMounted?: boolean; 
     storage: { layout, query: async () => [{ email: "ada@acme.example" }] },
     remotes: { ofSession },
     mirrors: {
-      refresh: async (_origin: Remote, { onProgress }: { onProgress: (percent: number) => void }) => onProgress(55),
+      refresh: async (_remote: Remote, { onProgress }: { onProgress: (percent: number) => void }) => onProgress(55),
       defaultBranch: async () => "trunk",
     },
     gitAccess: { forSession: async () => ({ url: folder }) },

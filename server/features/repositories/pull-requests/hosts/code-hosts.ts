@@ -62,7 +62,7 @@ export class CodeHosts {
     const registered = (await this.#options.remotes.list(tenantId)).filter((each) => KINDS.includes(each.kind) && each.credential !== null);
     const integration = await this.#integration(tenantId);
     const same = serverOfRemote(remote, registered);
-    const isRegistered = registered.some((remote) => remote === same);
+    const isRegistered = registered.some((each) => each === same);
     const atGithub = isRegistered || integration === null ? null : serverOfRemote(remote, [integration]);
     if (atGithub !== null) return this.#open(atGithub);
     if (same !== null) return this.of(same);

@@ -54,14 +54,14 @@ export class GitlabHost implements CodeHost {
   /**
    * Finds a project. Its URL does not show which of its first segments are a relative URL root and which are groups, so each split is tried.
    *
-   * @param remote scheme, host and port
+   * @param origin scheme, host and port
    * @param path the rest of the project's URL, without `.git`
    */
-  static async find(api: HostApi, remote: string, path: string): Promise<GitlabHost> {
+  static async find(api: HostApi, origin: string, path: string): Promise<GitlabHost> {
     const segments = path.split("/");
     const failures: GatewayError[] = [];
     for (let split = 0; split <= Math.max(0, segments.length - 2); split++) {
-      const host = new GitlabHost(api, [remote, ...segments.slice(0, split)].join("/"), segments.slice(split).join("/"));
+      const host = new GitlabHost(api, [origin, ...segments.slice(0, split)].join("/"), segments.slice(split).join("/"));
       try {
         await api.request(z.object({ path_with_namespace: z.string() }), "GET", host.#url);
         return host;

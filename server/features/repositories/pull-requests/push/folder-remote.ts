@@ -40,7 +40,7 @@ export async function folderRemoteUrl(folder: string, branch: string): Promise<s
   throw new GatewayError("INVALID_STATE", "The folder has no remote `origin`. Add one, or bring the commit into the folder as a branch.");
 }
 
-/** Implements `BaseOrigins.unpushed` by the remote-tracking branches of a folder. @throws GitError */
+/** Implements `BaseRemotes.unpushed` by the remote-tracking branches of a folder. @throws GitError */
 export async function unpushedCommits(folder: string, branch: string, store: string, commit: string): ReturnType<BaseRemotes["unpushed"]> {
   const remote = await pushRemoteOf(folder, branch);
   if (remote === null) return null;

@@ -32,7 +32,7 @@ async function prepared() {
     layout,
     branches,
     checkpoints: stub({ storeOf: async () => ({ path: join(workspace, ".git"), git: Git.outside(workspace) }), take: () => keep(third) }),
-    gitAccess: { forGateway: (_origin, work) => work({ url, environment: { GIT_ALLOW_PROTOCOL: "file" }, secrets: [] }) },
+    gitAccess: { forGateway: (_remote, work) => work({ url, environment: { GIT_ALLOW_PROTOCOL: "file" }, secrets: [] }) },
     sandboxes: { use: (_tenantId, _session, _given, work) => work(stub({ sandbox: OUTSIDE, workspace })) },
     github: stub({ ask: async () => ({ default_branch: "main" }) }),
     logger: createLogger("silent"),
