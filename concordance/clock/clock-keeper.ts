@@ -66,7 +66,8 @@ export class ClockKeeper {
     if (this.#isStoring) return;
     this.#isStoring = true;
     this.#stored = offset;
-    const failed = (error: unknown) => this.#logger.warn({ error }, "time of the store could not be saved, the clock counts after a restart");
+    const failed = (error: unknown) =>
+      this.#logger.warn({ error }, "time of the store could not be saved, the clock counts after a restart");
     const over = () => {
       this.#isStoring = false;
     };

@@ -30,7 +30,8 @@ export class PeerServer {
           this.#network.receive(data.toString(), wire);
         } catch (error) {
           const { message } = error as Error;
-          if (this.#repeats.isDue(message)) this.#logger.warn({ address: socket.remoteAddress, reason: message }, "closed a peer connection");
+          if (this.#repeats.isDue(message))
+            this.#logger.warn({ address: socket.remoteAddress, reason: message }, "closed a peer connection");
           webSocket.close(error instanceof MisdirectedMessageError ? CLOSE_CODES.OTHER_CLUSTER : CLOSE_CODES.PROTOCOL_ERROR);
         }
       });

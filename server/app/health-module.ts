@@ -31,7 +31,10 @@ const OK = { status: 200, body: { status: "ok" } } as const;
  * Serves the probes. Only storage is required: authenticated clients keep working without the token issuer, and sessions without the
  * configuration store.
  */
-export function healthModule({ storage, metrics, modules, logger }: ModuleContext, { parts, settings, verifier, cluster, identity }: Needs) {
+export function healthModule(
+  { storage, metrics, modules, logger }: ModuleContext,
+  { parts, settings, verifier, cluster, identity }: Needs,
+) {
   const { catalogues, podium, hosts, eventLog } = parts;
   const checkIssuer = verifier.check?.bind(verifier);
   const dependencies = (): Dependency[] => [

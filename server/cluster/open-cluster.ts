@@ -59,7 +59,8 @@ export async function openCluster({
 }: OpenClusterOptions): Promise<Cluster> {
   const id = randomUUID();
   const { databaseUrl, listenUrl, takeoverMs, filesDir } = config;
-  const onAway = (error: unknown) => (error === null ? logger.info("PostgreSQL answers again") : logger.error({ error }, "PostgreSQL is away"));
+  const onAway = (error: unknown) =>
+    error === null ? logger.info("PostgreSQL answers again") : logger.error({ error }, "PostgreSQL is away");
   /** Undoes the steps so far, last first. */
   const undo: (() => unknown)[] = [];
   const fence = new Fence();

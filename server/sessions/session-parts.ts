@@ -8,7 +8,7 @@ import type { SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
 import type { CreditLedger } from "../billing/credit-ledger.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
 import type { Uploads } from "../files/uploads/uploads.ts";
-import { type LaunchSettingsSource, LaunchSettings } from "./agent/launch-settings.ts";
+import { LaunchSettings, type LaunchSettingsSource } from "./agent/launch-settings.ts";
 import { Approvers } from "./approvers.ts";
 import { ActivityFeed } from "./directory/activity-feed.ts";
 import { agentOutdater, type OutdateAgents } from "./directory/outdate-agents.ts";

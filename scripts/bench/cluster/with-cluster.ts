@@ -34,7 +34,13 @@ export function withPostgres<T>(measure: (stage: Stage) => Promise<T>): Promise<
 export async function withStorage<T>({ folder, env }: Stage, measure: (cluster: Cluster) => Promise<T>): Promise<T> {
   const config = readCluster(env, { devMode: true, host: "127.0.0.1" }, []) as ClusterConfig;
   const onFault = ({ error }: { error: { message: string } }) => fail(error.message);
-  const cluster = await openCluster({ config, dataDir: join(folder, randomUUID()), version: "bench", logger: createLogger("error"), onFault });
+  const cluster = await openCluster({
+    config,
+    dataDir: join(folder, randomUUID()),
+    version: "bench",
+    logger: createLogger("error"),
+    onFault,
+  });
   cluster.onFenced(fail);
   const result = await measure(cluster);
   await cluster.leave();

@@ -5,7 +5,12 @@ import { startTestCluster } from "../testing/test-cluster.ts";
 
 test("of two first tokens at two gateways, one decides the audience for both", async () => {
   const cluster = await startTestCluster();
-  const options = { configured: null, issuer: "https://issuer.example", file: audienceFile(cluster.filesDir), logger: createLogger("silent") };
+  const options = {
+    configured: null,
+    issuer: "https://issuer.example",
+    file: audienceFile(cluster.filesDir),
+    logger: createLogger("silent"),
+  };
   const open = async () => AudienceGuard.open({ ...options, gateways: (await cluster.start()).cluster, clock: () => performance.now() });
   const guards = await Promise.all([open(), open()]);
   const enter = (guard: AudienceGuard, audience: string) => guard.admit([audience], async () => audience).catch(({ code }) => code);

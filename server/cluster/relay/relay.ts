@@ -53,7 +53,13 @@ export class Relay {
   /** Serves other gateways from now on. */
   open(): Promise<void> {
     const { cluster, operations, members, messages } = this.#options;
-    const requests = new RequestServer({ gateways: cluster, pipeline: operations, lifecycle: this.lifecycle, members, logger: messages.logger });
+    const requests = new RequestServer({
+      gateways: cluster,
+      pipeline: operations,
+      lifecycle: this.lifecycle,
+      members,
+      logger: messages.logger,
+    });
     cluster.peerServer.relay(REQUEST_PATH, { request: (request, response) => void requests.serve(request, response) });
     cluster.peerServer.relay(LINK_PATH, { upgrade: (request, socket, head) => this.#links.upgrade(request, socket as Socket, head) });
     return this.#options.sessions.start();

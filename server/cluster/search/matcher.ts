@@ -5,8 +5,8 @@ import {
   EXAMINED_PREFIXES,
   EXAMINED_WORDS,
   LAST_CHARACTER,
-  MAX_PREFIX,
   MAX_CONTAINING,
+  MAX_PREFIX,
   type Matcher,
   SESSION_PATH_LENGTH,
 } from "../../features/search/index/engine.ts";

@@ -56,7 +56,10 @@ test("secrets in fields and in the message are redacted", () => {
 test("an error is logged with its stack and its fields, without secrets", () => {
   const { logger, lines } = kept();
   const cause = new Error("token: abc");
-  logger.error({ error: Object.assign(new Error("cannot reach redis://:pw@host", { cause }), { code: "ECONN", args: ["--token=abc"] }) }, "x");
+  logger.error(
+    { error: Object.assign(new Error("cannot reach redis://:pw@host", { cause }), { code: "ECONN", args: ["--token=abc"] }) },
+    "x",
+  );
   const error = lines[0]?.["error"] as Record<string, string>;
   expect(error).toMatchObject({ type: "Error", code: "ECONN", args: ["--token=[redacted]"] });
   expect(error["message"]).toBe("cannot reach redis://[redacted]@host: token: [redacted]");

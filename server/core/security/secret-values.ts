@@ -132,9 +132,7 @@ class SecretStream {
   /** Whether the beginning of a secret is long enough to be secret itself. */
   #reveals(prefix: string): boolean {
     if (prefix.length < MIN_PREFIX) return false;
-    return this.#forms.some(
-      (form) => form.startsWith(prefix) && (prefix.length >= LONG_PREFIX || prefix.length * 2 >= form.length),
-    );
+    return this.#forms.some((form) => form.startsWith(prefix) && (prefix.length >= LONG_PREFIX || prefix.length * 2 >= form.length));
   }
 }
 

@@ -23,7 +23,20 @@ export function conversationsModule({ storage, platform, config, logger, now }: 
   const { configStore } = needs.settings;
   const { service: integrations } = needs.integrations;
   const { publicUrl, integrationNetworks } = config;
-  const parts = { configStore, storage, members, owners, broadcaster, sessions, background, catalogues, integrations, publicUrl, logger, now };
+  const parts = {
+    configStore,
+    storage,
+    members,
+    owners,
+    broadcaster,
+    sessions,
+    background,
+    catalogues,
+    integrations,
+    publicUrl,
+    logger,
+    now,
+  };
   const check = new SettingsCheck({ catalogues, members, platform, storage });
   integrations.add(new SlackIntegration(parts, check, integrationNetworks));
   integrations.add(new LinearIntegration(parts, check, integrationNetworks));

@@ -10,11 +10,11 @@ import { baseRemotes } from "./deliveries/base-remotes.ts";
 import { CommitsOperations } from "./deliveries/commits-operations.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { FoldersOperations } from "./folders/folders-operations.ts";
-import { createRemoteParts } from "./remotes/remote-parts.ts";
 import { pullRequestParts } from "./pull-requests/pull-requests-parts.ts";
 import { unpushedCommits } from "./pull-requests/push/folder-remote.ts";
 import type { ProposalParts } from "./pull-requests/unattended-proposals.ts";
 import { Registration, type RepositoryRegistry } from "./registration.ts";
+import { createRemoteParts } from "./remotes/remote-parts.ts";
 import { RepositoriesOperations } from "./repositories-operations.ts";
 
 interface Needs {

@@ -18,6 +18,7 @@ import { MAX_NAMED_PATHS } from "../../sessions/changes/store-queries.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import type { Credentials } from "../credentials/credentials.ts";
 import { listUncommitted } from "./folders/folder-git.ts";
+import { checkSettings, defaultName, presentCloneSettings, type Registration, storedCloneSettings } from "./registration.ts";
 import { isSameRepository } from "./remotes/git-address.ts";
 import { branchesOf } from "./remotes/mirror-git.ts";
 import type { MirrorRemoval } from "./remotes/mirror-removal.ts";
@@ -26,7 +27,6 @@ import type { Remote } from "./remotes/remote.ts";
 import { committedPaths, workingPaths } from "./remotes/remote-paths.ts";
 import type { Remotes } from "./remotes/remotes.ts";
 import type { RepositoryFields, RepositoryStore } from "./remotes/repository-store.ts";
-import { checkSettings, defaultName, presentCloneSettings, type Registration, storedCloneSettings } from "./registration.ts";
 
 export interface RepositoriesOptions extends Pick<ModuleContext, "now"> {
   readonly store: RepositoryStore;

@@ -40,7 +40,9 @@ export async function startAccounts(
   };
   const storeAddress = async (tenantId: string, { userId, email, isVerified }: SignedInPerson) => {
     if (!(await members.storeEmail(tenantId, userId, email, isVerified))) return;
-    await storeOperatorEmail(platform, userId, email).catch((error: unknown) => logger.warn({ error }, "storing an operator's email failed"));
+    await storeOperatorEmail(platform, userId, email).catch((error: unknown) =>
+      logger.warn({ error }, "storing an operator's email failed"),
+    );
   };
   startIdentity({
     identity,

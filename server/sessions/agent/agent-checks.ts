@@ -79,7 +79,14 @@ export class AgentChecks {
     };
     try {
       await mkdir(workspace, { recursive: true });
-      const provided = await launchSettings.collect({ tenantId, session, workspace, signal, deletesIn, filesPlaced: async () => undefined });
+      const provided = await launchSettings.collect({
+        tenantId,
+        session,
+        workspace,
+        signal,
+        deletesIn,
+        filesPlaced: async () => undefined,
+      });
       secrets = new SecretValues(provided.secrets);
       const { runtime, entry } = (await catalogues.of(tenantId, agentType)).driven(agentType);
       charges = ledger && checkCharges(ledger, { tenantId, userId }, session.id, entry?.pricing);

@@ -189,7 +189,14 @@ export class SessionTerminals {
     if (hasChanged) this.#gateway.send(this.summary);
   }
 
-  #open({ process: { id: processId, command }, entry, workspace, provisions: launchSettings, columns, rows }: ProcessOrder): Promise<PtyProcess> {
+  #open({
+    process: { id: processId, command },
+    entry,
+    workspace,
+    provisions: launchSettings,
+    columns,
+    rows,
+  }: ProcessOrder): Promise<PtyProcess> {
     const [sessionId, { send, drained }] = [this.#sessionId, this.#gateway];
     const warn = (message: string, detail: unknown) => send({ type: "warn", sessionId, message, detail });
     const share = { sharing: this.sharing, role: "terminals" } as const;

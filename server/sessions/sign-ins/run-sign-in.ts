@@ -3,7 +3,13 @@ import { join, resolve } from "node:path";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { modelKeyNames } from "../../agents/entry-secrets.ts";
 import { knownAgentOf } from "../../agents/known-agents.ts";
-import { AgentError, type AgentEvent, type AgentLaunchSettings, NO_LAUNCH_SETTINGS, signInRuntime } from "../../agents/runtime/agent-runtime.ts";
+import {
+  AgentError,
+  type AgentEvent,
+  type AgentLaunchSettings,
+  NO_LAUNCH_SETTINGS,
+  signInRuntime,
+} from "../../agents/runtime/agent-runtime.ts";
 import type { SignInContext, SignInFiles } from "../../agents/runtime/sign-in-context.ts";
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
 import type { SandboxPolicy } from "../../agents/sandbox/policy/sandbox-policy.ts";

@@ -256,7 +256,12 @@ function isWithoutBody(headers: IncomingHttpHeaders): boolean {
 }
 
 /** Starts the trace and the log of a request. */
-function begin(row: RouteRow, request: FastifyRequest, response: OpenResponse, { logger, tracing, proxies }: HttpServerOptions): RequestState {
+function begin(
+  row: RouteRow,
+  request: FastifyRequest,
+  response: OpenResponse,
+  { logger, tracing, proxies }: HttpServerOptions,
+): RequestState {
   const state: RequestState = {
     takesBody: row.validators.body !== undefined || isUpload(row),
     caller: null,

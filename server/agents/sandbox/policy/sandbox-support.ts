@@ -62,7 +62,13 @@ function failed(explanation: Explanation, detail = ""): SandboxSupport {
 async function runProgram(isolation: Isolation): Promise<void> {
   const workspace = await mkdtemp(join(tmpdir(), "diminuendo-test-"));
   const ignore = () => undefined;
-  const sandbox = createSandbox({ entry: undefined, launchSettings: { ...NO_LAUNCH_SETTINGS, isolation }, workspace, report: ignore, warn: ignore });
+  const sandbox = createSandbox({
+    entry: undefined,
+    launchSettings: { ...NO_LAUNCH_SETTINGS, isolation },
+    workspace,
+    report: ignore,
+    warn: ignore,
+  });
   try {
     const command = { command: ": > written", args: [], shell: true, cwd: workspace, env: minimalEnvironment(process.env) };
     const ended = sandbox.start(command).then((program) => {

@@ -14,7 +14,7 @@ import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import type { Remote } from "../remotes/remote.ts";
 import { createClones } from "./create-clones.ts";
 import { SessionClones } from "./session-clones.ts";
-import { atGithub, remoteOf, recordOf, SOURCE } from "./testing/clone-records.ts";
+import { atGithub, recordOf, remoteOf, SOURCE } from "./testing/clone-records.ts";
 
 const ACCESS = { environment: { A: "1" }, secrets: ["secret"], gitProxy: { port: 1, file: "proxy" } };
 const CLONING = { source: { ...SOURCE, state: "cloning" } } as const;
@@ -86,7 +86,12 @@ test("the end of a session or of the gateway stops clones and set-up commands", 
   const { clones, queue, setups, gitAccess } = await startService();
   await clones.end("b");
   await clones.close();
-  expect([queue.end, setups.end, gitAccess.end, queue.close].map(({ mock }) => mock.calls)).toEqual([[["b"]], [["b"], ["a"]], [["b"]], [[]]]);
+  expect([queue.end, setups.end, gitAccess.end, queue.close].map(({ mock }) => mock.calls)).toEqual([
+    [["b"]],
+    [["b"], ["a"]],
+    [["b"]],
+    [[]],
+  ]);
 });
 
 test("after a restart, unfinished clones continue on their owner, and running agents get their access back", async () => {

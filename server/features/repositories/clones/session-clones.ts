@@ -16,10 +16,10 @@ import type { SessionRepositories } from "../../../sessions/session-repositories
 import { sessionsUsingRepository } from "../../../sessions/session-store.ts";
 import { findRepository } from "../../integrations/github/find-repository.ts";
 import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
+import type { GitAccess } from "../remotes/git-access.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
 import type { RemoteAccess } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
-import type { GitAccess } from "../remotes/git-access.ts";
 import { type CloneQueue, needsClone } from "./clone-queue.ts";
 import type { SetupCommands } from "./setup-commands.ts";
 import { findSource } from "./source-finder.ts";
@@ -124,7 +124,10 @@ export class SessionClones implements SessionRepositories {
     await Promise.all([queue.close(), ...setups.running.map((sessionId) => setups.end(sessionId))]);
   }
 
-  async #homeWithMirror({ tenantId, session }: StartingSession, { isolation, home }: AgentLaunchSettings): Promise<AgentLaunchSettings["home"]> {
+  async #homeWithMirror(
+    { tenantId, session }: StartingSession,
+    { isolation, home }: AgentLaunchSettings,
+  ): Promise<AgentLaunchSettings["home"]> {
     const { layout } = this.#options.storage;
     const mirror = await existingMirror(layout, tenantId, session);
     if (isolation === undefined || mirror === null) return home;
@@ -136,7 +139,10 @@ export class SessionClones implements SessionRepositories {
   }
 
   /** Returns null if the remote is no longer available. Agents can work without it. */
-  async #access(tenantId: string, session: Pick<SessionRecord, "id" | "source" | "repository" | "restrictions">): Promise<RemoteAccess | null> {
+  async #access(
+    tenantId: string,
+    session: Pick<SessionRecord, "id" | "source" | "repository" | "restrictions">,
+  ): Promise<RemoteAccess | null> {
     const { remotes, gitAccess } = this.#options;
     try {
       const remote = await remotes.ofSession(tenantId, session);

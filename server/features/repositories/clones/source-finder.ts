@@ -5,10 +5,10 @@ import type { SessionSource, SourceReference } from "../../../../generated/gatew
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { Git, GitError } from "../../../sessions/git/git.ts";
 import { folderGit } from "../folders/folder-git.ts";
+import type { GitAccess } from "../remotes/git-access.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
 import type { Remote } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
-import type { GitAccess } from "../remotes/git-access.ts";
 import { textOrNull } from "./git-data.ts";
 
 export interface SourceFinderOptions {

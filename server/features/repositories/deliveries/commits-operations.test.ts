@@ -3,7 +3,7 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { createRepository, git } from "../../../test/fixtures/git-repository.ts";
-import { remoteOf, recordOf, SOURCE } from "../clones/testing/clone-records.ts";
+import { recordOf, remoteOf, SOURCE } from "../clones/testing/clone-records.ts";
 import { baseRemotes } from "./base-remotes.ts";
 import { CommitDelivery } from "./commit-delivery.ts";
 import { CommitsOperations } from "./commits-operations.ts";

@@ -1,8 +1,8 @@
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
-import type { Remotes } from "../remotes/remotes.ts";
 import type { GitAccess } from "../remotes/git-access.ts";
+import type { Remotes } from "../remotes/remotes.ts";
 import type { SessionBranches } from "../remotes/session-branches.ts";
 import { CheckoutsOperations } from "./checkouts-operations.ts";
 import { CodeHosts } from "./hosts/code-hosts.ts";

@@ -7,10 +7,10 @@ import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import { GitServer } from "../../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import type { Remote, RemoteAccess } from "./remote.ts";
+import { GitAccess, type GitAccessOptions } from "./git-access.ts";
 import { GitProxy } from "./proxy/git-proxy.ts";
 import { packetLine } from "./proxy/ref-updates.ts";
-import { GitAccess, type GitAccessOptions } from "./git-access.ts";
+import type { Remote, RemoteAccess } from "./remote.ts";
 import { SessionBranches } from "./session-branches.ts";
 import { FailedPushes, readFailedPush } from "./session-pushes.ts";
 

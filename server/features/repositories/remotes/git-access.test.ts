@@ -12,10 +12,10 @@ import { restrictedRequest } from "../../../core/security/restricted-fetch.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
 import { commitFiles, createRepository, GitServer, git } from "../../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import { Mirrors } from "./mirrors.ts";
-import type { Remote, RemoteAccess } from "./remote.ts";
-import { GitProxy } from "./proxy/git-proxy.ts";
 import { GitAccess } from "./git-access.ts";
+import { Mirrors } from "./mirrors.ts";
+import { GitProxy } from "./proxy/git-proxy.ts";
+import type { Remote, RemoteAccess } from "./remote.ts";
 
 const TOKEN = "token-of-the-tenant";
 const SESSION = { id: "session", source: { branch: "own" }, repository: null, restrictions: null };

@@ -5,13 +5,13 @@ import type { OpenRequest } from "../../../../packages/network/fetch.ts";
 import { Git, GitError } from "../../../sessions/git/git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { basicAuthorization, gitEnvironment, isSameRepository, withoutEnding } from "./git-address.ts";
-import type { Remote, RemoteAccess } from "./remote.ts";
-import type { Remotes } from "./remotes.ts";
 import { type GitProxy, gitErrorMessage } from "./proxy/git-proxy.ts";
 import { type GitRequest, isPush, Rejection } from "./proxy/git-request.ts";
 import { type PushGuardOptions, pushGuard } from "./proxy/push-guard.ts";
 import { packetLine } from "./proxy/ref-updates.ts";
 import { ServerRelay, type Target } from "./proxy/server-relay.ts";
+import type { Remote, RemoteAccess } from "./remote.ts";
+import type { Remotes } from "./remotes.ts";
 import type { BranchHolder } from "./session-branches.ts";
 
 export interface GitAccessOptions extends PushGuardOptions {

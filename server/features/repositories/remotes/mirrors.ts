@@ -8,9 +8,9 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Queue } from "../../../core/util/queues.ts";
 import { CoalescedTask } from "../../../core/util/queues.ts";
 import { Git, GitError } from "../../../sessions/git/git.ts";
+import type { GitAccess } from "./git-access.ts";
 import { createMirror, headOf, updateMirror } from "./mirror-git.ts";
 import type { Remote } from "./remote.ts";
-import type { GitAccess } from "./git-access.ts";
 
 export interface MirrorsOptions extends Pick<ModuleContext, "logger"> {
   readonly gitAccess: Pick<GitAccess, "forGateway">;

@@ -6,8 +6,8 @@ import {
   EXAMINED_PREFIXES,
   EXAMINED_WORDS,
   LAST_CHARACTER,
-  MAX_PREFIX,
   MAX_CONTAINING,
+  MAX_PREFIX,
   type Matcher,
   SESSION_PATH_LENGTH,
 } from "../index/engine.ts";

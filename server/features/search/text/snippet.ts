@@ -1,6 +1,6 @@
 import type { MarkedText } from "../../../../generated/gateway/types.ts";
 import type { Needle } from "./query.ts";
-import { textPrefix, foldWord, nameParts, type Word, wordsOf } from "./words.ts";
+import { foldWord, nameParts, textPrefix, type Word, wordsOf } from "./words.ts";
 
 interface Range {
   readonly start: number;

@@ -1,4 +1,4 @@
-import { textPrefix, languageNameOf, nameParts, type Word, wordsOf } from "./words.ts";
+import { languageNameOf, nameParts, textPrefix, type Word, wordsOf } from "./words.ts";
 
 /** The entries of the index for a text. */
 export interface Terms {

@@ -138,7 +138,10 @@ test("a reader may pause for longer than the store may", async () => {
   const path = join(await temporaryFolder(), "content");
   const content = randomBytes(8 * 1024 * 1024);
   await writeFile(path, content);
-  const [patient, impatient] = [20_000, 1500].map((timeoutMs) => new S3Store({ bucket, logger: testLog(), timeoutMs })) as [S3Store, S3Store];
+  const [patient, impatient] = [20_000, 1500].map((timeoutMs) => new S3Store({ bucket, logger: testLog(), timeoutMs })) as [
+    S3Store,
+    S3Store,
+  ];
   for (const store of [patient, impatient]) onTestFinished(() => store.close());
   await patient.put("acme", hashOf(content), path);
   const pieces: Uint8Array[] = [];

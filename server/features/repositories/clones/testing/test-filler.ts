@@ -8,7 +8,7 @@ import type { SessionRecord } from "../../../../sessions/session-record.ts";
 import { sh } from "../../deliveries/testing/test-review.ts";
 import type { Remote } from "../../remotes/remote.ts";
 import { WorkspaceFiller } from "../workspace-filler.ts";
-import { atGithub, remoteOf, recordOf } from "./clone-records.ts";
+import { atGithub, recordOf, remoteOf } from "./clone-records.ts";
 
 /** Clones a folder for sessions without a gateway. The mirror is a copy that is never refreshed, and its default branch is `trunk`. */
 export async function startFiller(folder: string, given: { isMounted?: boolean; isDevelopment?: boolean; remote?: Partial<Remote> } = {}) {

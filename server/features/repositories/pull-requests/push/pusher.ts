@@ -10,8 +10,8 @@ import type { Checkpoints } from "../../../../sessions/git/checkpoints.ts";
 import { configVariables, Git, GitError, NO_HOOKS } from "../../../../sessions/git/git.ts";
 import type { GitPlace, GitSandboxes } from "../../../../sessions/git/git-sandboxes.ts";
 import type { SessionRuntime } from "../../../../sessions/runtime/session-runtime.ts";
-import type { Remote } from "../../remotes/remote.ts";
 import type { GitAccess } from "../../remotes/git-access.ts";
+import type { Remote } from "../../remotes/remote.ts";
 import { type BranchSources, mayPushTo, ownBranchOf } from "../../remotes/session-branches.ts";
 import { folderRemote, folderRemoteUrl } from "./folder-remote.ts";
 import { pushLfsContent } from "./lfs-push.ts";
@@ -82,7 +82,9 @@ export class Pusher {
     const { sandboxes, logger } = this.#options;
     await sandboxes
       .use(tenantId, session.record, {}, (place) => updateTrackingBranch(place, branch, commit))
-      .catch((error: unknown) => logger.warn({ tenantId, sessionId: session.record.id, error }, "updating a remote-tracking branch failed"));
+      .catch((error: unknown) =>
+        logger.warn({ tenantId, sessionId: session.record.id, error }, "updating a remote-tracking branch failed"),
+      );
   }
 
   /** Returns the session's store, once it has the commit. */
