@@ -13,10 +13,11 @@ async function repository() {
   };
   for (const path of ["node_modules/.package-lock.json", "code/step.ts", "spec/read.tsp", "spec/other.tsp"]) write(path, "before");
   let runs = 0;
-  const run = () =>
+  const run = (inputs = { limit: 1 }) =>
     cached(root)({
       name: "step",
       code: ["code"],
+      inputs,
       run(dependOn) {
         dependOn("spec/read.tsp");
         return ++runs;
@@ -46,10 +47,11 @@ test.each([
   expect([await run(), await run()]).toEqual([2, 2]);
 });
 
-test("a step runs again after its file was deleted", async () => {
+test("a step runs again after its file was deleted, and with other inputs", async () => {
   const { root, run } = await repository();
   rmSync(join(root, "spec/read.tsp"));
   expect(await run()).toBe(2);
+  expect(await run({ limit: 2 })).toBe(3);
 });
 
 test("a cache that cannot be written only costs time", async () => {

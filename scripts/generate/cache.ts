@@ -10,6 +10,8 @@ export interface Step<Result> {
   name: string;
   /** Files and folders with the step's code, by path in the repository. */
   code: readonly string[];
+  /** All else that the result depends on, as JSON, except installed packages and the files passed to `dependOn`. */
+  inputs?: unknown;
   /** @param dependOn takes the path in the repository of a file that the step has read */
   run(dependOn: (path: string) => void): Result | Promise<Result>;
 }
@@ -39,12 +41,12 @@ export function cached(root: string): StepRunner {
     hashes.set(path, known);
     return known;
   };
-  return async <Result>({ name, code, run }: Step<Result>) => {
+  return async <Result>({ name, code, inputs, run }: Step<Result>) => {
     const hashOf = (path: string) => {
       const content = readOrNull(join(root, path));
       return content === null ? null : hash("sha256", content);
     };
-    const key = hash("sha256", JSON.stringify([tools, code.map(hashOfCode)]));
+    const key = hash("sha256", JSON.stringify([tools, code.map(hashOfCode), inputs]));
     const file = encodeURIComponent(name);
     const last = load<Result>(join(folder, file));
     if (last?.key === key && [...last.files].every(([path, before]) => hashOf(path) === before)) return last.result;
