@@ -14,7 +14,7 @@ const FILES = ["*.md", "{clients,concordance,conformance,deploy,docs,examples,pa
 const SKIPPED = [
   /(^|\/)(node_modules|_?generated|dist|\.venv)(\/|$)/,
   // Frozen: requirements, and the data and migrations of releases.
-  /(^|\/)(requirements(\.tsp)?|released|storage\/schema\.ts)(\/|$)/,
+  /(^|\/)(requirements(\.tsp)?|released|storage\/schema\/schema\.ts)(\/|$)/,
   // These quote the phrases.
   /(^|\/)(CHANGELOG\.md|writing-style\.md|check-terms\.test\.ts)$/,
 ];

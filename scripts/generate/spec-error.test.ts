@@ -37,7 +37,7 @@ test.each([
 });
 
 test("a defect of the generator keeps its stack trace", async () => {
-  expect(await described(new TypeError("x is not a function"))).toContain("failure.test.ts");
+  expect(await described(new TypeError("x is not a function"))).toContain("spec-error.test.ts");
 });
 
 test("a schema that Ajv rejects is reported at the type that has it, not at those that contain it", async () => {

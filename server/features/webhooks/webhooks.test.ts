@@ -49,7 +49,9 @@ test("an endpoint receives the entries that it asked for, signed, and no others"
   const sessionId = await createSession(gateway);
   await call(gateway, "PATCH", `/api/v1/sessions/${sessionId}`, { name: "renamed" });
   await call(gateway, "POST", "/api/v1/api-keys", { name: "CI", permissions: ["session:read"] });
-  const received = await endpoint.receive(2);
+  // Deliveries about different resources can overtake each other.
+  const sequence = (delivery: ReceivedDelivery) => Number(verified(webhook.secret, delivery).sequence);
+  const received = (await endpoint.receive(2)).toSorted((one, other) => sequence(one) - sequence(other));
   const entries = received.map((delivery) => verified(webhook.secret, delivery));
   expect(entries.map(({ type }) => type)).toEqual(["session.created", "api_key.created"]);
   expect(entries[0]).toMatchObject({

@@ -77,13 +77,15 @@ export class ApiKeyStore {
    * Stores a new key.
    *
    * @param max maximum number of keys of its owner
-   * @throws StorageError `condition` if the owner has that many
+   * @throws StorageError `condition` if the owner has that many, or has never been a member
    * @throws GatewayError FORBIDDEN if the owner was removed from the tenant
    */
   async insert(tenantId: string, key: Omit<StoredKey, "number">, max: number, actor: Actor): Promise<void> {
     const { names, placeholders, values } = toSql(COLUMNS, key);
     const statement = {
-      sql: `INSERT INTO api_keys (${names}) SELECT ${placeholders} WHERE (SELECT count(*) FROM api_keys WHERE created_by = ?) < ?`,
+      // @reads members: only a member can own a key.
+      sql: `INSERT INTO api_keys (${names}) SELECT ${placeholders} FROM members
+            WHERE user_id = ? AND (SELECT count(*) FROM api_keys WHERE created_by = user_id) < ?`,
       params: [...values, key.createdBy, max],
       expectChanges: 1,
     };
