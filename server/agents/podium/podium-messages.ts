@@ -3,6 +3,8 @@ import { parsedRecord } from "../../core/util/json.ts";
 import { isRecord } from "../../core/util/objects.ts";
 import type { RequestAnswer } from "../runtime/turn-outcome.ts";
 
+/* Reads the messages of an agent on Podium, and builds those to it. */
+
 /** Fields of a message from Podium. */
 export type Fields = Readonly<Record<string, unknown>>;
 
@@ -43,8 +45,6 @@ export function recordsIn(content: Fields, name: string): Fields[] {
   const value = content[name];
   return Array.isArray(value) ? value.filter(isRecord) : [];
 }
-
-/* Messages to an agent on Podium. */
 
 interface EarlierMessage {
   readonly role: "system" | "user" | "assistant";

@@ -8,7 +8,7 @@ import { Outbox } from "./outbox.ts";
 import { RequestCounter } from "./request-counter.ts";
 import { type PartSink, retryTransient, streamRequest } from "./stream-request.ts";
 
-/** Sends the requests of all model agents, so that reading their answers does not delay the gateway's main thread. */
+/* Sends the requests of all model agents, so that reading their answers does not delay the gateway's main thread. */
 
 // The warnings of the AI SDK go to standard error, and may quote the conversation.
 globalThis.AI_SDK_LOG_WARNINGS = false;
