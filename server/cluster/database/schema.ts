@@ -6,7 +6,7 @@ import { ATTEMPT_ACCESS_COLUMNS, COMPARISON_TABLES } from "./tables/comparisons.
 import { CONFIGURATION_TABLES } from "./tables/configuration.ts";
 import { CORE_TABLES, LINEAGE_COLUMN } from "./tables/core.ts";
 import { COUNTER_TABLES } from "./tables/counters.ts";
-import { FIRST_STATISTICS } from "./tables/first-statistics.ts";
+import { firstStatistics } from "./tables/first-statistics.ts";
 import { NAME_INDEX_TABLES } from "./tables/name-index.ts";
 import { PLATFORM_TABLES } from "./tables/platform.ts";
 import { QUOTA_TABLES } from "./tables/quota.ts";
@@ -24,7 +24,14 @@ export const MIGRATIONS: readonly string[] = [
   [CORE_TABLES, CONFIGURATION_TABLES, ROOM_TABLES].join("\n"),
   [LINEAGE_COLUMN, COUNTER_TABLES].join("\n"),
   // Two steps, because gateways that keep copies of the registries must reject the database.
-  [SQLITE_FUNCTIONS, COMMIT_TABLES, REGISTRY_TABLES, FIRST_STATISTICS, PLATFORM_TABLES, SEARCH_TABLES].join("\n"),
+  [
+    SQLITE_FUNCTIONS,
+    COMMIT_TABLES,
+    REGISTRY_TABLES,
+    firstStatistics("starts_with(relname, 'registry_')"),
+    PLATFORM_TABLES,
+    SEARCH_TABLES,
+  ].join("\n"),
   [REGISTRY_TRIGGERS, COMMIT_FUNCTIONS, CHANGES_AS_NEWS].join("\n"),
   QUOTA_TABLES,
   COMPARISON_TABLES,

@@ -26,7 +26,7 @@ export interface LoadOptions {
 
 /** Number of characters from which rows are sent to PostgreSQL. */
 const LOADED_PAGE_LENGTH = 1024 * 1024;
-/** Number of rows from which a table is analyzed, as by autovacuum. Fewer lead to worse plans than `FIRST_STATISTICS`. */
+/** Number of rows from which a table is analyzed, as by autovacuum. Fewer lead to worse plans than `firstStatistics`. */
 const ANALYZED_ROWS = 50;
 /** SQLSTATEs of a value that PostgreSQL rejects. */
 const REJECTED_VALUE = /^(22|23|54)/;

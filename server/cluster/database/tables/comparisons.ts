@@ -1,4 +1,4 @@
-import { FIRST_STATISTICS } from "./first-statistics.ts";
+import { firstStatistics } from "./first-statistics.ts";
 import { inByteOrder, scopedToTenant, TENANT, tenantView } from "./scopes.ts";
 
 const TABLES = inByteOrder(`
@@ -34,7 +34,7 @@ const TABLES = inByteOrder(`
  * have triggers. These rows have no sessions, so that key comes last.
  */
 export const COMPARISON_TABLES = `${TABLES}
-  ${FIRST_STATISTICS.replace("'registry_'", "'registry_comparison'")}
+  ${firstStatistics("starts_with(relname, 'registry_comparison')")}
   ALTER TABLE registry_comparisons ADD FOREIGN KEY (tenant_id, session_id) REFERENCES registry_sessions (tenant_id, id) ON DELETE CASCADE;`;
 
 /** Columns by which attempts follow the access of their sessions. */

@@ -8,8 +8,10 @@ const SAMPLE_ROWS = 24;
  * tenant, finds all indexes equally good, and reads all sessions of a tenant to find one. That would last until autovacuum has run.
  *
  * The tables must be empty and have no triggers yet. Released migrations contain this, so never change it.
+ *
+ * @param tables SQL condition on `relname` that selects the tables.
  */
-export const FIRST_STATISTICS = `DO $$
+export const firstStatistics = (tables: string): string => `DO $$
   DECLARE
     one record;
     removals text := '';
@@ -23,7 +25,7 @@ export const FIRST_STATISTICS = `DO $$
         WHEN attnotnull THEN 'n'
         ELSE 'nullif(n * (n % 2), 0)' END, ', ' ORDER BY attnum) AS items
       FROM pg_class JOIN pg_attribute ON attrelid = oid
-      WHERE relkind = 'r' AND starts_with(relname, 'registry_') AND pg_table_is_visible(oid) AND reltuples < 0 AND attnum > 0
+      WHERE relkind = 'r' AND ${tables} AND pg_table_is_visible(oid) AND reltuples < 0 AND attnum > 0
       GROUP BY attrelid ORDER BY attrelid
     LOOP
       EXECUTE format('INSERT INTO %s SELECT %s FROM generate_series(1, ${SAMPLE_ROWS}) AS n ON CONFLICT DO NOTHING', one.name, one.items);

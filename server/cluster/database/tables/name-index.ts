@@ -1,5 +1,5 @@
 import { nameIndexStatements } from "../../../sessions/name-index-migration.ts";
-import { FIRST_STATISTICS } from "./first-statistics.ts";
+import { firstStatistics } from "./first-statistics.ts";
 import { trigger } from "./registry-triggers.ts";
 import { ALL_SCOPES, inByteOrder, SCOPE, SCOPE_SETTING, scopedToTenant, TENANT } from "./scopes.ts";
 import { FOLD_WHOLE } from "./sqlite-functions.ts";
@@ -40,7 +40,7 @@ const INDEX_EXISTING = `DO $$
 export const NAME_INDEX_TABLES = [
   FUNCTIONS,
   TABLES,
-  FIRST_STATISTICS.replace("starts_with(relname, 'registry_')", "relname IN ('registry_session_terms', 'registry_term_suffixes')"),
+  firstStatistics("relname IN ('registry_session_terms', 'registry_term_suffixes')"),
   trigger("name_added", "INSERT ON registry_sessions", "true", addTerms),
   trigger("name_changed", "UPDATE OF name ON registry_sessions", "new.name <> old.name", `${removeTerms}; ${addTerms}`),
   trigger("name_removed", "DELETE ON registry_sessions", "true", removeTerms),
