@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { expect, test } from "vitest";
 import { useSample } from "../scripts/test/sample.ts";
 import { testAll } from "../scripts/test/test-all.ts";
@@ -73,8 +74,21 @@ testAll("a minimal example has the required fields only, a full one every field"
   const others = "scope" in properties ? SCOPE_IDS.filter((name) => name !== `${String(full["scope"])}Id`) : [];
   const fields = Object.keys(properties).filter((name) => !excluded.includes(name) && !others.includes(name));
   expect(Object.keys(spec.exampleObject(type, "valid-minimal")).sort(), `Edit ${type}/valid-minimal.json`).toEqual([...required].sort());
-  expect(Object.keys(full).sort(), `Edit ${type}/valid-full.json`).toEqual(fields.sort());
+  const missing = fields.filter((name) => !(name in full));
+  const shownElsewhere = missing.length === 0 || spec.sent.includes(type) ? [] : spreadFields(spec, type);
+  const expected = fields.filter((name) => name in full || !shownElsewhere.includes(name));
+  expect(Object.keys(full).sort(), `Edit ${type}/valid-full.json`).toEqual(expected.sort());
 });
+
+/** The fields that a type has from smaller types, such as those of `Webhook` in `WebhookWithSecret`. */
+function spreadFields(spec: Spec, type: string): string[] {
+  const own = spec.definition(type).properties ?? {};
+  return spec.wire.flatMap((other) => {
+    const fields = Object.entries(spec.definition(other).properties ?? {});
+    const isSpread = fields.length < Object.keys(own).length && fields.every(([name, schema]) => isDeepStrictEqual(own[name], schema));
+    return isSpread ? fields.map(([name]) => name) : [];
+  });
+}
 
 test("a valid example of configuration has the id of its scope, and no other, at any depth", () => {
   const places = EXAMPLES.filter(({ protocol, valid }) => protocol === "gateway" && valid).flatMap((example) => targetsIn(parsed(example)));
