@@ -84,5 +84,7 @@ export async function generatedFiles(root: string): Promise<string[]> {
 function isNeeded(source: string): boolean {
   const path = relative(ROOT, source);
   const isUnneededExample = /^spec\/examples\/.*\.json$/.test(path) && !SHOWN_EXAMPLES.test(path);
-  return !isUnneededExample && !/\.test\.ts$|(^|\/)(node_modules|\.venv|(server|scripts)\/dist|compatibility\/released)$/.test(path);
+  return (
+    !isUnneededExample && !/\.test\.ts$|(^|\/)(node_modules|\.venv|(server|scripts|conformance)\/dist|compatibility\/released)$/.test(path)
+  );
 }
