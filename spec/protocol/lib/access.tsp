@@ -27,7 +27,7 @@ extern dec roles(target: Enum);
 extern dec grants(target: EnumMember, ...permissions: EnumMember[]);
 
 /** Permissions that a message or operation requires. A caller needs all of them. */
-extern dec permission(target: Model | Operation, permission: EnumMember, ...further: EnumMember[]);
+extern dec permission(target: Model | Operation, ...permissions: EnumMember[]);
 
 /** Permission that a message requires if a property has a certain value. */
 extern dec permissionWhen(

@@ -145,8 +145,10 @@ export const $decorators = {
     permissions: (context: Context, target: Enum) => permissionEnums.set(context.program, target, true),
     roles: (context: Context, target: Enum) => roleEnums.set(context.program, target, true),
     grants: (context: Context, target: EnumMember, ...granted: EnumMember[]) => roleGrants.set(context.program, target, granted),
-    permission: (context: Context, target: Model | Operation, ...permissions: EnumMember[]) =>
-      requiredPermissions.set(context.program, target, permissions),
+    permission: (context: Context, target: Model | Operation, ...permissions: EnumMember[]) => {
+      // An empty list declares nothing, so it gets the diagnostics of a missing decorator.
+      if (permissions.length > 0) requiredPermissions.set(context.program, target, permissions);
+    },
     permissionWhen: (context: Context, target: Model, property: string, value: string, permission: EnumMember) => {
       const list = conditionalPermissions.get(context.program, target) ?? [];
       conditionalPermissions.set(context.program, target, [{ property, value, permission }, ...list]);
