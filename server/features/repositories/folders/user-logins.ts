@@ -1,0 +1,26 @@
+import { networkVariables } from "../../../../packages/network/variables.ts";
+import { minimalEnvironment } from "../../../agents/process/process-environment.ts";
+import { configVariables, Git, NO_HOOKS, OUTSIDE } from "../../../sessions/git/git.ts";
+
+/** Variables by which git finds the user's configuration, keys and credential helpers. */
+const USER_VARIABLES = [
+  ...["GIT_CONFIG_GLOBAL", "GIT_CONFIG_SYSTEM", "GIT_CONFIG_NOSYSTEM", "GIT_SSH", "GIT_SSH_COMMAND", "SSH_AUTH_SOCK"],
+  ...["XDG_CONFIG_HOME", "XDG_RUNTIME_DIR", "DBUS_SESSION_BUS_ADDRESS", "GH_TOKEN", "GITHUB_TOKEN"],
+];
+/** Nobody can answer a prompt, and the folder must stay unchanged. */
+const UNATTENDED = {
+  GIT_TERMINAL_PROMPT: "0",
+  GIT_ASKPASS: "",
+  SSH_ASKPASS_REQUIRE: "never",
+  GCM_INTERACTIVE: "never",
+  GIT_OPTIONAL_LOCKS: "0",
+  GIT_NO_REPLACE_OBJECTS: "1",
+  LC_ALL: "C",
+  ...configVariables(NO_HOOKS),
+};
+
+/** Returns git as the user of the gateway's process would run it. Only for development mode. */
+export function gitWithUserLogins(cwd: string, variables: Readonly<Record<string, string>> = {}): Git {
+  const env = { ...minimalEnvironment(process.env, USER_VARIABLES), ...networkVariables(process.env), ...UNATTENDED, ...variables };
+  return new Git({ start: (command) => OUTSIDE.start({ ...command, env }) }, cwd);
+}
