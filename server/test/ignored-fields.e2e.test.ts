@@ -38,7 +38,8 @@ const routeOf = ({ key }: Endpoint) => ROUTES.find(({ operation }) => operation 
 
 /** Returns the code, without comments, of the folders whose files name the generated type of an input, and that of paging. */
 function sourceAround(type: string): string {
-  const folders = SOURCES.filter(({ code }) => code.includes(type)).map(({ path }) => `${dirname(path)}/`);
+  // The handlers in a folder `api` pass their input to the folders beside it.
+  const folders = SOURCES.filter(({ code }) => code.includes(type)).map(({ path }) => `${dirname(path).replace(/\/api$/, "")}/`);
   const isIncluded = (path: string) => path.endsWith("core/request/paging.ts") || folders.some((folder) => path.startsWith(folder));
   return SOURCES.flatMap(({ path, code }) => (isIncluded(path) ? [code] : [])).join();
 }
