@@ -72,7 +72,7 @@ export class McpServers {
     return (await this.#find(tenantId, target)).map(({ view }) => view);
   }
 
-  /** Adds or replaces a server. @throws GatewayError AGENT_NOT_FOUND, FORBIDDEN, INVALID_MESSAGE */
+  /** Adds or replaces a server. @throws GatewayError AGENT_NOT_FOUND, INVALID_MESSAGE */
   async write(caller: Caller, target: McpTarget, name: string, config: McpServerConfig): Promise<McpServer> {
     const { tenantId } = caller.membership;
     await this.#check(caller, target.agentType, "", problemsOfServer(config), [["", config]]);
@@ -108,6 +108,7 @@ export class McpServers {
     const entries = Object.entries(servers);
     const chosen = await this.#choose(caller, agentType, mcpServerNames, Object.keys(servers));
     if (entries.length === 0) return storing(caller, chosen);
+    requirePermission(caller.membership, "session:write", "Only those who may run turns can set MCP servers. ");
     if (entries.length > LIMITS.mcpServers) throw invalidField("/mcpServers", `must not have more than ${LIMITS.mcpServers} servers`);
     const byPath = entries.map(([name, config]) => [`/${name}`, config] as const);
     await this.#check(caller, agentType, "/mcpServers", problemsOfServers(servers), byPath);
@@ -164,7 +165,6 @@ export class McpServers {
     servers: readonly (readonly [path: string, config: McpServerConfig])[],
   ): Promise<void> {
     const { catalogues, networks } = this.#options;
-    requirePermission(membership, "session:write", "Only those who may run turns can set MCP servers. ");
     const [problem] = problems;
     if (problem !== undefined) throw invalidField(at + problem.path, problem.message, "The configuration of an MCP server is invalid.");
     if (jsonBytes(servers) > LIMITS.mcpServersBytes) throw invalidField(at, `must not exceed ${LIMITS.mcpServersBytes} bytes as JSON`);
@@ -184,9 +184,9 @@ export class McpServers {
   /** Checks the field `mcpServerNames`, and returns the rows that refer to these servers. @throws GatewayError FORBIDDEN, INVALID_MESSAGE */
   async #choose({ membership }: Caller, agentType: string, names: readonly string[], others: readonly string[]): Promise<SealedServer[]> {
     if (names.length === 0) return [];
+    requirePermission(membership, "session:write", "Only those who may run turns can set MCP servers. ");
     const { store, catalogues } = this.#options;
     const { tenantId } = membership;
-    requirePermission(membership, "session:write", "Only those who may run turns can set MCP servers. ");
     const unique = new Set(names);
     if (unique.size + others.length > LIMITS.mcpServers) {
       throw invalidField("/mcpServerNames", `must not give the session more than ${LIMITS.mcpServers} servers`);
