@@ -3,7 +3,7 @@ import { columns } from "../../../packages/text-files/columns.ts";
 import { command } from "../command.ts";
 import { UsageError } from "../errors.ts";
 import { COMMON } from "../options/shared-options.ts";
-import { type Result } from "../output.ts";
+import type { Result } from "../output.ts";
 
 /** A time of day, a hyphen, and another one. */
 const HOURS = /^(\d\d:\d\d)-(\d\d:\d\d)$/;

@@ -4,7 +4,7 @@ import { LIMITS } from "../../../generated/concordance/limits.ts";
 import { createLogger } from "../../core/observability/logger.ts";
 import { testLog } from "../../core/observability/testing/test-log.ts";
 import { ALONE } from "../../core/util/gateways.ts";
-import { concordanceAt } from "../../features/settings/concordance/concordance-connection.ts";
+import { concordanceAt } from "../../features/settings/concordance-store/concordance-connection.ts";
 import { ConfigStore } from "../../features/settings/config-store.ts";
 import { ConfigurationService } from "../../features/settings/configuration-service.ts";
 import type { StoreConnection } from "../../features/settings/store-connection.ts";

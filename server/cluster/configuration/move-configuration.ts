@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
-import { COMMANDS, NODE_ID } from "../../features/settings/concordance/own-concordance.ts";
+import { COMMANDS, NODE_ID } from "../../features/settings/concordance-store/own-concordance.ts";
 import { OWN_FOLDER } from "../../features/settings/config-store.ts";
 import type { DataPart } from "../database/data-part.ts";
 import type { Query } from "../database/database.ts";

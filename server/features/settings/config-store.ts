@@ -7,7 +7,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { ALONE, type Gateways } from "../../core/util/gateways.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import { CallGate } from "./call-gate.ts";
-import type { OwnConcordance } from "./concordance/own-concordance.ts";
+import type { OwnConcordance } from "./concordance-store/own-concordance.ts";
 import { inTime, unavailable } from "./config-errors.ts";
 import { tenantNamespace } from "./namespaces.ts";
 import type { OpenStore } from "./open-store.ts";
@@ -131,14 +131,14 @@ export class ConfigStore {
   async #connector(): Promise<ConnectStore> {
     const { config, clusterStore } = this.#options;
     if (config.concordance === null && clusterStore) return clusterStore();
-    const { concordanceAt } = await import("./concordance/concordance-connection.ts");
+    const { concordanceAt } = await import("./concordance-store/concordance-connection.ts");
     return config.concordance === null ? this.#gate.guard(concordanceAt(await this.#startOwn())) : concordanceAt(config.concordance);
   }
 
   async #startOwn(): Promise<{ addresses: readonly string[]; apiKey: string }> {
     if (this.#own === null) {
-      const { OwnConcordance } = await import("./concordance/own-concordance.ts");
-      const { ownKeys } = await import("./concordance/own-keys.ts");
+      const { OwnConcordance } = await import("./concordance-store/own-concordance.ts");
+      const { ownKeys } = await import("./concordance-store/own-keys.ts");
       const keys = await ownKeys(`${this.#ownFolder}-keys.json`);
       if (this.#isClosed) throw unavailable();
       this.#own = new OwnConcordance({ folder: this.#ownFolder, keys, logger: this.#options.logger });

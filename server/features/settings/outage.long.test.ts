@@ -4,7 +4,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { useSample } from "../../../scripts/test/sample.ts";
 import { ALONE } from "../../core/util/gateways.ts";
 import { ConcordanceCluster, until } from "../../test/fixtures/concordance-process.ts";
-import { concordanceAt } from "./concordance/concordance-connection.ts";
+import { concordanceAt } from "./concordance-store/concordance-connection.ts";
 import { NO_RECORDER, refusal, testCaller, testConfiguration } from "./testing/test-configuration.ts";
 
 const sample = useSample();

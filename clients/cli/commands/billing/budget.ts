@@ -7,7 +7,7 @@ import { formatPrice } from "../../format/agent-list.ts";
 import { memberNames, type NameOf } from "../../format/member-names.ts";
 import { PRICE_OPTIONS, priceOfOptions } from "../../options/price-options.ts";
 import { COMMON } from "../../options/shared-options.ts";
-import { type Result } from "../../output.ts";
+import type { Result } from "../../output.ts";
 
 export const COMMANDS = [
   command({

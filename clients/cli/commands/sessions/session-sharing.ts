@@ -4,7 +4,7 @@ import { command } from "../../command.ts";
 import { memberNames, type NameOf } from "../../format/member-names.ts";
 import { VISIBILITY_OPTION } from "../../options/new-session.ts";
 import { COMMON, SESSION } from "../../options/shared-options.ts";
-import { type Result } from "../../output.ts";
+import type { Result } from "../../output.ts";
 import { harmless } from "../../style.ts";
 
 const USER = { name: "USER" };

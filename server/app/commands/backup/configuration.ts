@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { namesIn, nullIfAbsent } from "../../../core/util/files.ts";
-import { COMMANDS, NODE_ID } from "../../../features/settings/concordance/own-concordance.ts";
+import { COMMANDS, NODE_ID } from "../../../features/settings/concordance-store/own-concordance.ts";
 import { CommandFailure } from "../command-failure.ts";
 
 /** The embedded node announces its real address when it starts. */

@@ -4,7 +4,7 @@ import { LIMITS as STORE } from "../../../../generated/concordance/limits.ts";
 import { createLogger } from "../../../core/observability/logger.ts";
 import { Member } from "../../../core/request/membership.ts";
 import { ConcordanceCluster, until } from "../../../test/fixtures/concordance-process.ts";
-import { ChangeReader } from "../concordance/change-reader.ts";
+import { ChangeReader } from "../concordance-store/change-reader.ts";
 import { type TestCaller, testCaller, testConfiguration, type Update } from "../testing/test-configuration.ts";
 import { CatchUp } from "./catch-up.ts";
 import { Subscription } from "./subscription.ts";
