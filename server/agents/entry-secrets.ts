@@ -23,6 +23,12 @@ export function secretVariables(entry: AgentConfig, gateway: Variables): string[
   return [...variableValues(env, secret(Object.keys(env))), ...variableValues(gateway, secret(passEnv))];
 }
 
+/** Returns the values of the variables whose names indicate a secret. Omits paths, and values that could be ordinary words. Pure. */
+export function secretsByName(variables: Variables): string[] {
+  const names = Object.keys(variables).filter((name) => SECRET_NAME.test(name));
+  return variableValues(variables, names).filter((value) => /^[^/~].{15}/s.test(value));
+}
+
 /** Returns the names of the credentials or variables that the requests of a model agent need. */
 export function secretNames({ apiKey, secretHeaders = {} }: EnsembleAgent): string[] {
   return [...(apiKey === undefined ? [] : [apiKey]), ...Object.values(secretHeaders)];

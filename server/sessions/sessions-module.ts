@@ -19,6 +19,7 @@ import { SessionQueueOperations, TurnsService } from "./api/turns-service.ts";
 import { initialScope, type PersonalLookup } from "./credential-scope.ts";
 import { HistoryService } from "./history/history-service.ts";
 import { CopyRemover } from "./homes/copy-remover.ts";
+import { OwnMachine } from "./homes/own-machine.ts";
 import { SessionHomes } from "./homes/session-homes.ts";
 import { AgentMcpServersOperations, SessionMcpServersOperations, TenantMcpServersOperations } from "./mcp/mcp-operations.ts";
 import { MCP_SECRETS } from "./mcp/mcp-server-store.ts";
@@ -101,7 +102,7 @@ export function sessionsModule({ storage, gateways, config, logger, now }: Modul
   const mcpServers = new McpServers({ ...forMcp, ofTenant: tenantServers, catalogues });
   launchSettings.add(mcpServers.provide);
   launchSettings.add(async ({ session }) => ({ placeholderFile: layout.keyPlaceholder(session.id) }));
-  launchSettings.add(homes.provide);
+  launchSettings.add(new OwnMachine({ homes, catalogue, developerTenant, env: process.env, logger }).provide);
   launchSettings.add(async ({ session }) => ({ instructions: session.instructions ?? "" }));
   const scopeOf = initialScope(personal, catalogue);
   const summaryFor = async (caller: Pick<Membership, "tenantId" | "userId" | "key">, agentType: string) =>

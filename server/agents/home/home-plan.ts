@@ -13,6 +13,7 @@ const FOLDERS: Readonly<Environment> = {
   XDG_CACHE_HOME: ".cache",
   ...Object.fromEntries(KNOWN_HOMES.map(({ variable, variableFolder }) => [variable, variableFolder])),
 };
+export const HOME_FOLDER_VARIABLES: readonly string[] = Object.keys(FOLDERS);
 
 export interface HomeSituation {
   readonly entry: AgentConfig;

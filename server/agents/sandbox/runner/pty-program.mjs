@@ -48,10 +48,12 @@ screen.parser.registerEscHandler({ final: "c" }, () => !Object.assign(modes, OMI
 const addon = load(libraries.addon);
 const shell = [process.env.SHELL ?? "", "/bin/bash"].find((path) => existsSync(path) && !/\/(nologin|false)$/.test(path)) ?? "/bin/sh";
 const variables = Object.entries({ ...process.env, SHELL: shell, PWD: process.cwd() }).map(([name, value]) => `${name}=${value}`);
+// The terminals of macOS and WSL start a login shell. Elsewhere a shell inherits what the login has set.
+const interactive = process.platform === "darwin" || process.env.WSL_DISTRO_NAME ? ["-l"] : [];
 const exit = Promise.withResolvers();
 const { pid, fd, pty } = addon.fork(
   shell,
-  command === undefined ? [] : ["-c", command],
+  command === undefined ? interactive : ["-c", command],
   variables,
   process.cwd(),
   size.columns,

@@ -1,0 +1,71 @@
+import { readdir } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import type { AcpAgent } from "../../../generated/gateway/types.ts";
+import { AgentCatalogue } from "../../agents/catalogue.ts";
+import { readHomeFile } from "../../agents/home/home-files.ts";
+import { folderWith } from "../../agents/home/testing/folder-with.ts";
+import type { Isolation } from "../../agents/process/isolation.ts";
+import { withUserEnvironment } from "../../agents/process/process-environment.ts";
+import { type AgentLaunchSettings, NO_LAUNCH_SETTINGS } from "../../agents/runtime/agent-runtime.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import type { StartingSession } from "../agent/launch-settings.ts";
+import { OwnMachine } from "./own-machine.ts";
+
+const KEY = "made-up-key-of-the-user";
+const USER = { HOME: "/home/me", CODEX_HOME: "/home/me/codex", PORT: "3000", OPENAI_API_KEY: KEY, DB_PASSWORD: "postgres" };
+
+interface Situation {
+  readonly user?: Record<string, string>;
+  readonly entry?: Partial<AcpAgent>;
+  readonly starting?: Partial<StartingSession>;
+  readonly earlier?: Partial<AgentLaunchSettings>;
+  /** The private home that the session needs. */
+  readonly home?: string;
+}
+
+function provide({ user = USER, entry, starting, earlier, home }: Situation) {
+  const machine = new OwnMachine({
+    homes: { provide: async () => (home === undefined ? {} : { environment: { HOME: home }, home: { path: home, mounts: [] } }) },
+    catalogue: new AgentCatalogue({ coder: { runtime: "acp", command: "coder", ...entry } }),
+    developerTenant: "dev",
+    env: withUserEnvironment({ PORT: "8080", DATA_DIR: "/data" }, user),
+    logger: { warn: (detail: unknown) => expect.unreachable(String(detail)) } as unknown as Logger,
+  });
+  const session = { id: "one", agentType: "coder" };
+  return machine.provide({ tenantId: "dev", session, ...starting } as StartingSession, { ...NO_LAUNCH_SETTINGS, ...earlier });
+}
+
+test("only the user's own sessions without a sandbox get their variables, whose secrets stay out of the log", async () => {
+  expect(await provide({})).toEqual({ environment: USER, secrets: [KEY] });
+  expect(await provide({ starting: { tenantId: "acme" } })).toEqual({});
+  expect(await provide({ earlier: { isolation: {} as Isolation } })).toEqual({});
+});
+
+test("an entry's variables take precedence, and its server gets no key of the user", async () => {
+  const { environment } = await provide({ entry: { env: { PORT: "1", OPENAI_BASE_URL: "https://other.example" } } });
+  expect(Object.keys(environment ?? {})).toEqual(["HOME", "CODEX_HOME", "DB_PASSWORD"]);
+});
+
+test("an agent with a private home stores nothing in the user's folders, while terminals have the user's home", async () => {
+  const { CODEX_HOME: _folder, ...others } = USER;
+  expect((await provide({ home: "/private" })).environment).toEqual({ ...others, HOME: "/private" });
+  expect((await provide({ home: "/private", starting: { isTerminal: true } })).environment).toEqual(USER);
+});
+
+test("a terminal in a sandbox gets the settings of the user's shell, without their secrets", async () => {
+  const userHome = await folderWith({
+    ".zshrc": 'export GITHUB_TOKEN="a b" DB=pg://me:pw@host\n[ -f ~/.aliases ] && . "$HOME/.aliases"\nsource ~/.secrets\n# source ~/.old\n',
+    ".config/fish/conf.d/mine.fish": "set -gx NPM_TOKEN abc\nabbr g git\n",
+    ...{ ".aliases": "alias monkey=ls", ".secrets": "", ".old": "", ".profile": "", ".oh-my-zsh/oh-my-zsh.sh": "" },
+  });
+  const home = await folderWith();
+  const situation = { user: { HOME: userHome }, home, earlier: { isolation: {} as Isolation } };
+  const ofAgent = await provide(situation);
+  expect([ofAgent.home?.readable, await readdir(home)]).toEqual([[join(userHome, ".oh-my-zsh")], []]);
+  expect(await provide({ ...situation, starting: { isTerminal: true } })).toEqual(ofAgent);
+  expect((await readdir(home)).sort()).toEqual([".aliases", ".config", ".oh-my-zsh", ".zshrc"]);
+  expect(await readHomeFile(home, ".zshrc")).toMatch(/^export WITHHELD= DB=pg:\/\/me@host\n/);
+  expect(await readHomeFile(home, ".aliases")).toBe("alias monkey=ls");
+  expect(await readHomeFile(home, ".config/fish/conf.d/mine.fish")).toBe("\nabbr g git\n");
+});

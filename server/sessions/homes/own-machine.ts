@@ -1,0 +1,87 @@
+import { homedir } from "node:os";
+import type { AcpAgent } from "../../../generated/gateway/types.ts";
+import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import { secretsByName } from "../../agents/entry-secrets.ts";
+import { HOME_FOLDER_VARIABLES } from "../../agents/home/home-plan.ts";
+import { KNOWN_HOMES } from "../../agents/known-agents.ts";
+import { type Environment, userEnvironment } from "../../agents/process/process-environment.ts";
+import type { AgentLaunchSettings } from "../../agents/runtime/agent-runtime.ts";
+import { KEY_PROVIDERS } from "../../agents/sandbox/keys/key-providers.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
+import type { LaunchSettingsSource, StartingSession } from "../agent/launch-settings.ts";
+import type { SessionHomes } from "./session-homes.ts";
+import { copyShellSettings, shellFolders } from "./shell-settings.ts";
+
+/** Variables with the key or the address of a model. */
+const MODEL_VARIABLES = [
+  ...KNOWN_HOMES.flatMap(({ keyVariables }) => keyVariables),
+  ...KEY_PROVIDERS.flatMap(({ urlVariables }) => urlVariables),
+];
+
+export interface OwnMachineOptions extends Pick<ModuleContext, "logger"> {
+  readonly homes: Pick<SessionHomes, "provide">;
+  readonly catalogue: Pick<AgentCatalogue, "driven">;
+  /** See `SessionHomesOptions`. */
+  readonly developerTenant: string | null;
+  /** The gateway's environment. */
+  readonly env: Readonly<NodeJS.ProcessEnv>;
+}
+
+/** Gives sessions their home. If a user has started the gateway with `diminuendo`, that user's sessions also get what their terminal has. */
+export class OwnMachine {
+  readonly #options: OwnMachineOptions;
+  readonly #user: Environment | null;
+
+  constructor(options: OwnMachineOptions) {
+    this.#options = options;
+    this.#user = userEnvironment(options.env);
+  }
+
+  /** Takes the place of `SessionHomes.provide`. */
+  readonly provide: LaunchSettingsSource = async (starting, earlier) => {
+    const { homes, catalogue, developerTenant } = this.#options;
+    const user = starting.tenantId === developerTenant ? this.#user : null;
+    const { entry } = (starting.tenantCatalogue ?? catalogue).driven(starting.session.agentType);
+    if (user === null || entry === undefined || entry.runtime === "podium") return homes.provide(starting, earlier);
+    if (earlier.isolation !== undefined) return this.#withShell(user, starting, await homes.provide(starting, earlier));
+    // Only an agent program can need a private home: for a stored key or sign-in, or because its conversation is there.
+    const program = entry.runtime === "acp" && !starting.isTerminal ? entry : undefined;
+    // The user has also added the agents of this tenant.
+    const given = program === undefined ? {} : await homes.provide(starting, { ...earlier, tenantLimits: undefined });
+    const inherited = inheritedVariables(user, program, earlier, given.home !== undefined);
+    return { ...given, environment: { ...inherited, ...given.environment }, secrets: [...(given.secrets ?? []), ...secretsByName(user)] };
+  };
+
+  /** Adds the settings of the user's shell to the home of a sandbox. */
+  async #withShell(
+    user: Environment,
+    starting: StartingSession,
+    given: Partial<AgentLaunchSettings>,
+  ): Promise<Partial<AgentLaunchSettings>> {
+    const { home } = given;
+    if (home === undefined || starting.deletesIn !== undefined) return given;
+    const shell = { userHome: user["HOME"] ?? homedir(), zshFolder: user["ZDOTDIR"] };
+    const warn = (error: unknown) => this.#options.logger.warn({ sessionId: starting.session.id, error }, "copying shell settings failed");
+    if (starting.isTerminal) await copyShellSettings(home.path, shell, warn);
+    // The agent has the same readable paths as a terminal, so that they can share a sandbox.
+    return { ...given, home: { ...home, readable: [...(home.readable ?? []), ...shellFolders(shell.userHome)] } };
+  }
+}
+
+/**
+ * Returns the user's variables that a program receives. Those of its entry and its session take precedence. Pure.
+ *
+ * @param program the entry of an agent program; undefined for commands
+ */
+function inheritedVariables(
+  user: Environment,
+  program: AcpAgent | undefined,
+  { environment, signInFolder }: AgentLaunchSettings,
+  hasPrivateHome: boolean,
+): Environment {
+  const own = Object.keys({ ...program?.env, ...environment });
+  // A key of the user must not go to the server of an entry, nor replace the key or sign-in of a session.
+  const hasOwnModel = signInFolder !== undefined || own.some((name) => MODEL_VARIABLES.includes(name));
+  const omitted = [...own, ...(hasOwnModel ? MODEL_VARIABLES : []), ...(hasPrivateHome ? HOME_FOLDER_VARIABLES : [])];
+  return Object.fromEntries(Object.entries(user).filter(([name]) => !omitted.includes(name)));
+}
