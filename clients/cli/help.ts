@@ -26,7 +26,7 @@ export function overview(columns = OVERVIEW_COLUMNS): string {
   const words = new Set(COMMANDS.map(({ name }) => name.replace(/ .*/, "")));
   for (const [name] of COMMON_COMMANDS) words.delete(name);
   const more = [
-    ["diminuendo", "in a git repository: open it in the web console"],
+    ["diminuendo [--[no-]sandbox]", "in a git repository: open it in the web console"],
     ["diminuendo help COMMAND", "options of a command, with an example"],
     ["diminuendo --help --all", "all commands, and the exit codes"],
     ["diminuendo --version", "the installed version"],

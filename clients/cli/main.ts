@@ -11,6 +11,11 @@ import { endAfter, printResult } from "./output.ts";
 import { findSession } from "./session-reference.ts";
 
 const HELP_WORDS: readonly string[] = ["--help", "-h", "help"];
+/** Flags of the command that opens a repository, with the value of `SANDBOX` that it remembers. */
+const SANDBOX_FLAGS = new Map([
+  ["--sandbox", "auto"],
+  ["--no-sandbox", "off"],
+]);
 
 /** The program that `diminuendo.js` runs next; null if the command is done. */
 export const next = await main(withHelpLast(process.argv.slice(2)));
@@ -22,11 +27,18 @@ function withHelpLast(args: readonly string[]): readonly string[] {
 }
 
 async function main(args: readonly string[]): Promise<string | null> {
-  const repository = args.length === 0 && process.stdin.isTTY && process.stdout.isTTY ? workingTreeOf(process.cwd()) : null;
+  const position = SANDBOX_FLAGS.get(args[0] ?? "");
+  const opens = args.length === 0 ? process.stdin.isTTY && process.stdout.isTTY : args.length === 1 && position !== undefined;
+  const repository = opens ? workingTreeOf(process.cwd()) : null;
   if (repository !== null) {
     process.chdir(repository);
-    process.env["DATA_DIR"] = userDataFolder(process.env);
+    Object.assign(process.env, { DIMINUENDO_DATA_DIR: userDataFolder(process.env), DIMINUENDO_SWITCH: position ?? "" });
     return "server/app/commands/open/main";
+  }
+  if (position !== undefined) {
+    process.stderr.write(`Run diminuendo ${args[0]} in a git repository, without other arguments.\n`);
+    process.exitCode = EXIT.usage;
+    return null;
   }
   const command = COMMANDS.find(({ name }) => name.split(" ").every((word, index) => word === args[index]));
   // The gateway continues without its output.

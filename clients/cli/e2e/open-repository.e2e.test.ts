@@ -42,6 +42,9 @@ testWith("Linux", "script")(
     const outputs = await Promise.all([inTerminal(project), inTerminal(join(project, "src"))]);
 
     expect(outputs.filter((output) => output.includes("Started a gateway"))).toHaveLength(1);
+    expect(outputs[0]).toContain("Agents run without a sandbox");
+    expect(await diminuendo("--no-sandbox")).toMatch(/^A gateway runs.*\nAgents run without a sandbox/);
+    await expect(diminuendo("--sandbox", "--no-sandbox")).rejects.toMatchObject({ code: 2 });
     expect(await diminuendo("agents")).toContain("gemini");
     const agents = JSON.parse(await readFile(join(userDataFolder(env), "found-agents.json"), "utf8"));
     expect(agents.gemini.passEnv).toEqual(Object.keys(provider));
@@ -58,7 +61,7 @@ testWith("Linux", "script")(
     const [first, second] = outputs.map((output) => /Open (\S+)/.exec(output)?.[1]);
     expect(first, outputs.join("")).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/\?repository=/);
     expect(second).toBe(first);
-    expect(await readFile(join(home, "opened"), "utf8")).toBe(`${first}\n${first}\n`);
+    expect(await readFile(join(home, "opened"), "utf8")).toBe(`${first}\n`.repeat(3));
   },
   120_000,
 );

@@ -29,7 +29,7 @@ export const COMMANDS = [
     about: "stop the gateway that diminuendo has started in a repository",
     example: "diminuendo stop",
     details:
-      "Without arguments, in a terminal and in a git repository, diminuendo starts a gateway and opens the repository in the browser.",
+      "Without arguments, in a terminal and in a git repository, diminuendo starts a gateway and opens the repository in the browser. With --sandbox or --no-sandbox, it also turns the sandbox on or off, and remembers that.",
     options: { ...JSON_OPTION, ...HELP_OPTION },
     program() {
       process.env["DATA_DIR"] = userDataFolder(process.env);

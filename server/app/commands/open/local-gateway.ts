@@ -8,14 +8,16 @@ import { fileURLToPath } from "node:url";
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
 import { recordOfferedAssistant } from "../../../agents/default-assistant.ts";
+import { type Environment, withUserEnvironment } from "../../../agents/process/process-environment.ts";
 import { KEY_PROVIDERS } from "../../../agents/sandbox/keys/key-providers.ts";
 import { readAssistant } from "../../../core/config/assistant.ts";
 import { VARIABLES } from "../../../core/config/variable-definitions.ts";
 import type { Env } from "../../../core/config/variables.ts";
 import { isFolderLocked, lockFolder } from "../../../core/storage/data-folder/folder-lock.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
-import { forgetProcess, type RecordedGateway, readEarlierGateway, readGateway } from "../../gateway-process.ts";
+import { forgetProcess, markStopped, type RecordedGateway, readEarlierGateway, readGateway, readProcess } from "../../gateway-process.ts";
 import { CommandFailure } from "../command-failure.ts";
+import { signalGateway } from "../signal-gateway.ts";
 
 const GATEWAY = fileURLToPath(new URL("../../../main.ts", import.meta.url));
 const DEFAULT_PORT = 8080;
@@ -45,14 +47,15 @@ const AGENT_PROGRAMS = [
  * Returns the gateway of a data folder, and starts it in the background if none runs. The lock of the folder decides whether one runs, so
  * that a stale record or another program on the port is never taken for it.
  *
+ * @param user the user's variables, with the `SANDBOX` of a new gateway
  * @throws CommandFailure
  */
-export async function ensureGateway(dataDir: string): Promise<RecordedGateway & { isNew: boolean }> {
+export async function ensureGateway(dataDir: string, user: Environment): Promise<RecordedGateway & { isNew: boolean }> {
   await mkdir(dataDir, { recursive: true, mode: 0o700 });
   const release = await waitFor(async () => lockUnlessTaken(join(dataDir, "launcher")), "Another command is still starting the gateway.");
   try {
     const isNew = !isFolderLocked(dataDir);
-    const check = isNew ? await start(dataDir) : null;
+    const check = isNew ? await start(dataDir, user) : null;
     const read = async () => {
       await check?.();
       return readGateway(dataDir);
@@ -64,10 +67,11 @@ export async function ensureGateway(dataDir: string): Promise<RecordedGateway & 
 }
 
 /** Returns a function that throws if the gateway has exited. */
-async function start(dataDir: string): Promise<() => Promise<void>> {
+async function start(dataDir: string, user: Environment): Promise<() => Promise<void>> {
   const earlier = await readEarlierGateway(dataDir);
   const wanted = Number(process.env["DIMINUENDO_PORT"] || (earlier && new URL(earlier.url).port) || DEFAULT_PORT);
-  const env = { ...(await gatewayEnvironment(process.env, dataDir)), PORT: String((await freePort(wanted)) ?? (await freePort(0))) };
+  const own = { ...(await gatewayEnvironment(user, dataDir)), PORT: String((await freePort(wanted)) ?? (await freePort(0))) };
+  const env = withUserEnvironment(own, Object.fromEntries(Object.entries(user).filter(([name]) => !isGatewaySetting(name))));
   await forgetProcess(dataDir);
   const log = await open(logPath(dataDir), "w", 0o600);
   const child = spawn(process.execPath, [GATEWAY], { cwd: dataDir, env, detached: true, stdio: ["ignore", log.fd, log.fd] });
@@ -78,6 +82,23 @@ async function start(dataDir: string): Promise<() => Promise<void>> {
     const lines = (await readFile(logPath(dataDir), "utf8")).trimEnd().split("\n").slice(-SHOWN_LOG_LINES);
     throw new CommandFailure(`The gateway has exited. End of ${logPath(dataDir)}:\n${lines.join("\n")}`);
   };
+}
+
+/** Whether a variable of the user is meant only for the gateway. Gemini CLI has its own meaning for `SANDBOX`. */
+function isGatewaySetting(name: string): boolean {
+  return name in VARIABLES && /^(ASSISTANT_|SANDBOX)/.test(name);
+}
+
+/** Stops the gateway of a data folder. Returns false if none runs. @throws CommandFailure */
+export async function stopGateway(dataDir: string): Promise<boolean> {
+  const record = await readProcess(dataDir);
+  const isRunning = record !== null && isFolderLocked(dataDir);
+  if (isRunning) {
+    signalGateway(dataDir, record, "SIGTERM");
+    await waitFor(async () => (isFolderLocked(dataDir) ? null : true), "The gateway has not stopped. See its log.");
+  }
+  await markStopped(dataDir);
+  return isRunning;
 }
 
 function logPath(dataDir: string): string {
@@ -106,7 +127,7 @@ function lockUnlessTaken(folder: string): (() => void) | null {
 }
 
 /** Calls a function until it returns a value. @throws CommandFailure with the message if that takes too long */
-export async function waitFor<Value>(read: () => Promise<Value | null>, message: string): Promise<Value> {
+async function waitFor<Value>(read: () => Promise<Value | null>, message: string): Promise<Value> {
   for (const deadline = performance.now() + TIMEOUT_MS; performance.now() < deadline; await delay(PAUSE_MS)) {
     const value = await read();
     if (value !== null) return value;
@@ -119,7 +140,7 @@ async function gatewayEnvironment(user: Env, dataDir: string): Promise<Env> {
   const isInherited = (name: string) =>
     INHERITED_VARIABLE.test(name) || !(name in VARIABLES || name.startsWith("OTEL_") || name === "NODE_ENV");
   const inherited = Object.fromEntries(Object.entries(user).filter(([name]) => isInherited(name)));
-  const env = { ...inherited, SANDBOX: user["SANDBOX"] || "auto", DEV_MODE: "true", HOST: "127.0.0.1", DATA_DIR: dataDir };
+  const env = { ...inherited, DEV_MODE: "true", HOST: "127.0.0.1", DATA_DIR: dataDir };
   const [own, found] = [join(dataDir, "agents.json"), join(dataDir, "found-agents.json")];
   if (existsSync(own)) return { ...env, AGENTS_FILE: own };
   const programs = installedAgents(env);

@@ -1,37 +1,84 @@
 import { spawn } from "node:child_process";
-import type { Agent, Repository } from "../../../../generated/gateway/types.ts";
+import type { Agent, AgentSandbox, Repository, SessionActivity } from "../../../../generated/gateway/types.ts";
 import { directFetch } from "../../../../packages/network/fetch.ts";
 import type { Env } from "../../../core/config/variables.ts";
+import { isFolderLocked } from "../../../core/storage/data-folder/folder-lock.ts";
 import { ownVersion } from "../../../core/util/own-version.ts";
 import { isWithin } from "../../../files/workspace/workspace-path.ts";
 import { EXIT_FAILURE } from "../../bootstrap.ts";
+import { readGateway } from "../../gateway-process.ts";
 import { CommandFailure, explain } from "../command-failure.ts";
-import { ensureGateway } from "./local-gateway.ts";
+import { ensureGateway, stopGateway } from "./local-gateway.ts";
+import {
+  describeSandbox,
+  isolates,
+  readSwitch,
+  rememberSwitch,
+  type SandboxSwitch,
+  sandboxSettingsOf,
+  wouldIsolate,
+} from "./sandbox-switch.ts";
+import { withoutProject } from "./shell-environment.ts";
 
 const REQUEST_MS = 60_000;
 
-// `diminuendo` has changed to the top folder of the repository, and has set DATA_DIR.
+// `diminuendo` has changed to the top folder of the repository, and has set these variables. A DATA_DIR is the user's own.
 try {
-  await openRepository(process.cwd(), process.env["DATA_DIR"] ?? "");
+  const { DIMINUENDO_DATA_DIR: dataDir = "", DIMINUENDO_SWITCH: flag } = process.env;
+  await openRepository(process.cwd(), dataDir, flag === "auto" || flag === "off" ? flag : undefined);
 } catch (error) {
   process.stderr.write(`${explain(error)}\n`);
   process.exitCode = EXIT_FAILURE;
 }
 
-async function openRepository(folder: string, dataDir: string): Promise<void> {
+/** @param flag the position to which the user turns the switch of the sandbox */
+async function openRepository(folder: string, dataDir: string, flag: SandboxSwitch | undefined): Promise<void> {
   if (isWithin(folder, dataDir)) {
     throw new CommandFailure(`The repository ${folder} contains the data folder. Run the command in a project, or set XDG_DATA_HOME.`);
   }
-  const { url, version, isNew } = await ensureGateway(dataDir);
+  const { environment, changed } = withoutProject(process.env, folder);
+  const mode = await applySwitch(dataDir, environment, flag);
+  const { url, version, isNew } = await ensureGateway(dataDir, { ...environment, SANDBOX: mode });
   print(`${isNew ? "Started a gateway" : "A gateway runs"} at ${url}, with its data in ${dataDir}. Stop it with: diminuendo stop`);
   if (version !== ownVersion()) print(`It has version ${version}. To use ${ownVersion()}, stop it and run diminuendo again.`);
   const agents = await listAll<Agent>(`${url}/api/v1/agents`);
+  print(describeSandbox(sandboxStates(agents), environment["SANDBOX"]));
+  if (isNew && changed.length > 0) print(`Sessions do not get what this shell has set for its project, in: ${changed.join(", ")}.`);
   if (agents.every(({ runtime }) => runtime === "demo")) {
     print("Only demo agents were found. Set up an agent in the browser.");
   }
   const page = `${url}/?repository=${(await register(`${url}/api/v1/repositories`, folder)).id}`;
   print(`Open ${page}`);
   openBrowser(page, process.env);
+}
+
+/**
+ * Returns the `SANDBOX` of a new gateway. If the user has named a mode, stops a gateway that runs in the other one.
+ *
+ * @throws CommandFailure if the mode cannot be used. The switch and the gateway then stay as they are.
+ */
+async function applySwitch(dataDir: string, env: Env, flag: SandboxSwitch | undefined): Promise<string> {
+  const remembered = await readSwitch(dataDir);
+  const running = isFolderLocked(dataDir) ? await readGateway(dataDir) : null;
+  if (flag === undefined && running !== null && !env["SANDBOX"]) return remembered;
+  const settings = sandboxSettingsOf(env, flag ?? remembered);
+  if (flag === undefined && running === null) return settings.mode;
+  const isWanted = await wouldIsolate(settings, env, flag === "auto" && !env["SANDBOX"]);
+  if (running !== null && isWanted !== isolates(sandboxStates(await listAll<Agent>(`${running.url}/api/v1/agents`)))) {
+    const activity = await listAll<SessionActivity>(`${running.url}/api/v1/activity`);
+    if (activity.some(({ activeTurn, queuedTurns }) => activeTurn !== null || queuedTurns > 0)) {
+      const state = isWanted ? "without a sandbox" : "in a sandbox";
+      throw new CommandFailure(`Agents are working ${state}. Run the command again when they have finished, or after: diminuendo stop`);
+    }
+    await stopGateway(dataDir);
+    print(`Stopped the gateway and its terminals, to turn the sandbox ${isWanted ? "on" : "off"}.`);
+  }
+  if (flag !== undefined) await rememberSwitch(dataDir, flag);
+  return settings.mode;
+}
+
+function sandboxStates(agents: readonly Agent[]): AgentSandbox[] {
+  return agents.flatMap(({ sandbox }) => sandbox ?? []);
 }
 
 async function register(url: string, location: string): Promise<Repository> {

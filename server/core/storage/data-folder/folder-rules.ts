@@ -64,6 +64,7 @@ const RULES: readonly FolderRule[] = [
   { ...COPIED, paths: ["sign-ins", "tenants/*/sign-ins"], loss: "agents have to be signed in again" },
   // Agents files of `diminuendo open`. A cluster reads only the file that `AGENTS_FILE` names.
   { backup: "copy", move: "report", paths: ["agents.json", "found-agents.json"] },
+  { backup: "copy", move: "omit", paths: ["sandbox-switch"] },
 
   { ...CONVERTED, paths: databases("platform.db", "identity/identity.db", "sessions/*/session.db") },
   { ...CONVERTED, paths: databases("tenants/*/registry.db", "tenants/*/rooms.db") },
@@ -76,6 +77,7 @@ const RULES: readonly FolderRule[] = [
   { ...OMITTED, paths: ["encryption-keys", "api-keys/secret", "sandbox-defaults"].map((path) => `${path}.${ANY_UUID}`) },
   { ...OMITTED, paths: ["assistant.json.new", "concordance-keys.json.new", "git-proxy.new", "identity/*.new", "sessions/*/*.new"] },
   { ...OMITTED, paths: ["audiences.json.new", "authorities.pem.new", "open-logs.new", "process.new", "restart-rejected.new"] },
+  { ...OMITTED, paths: ["sandbox-switch.*"] },
   // Scratch space, and copies of the accounts from before an upgrade.
   { ...OMITTED, paths: [...below("sessions/*", "delivery", "git-*", "lfs-push"), "tenants/*/configuration.part*"] },
   { ...OMITTED, paths: ["identity/identity.db.before-*"] },
