@@ -4,6 +4,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { InlineAttachment, ModelUsage } from "../../../generated/gateway/types.ts";
 import { startTimeout, untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import type { DrivenAgent } from "../../agents/driven-agent.ts";
+import { isOwnMachine } from "../../agents/process/process-environment.ts";
 import { type AgentContext, AgentError, type AgentInstance, type TurnInput } from "../../agents/runtime/agent-runtime.ts";
 import type { TurnHost } from "../../agents/runtime/turn-host.ts";
 import type { RequestAnswer, TurnFailure, TurnOutcome } from "../../agents/runtime/turn-outcome.ts";
@@ -173,6 +174,7 @@ export class AgentDriver {
       captureFile: (path) => this.#captureOne(turnId, path),
       onFlood: () => void this.#fail(turn, { code: "AGENT_FAILED", message: "The agent exceeded the output limit of a turn." }),
       onActivity: () => silence.reset(),
+      onEvent: (event) => this.#sandboxReports.observe(event),
       whenFunded: (next) => this.#options.whenFunded(turnId, next),
       isFunded: () => this.#options.isFunded?.() === true,
       replacesUsage: (event) => this.#meter.replaces(event),
@@ -335,6 +337,7 @@ export class AgentDriver {
       // Another start may have begun since this one was abandoned.
       if (starting.signal.aborted) throw late();
       this.#secrets = new SecretValues(environment.launchSettings.secrets);
+      this.#sandboxReports.explainsLoopback = isOwnMachine(process.env) && environment.launchSettings.isolation?.sharesNetwork === false;
       stopWaiting();
       stopWaiting = startTimeout(startMs, abort);
       const started = this.#startWithSettings(environment, starting.signal);

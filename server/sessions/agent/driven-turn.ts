@@ -37,6 +37,8 @@ export interface DrivenTurnOptions {
   whenFunded: (next?: ModelUsage) => Promise<void>;
   /** Returns true if `whenFunded` has nothing to wait for. */
   isFunded: () => boolean;
+  /** Receives each event of the agent after it was written. */
+  onEvent?: (event: AgentEvent) => void;
   /** See `ProxyMeter.replaces`. */
   replacesUsage: (event: UsageEvent) => boolean;
 }
@@ -88,6 +90,7 @@ export class DrivenTurn implements TurnOutput {
     this.#isRetrying ||= event.type === "agent.retrying";
     if (!this.#acceptsOutput() || (event.type === "usage.updated" && this.#options.replacesUsage(event))) return;
     this.#writer.emit(event);
+    this.#options.onEvent?.(event);
   }
 
   /** Reports the usage that the key proxy has counted, also beyond the output limit. It does not interrupt the agent's thought. */

@@ -56,3 +56,19 @@ test("a withheld host is shown only on request, and only in its own turn", () =>
   reports.showWithheld();
   expect(shown).toEqual([notice]);
 });
+
+test("a failed connection in the output of a command is explained once, if the sandbox hides the user's services", () => {
+  const shown: AgentEvent[] = [];
+  const reports = new SandboxReports(
+    () => ({ emit: (event) => void shown.push(event) }),
+    () => expect.unreachable(),
+  );
+  const print = (data: string) => reports.observe({ type: "terminal.stream", terminalId: "one", stream: "stderr", data });
+  print("connect ECONNREFUSED 127.0.0.1:5432");
+  reports.explainsLoopback = true;
+  print("3 tests passed");
+  expect(shown).toEqual([]);
+  print("port 5432 failed: Connection refused");
+  print("connect ECONNREFUSED 127.0.0.1:5432");
+  expect(shown).toMatchObject([{ description: expect.stringContaining("--no-sandbox") }]);
+});

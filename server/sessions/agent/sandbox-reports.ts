@@ -20,8 +20,19 @@ const FURTHER_HOSTS: AgentEvent = {
   description: `Only the first ${MAX_HOSTS} are shown.`,
 };
 
+const NO_LISTENER = /ECONNREFUSED|Connection refused/i;
+const OWN_LOOPBACK: AgentEvent = {
+  type: "agent.notice",
+  severity: "info",
+  title: "A connection has failed. The sandbox has its own localhost, without the services of your machine.",
+  description:
+    "To reach them, run diminuendo --no-sandbox, or start the gateway with their ports, as in SANDBOX_HOSTS=public,localhost:5432",
+};
+
 /** Passes the events of a sandbox to the running turn. If none is running, reports exceeded limits at once, and holds the latest notices. */
 export class SandboxReports {
+  /** Whether the user expects the services of the gateway's machine on a loopback that is the sandbox's own. */
+  explainsLoopback = false;
   readonly #turn: () => Pick<TurnOutput, "emit"> | undefined;
   readonly #reportLimit: (event: ExceededLimit) => void;
   #held: AgentEvent[] = [];
@@ -42,6 +53,14 @@ export class SandboxReports {
     if (turn !== undefined) turn.emit(event);
     else if (event.type === "sandbox.limit_exceeded") this.#reportLimit(event);
     else this.#held = [...this.#held, event].slice(-MAX_HELD_EVENTS);
+  }
+
+  /** Explains the first failed connection in the output of the agent's commands. The proxy does not see those to the loopback. */
+  observe(event: AgentEvent): void {
+    const isOutput = event.type === "terminal.stream" || event.type === "tool_result" || event.type === "tool_error";
+    if (!this.explainsLoopback || !isOutput || !NO_LISTENER.test(JSON.stringify(event))) return;
+    this.explainsLoopback = false;
+    this.report(OWN_LOOPBACK);
   }
 
   /** Keeps the rejection of a provider's host for the failure of the running turn, else of the start or the next turn. */
