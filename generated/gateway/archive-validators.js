@@ -33,6 +33,8 @@ const pattern_1401a3e7c43e = new RegExp("^[0-9a-f]{40}$");
 
 const pattern_2cc762e757a6 = new RegExp("^[a-z0-9][a-z0-9._-]*$");
 
+const pattern_2d869bb73753 = new RegExp("^https?://\\S+$");
+
 const pattern_44b24c003954 = new RegExp("^[a-z][a-z0-9_.]{0,99}$");
 
 const pattern_4557c6f7301c = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*$");
@@ -42,6 +44,8 @@ const pattern_47499711b604 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*/(?!\\.\\.?$)
 const pattern_49f64bfce65b = new RegExp("^([01]\\d|2[0-3]):[0-5]\\d$");
 
 const pattern_4ba7c4dde302 = new RegExp("^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$");
+
+const pattern_4fefa7372b14 = new RegExp("^\\w[\\w.-]*$");
 
 const pattern_69ff3d1d4d2e = new RegExp("^([a-z0-9._-]*|inbox:.+)$");
 
@@ -127,13 +131,13 @@ const schema_7b16bea97796 = {"type":"object","properties":{"number":{"type":"int
 
 const schema_7f0248ac586d = {"type":"object","properties":{"optionId":{"type":"string","minLength":1,"maxLength":256},"name":{"type":"string"},"description":{"type":"string"},"category":{"type":"string"},"kind":{"type":"string","enum":["select","boolean"]},"value":{"anyOf":[{"type":"string"},{"type":"boolean"}]},"choices":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/SessionOptionChoice"}}},"required":["optionId","name","kind","value"]};
 
-const schema_895ce5ead8f6 = {"type":"object","properties":{"repositoryId":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"$ref":"spec://protocol/#/$defs/RepositoryKind"},"name":{"type":"string"},"ref":{"$ref":"spec://protocol/#/$defs/GitReference"},"branch":{"$ref":"spec://protocol/#/$defs/GitReference"},"includeUncommitted":{"type":"boolean"},"state":{"type":"string","enum":["cloning","ready","failed"]},"progress":{"type":"integer","minimum":0,"maximum":100},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["repositoryId","kind","name","ref","branch","includeUncommitted","state"]};
-
 const schema_8aa546904c18 = {"type":"string","enum":["none","github","slack","stripe","standard"]};
 
 const schema_9878f4c5e6fc = {"type":"string","enum":["running","testing","ready","stopped","kept"]};
 
 const schema_9a2c357fd8bb = {"type":"object","properties":{"type":{"type":"string","const":"file_changed"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"},"mode":{"$ref":"spec://protocol/#/$defs/FileMode"},"change":{"type":"string","enum":["created","modified","deleted"]},"baseline":{"$ref":"spec://protocol/#/$defs/FileBaseline"},"earlier":{"type":"string","enum":["absent","unknown"]}},"required":["type","sessionId","seq","ts","turnId","path","iteration","size","hash","change"]};
+
+const schema_a4682a8b2756 = {"type":"object","properties":{"repositoryId":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"$ref":"spec://protocol/#/$defs/RepositoryKind"},"name":{"type":"string"},"ref":{"$ref":"spec://protocol/#/$defs/GitReference"},"remote":{"type":"string","maxLength":250,"pattern":"^\\w[\\w.-]*$"},"pullRequest":{"$ref":"spec://protocol/#/$defs/PullRequestNumber"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"branch":{"$ref":"spec://protocol/#/$defs/GitReference"},"includeUncommitted":{"type":"boolean"},"state":{"type":"string","enum":["cloning","ready","failed"]},"progress":{"type":"integer","minimum":0,"maximum":100},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["repositoryId","kind","name","ref","branch","includeUncommitted","state"]};
 
 const schema_a5503637e5f9 = {"type":"string","enum":["MON","TUE","WED","THU","FRI","SAT","SUN"]};
 
@@ -14500,23 +14504,112 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.branch !== undefined){
-let data4 = data.branch;
+if(data.remote !== undefined){
+let data4 = data.remote;
 const _errs24 = errors;
-const _errs25 = errors;
-if(errors === _errs25){
+if(errors === _errs24){
 if(typeof data4 === "string"){
 if(data4.length > 250 && func_0044e423799d(data4) > 250){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/remote",schemaPath:"#/properties/remote/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
+return false;
+}
+else {
+if(!pattern_4fefa7372b14.test(data4)){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/remote",schemaPath:"#/properties/remote/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\w[\\w.-]*$\""}];
+return false;
+}
+}
+}
+else {
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/remote",schemaPath:"#/properties/remote/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs24 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.pullRequest !== undefined){
+let data5 = data.pullRequest;
+const _errs26 = errors;
+const _errs27 = errors;
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/pullRequest",schemaPath:"spec://protocol/#/$defs/PullRequestNumber/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs27){
+if((typeof data5 == "number") && (isFinite(data5))){
+if(data5 > 2147483647 || isNaN(data5)){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/pullRequest",schemaPath:"spec://protocol/#/$defs/PullRequestNumber/maximum",keyword:"maximum",params:{comparison: "<=", limit: 2147483647},message:"must be <= 2147483647"}];
+return false;
+}
+else {
+if(data5 < 1 || isNaN(data5)){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/pullRequest",schemaPath:"spec://protocol/#/$defs/PullRequestNumber/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs26 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.head !== undefined){
+let data6 = data.head;
+const _errs29 = errors;
+const _errs30 = errors;
+if(errors === _errs30){
+if(typeof data6 === "string"){
+if(data6.length > 250 && func_0044e423799d(data6) > 250){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
+return false;
+}
+else {
+if(data6.length < 1){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_4ba7c4dde302.test(data6)){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
+return false;
+}
+}
+}
+}
+else {
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs29 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.branch !== undefined){
+let data7 = data.branch;
+const _errs32 = errors;
+const _errs33 = errors;
+if(errors === _errs33){
+if(typeof data7 === "string"){
+if(data7.length > 250 && func_0044e423799d(data7) > 250){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/branch",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data4.length < 1){
+if(data7.length < 1){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/branch",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data4)){
+if(!pattern_4ba7c4dde302.test(data7)){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/branch",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -14528,75 +14621,75 @@ validate_type_SessionSource.errors = [{instancePath:instancePath+"/branch",schem
 return false;
 }
 }
-var valid0 = _errs24 === errors;
+var valid0 = _errs32 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.includeUncommitted !== undefined){
-const _errs27 = errors;
+const _errs35 = errors;
 if(typeof data.includeUncommitted !== "boolean"){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/includeUncommitted",schemaPath:"#/properties/includeUncommitted/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs27 === errors;
+var valid0 = _errs35 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.state !== undefined){
-let data6 = data.state;
-const _errs29 = errors;
-if(typeof data6 !== "string"){
+let data9 = data.state;
+const _errs37 = errors;
+if(typeof data9 !== "string"){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data6 === "cloning") || (data6 === "ready")) || (data6 === "failed"))){
-validate_type_SessionSource.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema_895ce5ead8f6.properties.state.enum},message:"must be equal to one of the allowed values"}];
+if(!(((data9 === "cloning") || (data9 === "ready")) || (data9 === "failed"))){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema_a4682a8b2756.properties.state.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid0 = _errs29 === errors;
+var valid0 = _errs37 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.progress !== undefined){
-let data7 = data.progress;
-const _errs31 = errors;
-if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
+let data10 = data.progress;
+const _errs39 = errors;
+if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs31){
-if((typeof data7 == "number") && (isFinite(data7))){
-if(data7 > 100 || isNaN(data7)){
+if(errors === _errs39){
+if((typeof data10 == "number") && (isFinite(data10))){
+if(data10 > 100 || isNaN(data10)){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100},message:"must be <= 100"}];
 return false;
 }
 else {
-if(data7 < 0 || isNaN(data7)){
+if(data10 < 0 || isNaN(data10)){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
 }
-var valid0 = _errs31 === errors;
+var valid0 = _errs39 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.message !== undefined){
-let data8 = data.message;
-const _errs33 = errors;
-const _errs34 = errors;
-if(errors === _errs34){
-if(typeof data8 === "string"){
-if(data8.length > 500 && func_0044e423799d(data8) > 500){
+let data11 = data.message;
+const _errs41 = errors;
+const _errs42 = errors;
+if(errors === _errs42){
+if(typeof data11 === "string"){
+if(data11.length > 500 && func_0044e423799d(data11) > 500){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/message",schemaPath:"spec://protocol/#/$defs/ErrorMessage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
@@ -14606,10 +14699,13 @@ validate_type_SessionSource.errors = [{instancePath:instancePath+"/message",sche
 return false;
 }
 }
-var valid0 = _errs33 === errors;
+var valid0 = _errs41 === errors;
 }
 else {
 var valid0 = true;
+}
+}
+}
 }
 }
 }
@@ -15387,12 +15483,129 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.pullRequest !== undefined){
+let data2 = data.pullRequest;
 const _errs7 = errors;
+const _errs8 = errors;
+let valid3 = false;
+const _errs9 = errors;
+const _errs10 = errors;
+if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+const err0 = {instancePath:instancePath+"/pullRequest",schemaPath:"spec://protocol/#/$defs/PullRequestNumber/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+if(vErrors === null){
+vErrors = [err0];
+}
+else {
+vErrors.push(err0);
+}
+errors++;
+}
+if(errors === _errs10){
+if((typeof data2 == "number") && (isFinite(data2))){
+if(data2 > 2147483647 || isNaN(data2)){
+const err1 = {instancePath:instancePath+"/pullRequest",schemaPath:"spec://protocol/#/$defs/PullRequestNumber/maximum",keyword:"maximum",params:{comparison: "<=", limit: 2147483647},message:"must be <= 2147483647"};
+if(vErrors === null){
+vErrors = [err1];
+}
+else {
+vErrors.push(err1);
+}
+errors++;
+}
+else {
+if(data2 < 1 || isNaN(data2)){
+const err2 = {instancePath:instancePath+"/pullRequest",schemaPath:"spec://protocol/#/$defs/PullRequestNumber/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"};
+if(vErrors === null){
+vErrors = [err2];
+}
+else {
+vErrors.push(err2);
+}
+errors++;
+}
+}
+}
+}
+var _valid0 = _errs9 === errors;
+valid3 = valid3 || _valid0;
+if(!valid3){
+const _errs12 = errors;
+const _errs13 = errors;
+if(errors === _errs13){
+if(typeof data2 === "string"){
+if(data2.length > 2000 && func_0044e423799d(data2) > 2000){
+const err3 = {instancePath:instancePath+"/pullRequest",schemaPath:"spec://protocol/#/$defs/PullRequestPage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"};
+if(vErrors === null){
+vErrors = [err3];
+}
+else {
+vErrors.push(err3);
+}
+errors++;
+}
+else {
+if(!pattern_2d869bb73753.test(data2)){
+const err4 = {instancePath:instancePath+"/pullRequest",schemaPath:"spec://protocol/#/$defs/PullRequestPage/pattern",keyword:"pattern",params:{},message:"must match pattern \"^https?://\\S+$\""};
+if(vErrors === null){
+vErrors = [err4];
+}
+else {
+vErrors.push(err4);
+}
+errors++;
+}
+}
+}
+else {
+const err5 = {instancePath:instancePath+"/pullRequest",schemaPath:"spec://protocol/#/$defs/PullRequestPage/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err5];
+}
+else {
+vErrors.push(err5);
+}
+errors++;
+}
+}
+var _valid0 = _errs12 === errors;
+valid3 = valid3 || _valid0;
+}
+if(!valid3){
+const err6 = {instancePath:instancePath+"/pullRequest",schemaPath:"#/properties/pullRequest/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err6];
+}
+else {
+vErrors.push(err6);
+}
+errors++;
+validate_type_SourceReference.errors = vErrors;
+return false;
+}
+else {
+errors = _errs8;
+if(vErrors !== null){
+if(_errs8){
+vErrors.length = _errs8;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs15 = errors;
 if(typeof data.includeUncommitted !== "boolean"){
 validate_type_SourceReference.errors = [{instancePath:instancePath+"/includeUncommitted",schemaPath:"#/properties/includeUncommitted/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs7 === errors;
+var valid0 = _errs15 === errors;
+}
 }
 }
 }

@@ -104,6 +104,8 @@ const pattern_40475d275a9e = new RegExp("^-?\\d{1,18}(\\.\\d{1,18})?$", "");
 
 const pattern_40c48aa5523e = new RegExp("^[a-z0-9._-]*$", "");
 
+const pattern_440d88e43a53 = new RegExp("^https?://\\S+$", "");
+
 const pattern_4f26b562e1dc = new RegExp("^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$", "");
 
 const pattern_55822da7eb5d = new RegExp("^https?://", "");
@@ -4793,12 +4795,129 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.pullRequest !== undefined){
+let data2 = data.pullRequest;
 const _errs7 = errors;
+const _errs8 = errors;
+let valid3 = false;
+const _errs9 = errors;
+const _errs10 = errors;
+if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+const err0 = {instancePath:instancePath+"/pullRequest",schemaPath:"spec://protocol/#/$defs/PullRequestNumber/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+if(vErrors === null){
+vErrors = [err0];
+}
+else {
+vErrors.push(err0);
+}
+errors++;
+}
+if(errors === _errs10){
+if((typeof data2 == "number") && (isFinite(data2))){
+if(data2 > 2147483647 || isNaN(data2)){
+const err1 = {instancePath:instancePath+"/pullRequest",schemaPath:"spec://protocol/#/$defs/PullRequestNumber/maximum",keyword:"maximum",params:{comparison: "<=", limit: 2147483647},message:"must be <= 2147483647"};
+if(vErrors === null){
+vErrors = [err1];
+}
+else {
+vErrors.push(err1);
+}
+errors++;
+}
+else {
+if(data2 < 1 || isNaN(data2)){
+const err2 = {instancePath:instancePath+"/pullRequest",schemaPath:"spec://protocol/#/$defs/PullRequestNumber/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"};
+if(vErrors === null){
+vErrors = [err2];
+}
+else {
+vErrors.push(err2);
+}
+errors++;
+}
+}
+}
+}
+var _valid0 = _errs9 === errors;
+valid3 = valid3 || _valid0;
+if(!valid3){
+const _errs12 = errors;
+const _errs13 = errors;
+if(errors === _errs13){
+if(typeof data2 === "string"){
+if(!pattern_440d88e43a53.test(data2)){
+const err3 = {instancePath:instancePath+"/pullRequest",schemaPath:"spec://protocol/#/$defs/PullRequestPage/pattern",keyword:"pattern",params:{pattern: "^https?://\\S+$"},message:"must match pattern \""+"^https?://\\S+$"+"\""};
+if(vErrors === null){
+vErrors = [err3];
+}
+else {
+vErrors.push(err3);
+}
+errors++;
+}
+else {
+if(data2.length > 2000 && func_0044e423799d(data2) > 2000){
+const err4 = {instancePath:instancePath+"/pullRequest",schemaPath:"spec://protocol/#/$defs/PullRequestPage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"};
+if(vErrors === null){
+vErrors = [err4];
+}
+else {
+vErrors.push(err4);
+}
+errors++;
+}
+}
+}
+else {
+const err5 = {instancePath:instancePath+"/pullRequest",schemaPath:"spec://protocol/#/$defs/PullRequestPage/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err5];
+}
+else {
+vErrors.push(err5);
+}
+errors++;
+}
+}
+var _valid0 = _errs12 === errors;
+valid3 = valid3 || _valid0;
+}
+if(!valid3){
+const err6 = {instancePath:instancePath+"/pullRequest",schemaPath:"#/properties/pullRequest/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err6];
+}
+else {
+vErrors.push(err6);
+}
+errors++;
+validate_type_SourceReference.errors = vErrors;
+return false;
+}
+else {
+errors = _errs8;
+if(vErrors !== null){
+if(_errs8){
+vErrors.length = _errs8;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs15 = errors;
 if(typeof data.includeUncommitted !== "boolean"){
 validate_type_SourceReference.errors = [{instancePath:instancePath+"/includeUncommitted",schemaPath:"#/properties/includeUncommitted/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs7 === errors;
+var valid0 = _errs15 === errors;
+}
 }
 }
 }
@@ -11908,6 +12027,9 @@ let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.pushBack === undefined){
+data.pushBack = false;
+}
 let missing0;
 if((data.commit === undefined) && (missing0 = "commit")){
 validate_whole_NewPush.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
@@ -11956,6 +12078,14 @@ var valid0 = _errs4 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+const _errs7 = errors;
+if(typeof data.pushBack !== "boolean"){
+validate_whole_NewPush.errors = [{instancePath:instancePath+"/pushBack",schemaPath:"#/properties/pushBack/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs7 === errors;
 }
 }
 }

@@ -156,14 +156,31 @@ export const MCP_TOOLS: readonly McpTool[] = [
                 "format": "uuid"
               },
               "ref": {
-                "description": "Branch or tag to begin from. By default the branch that is checked out in a folder, and otherwise the default branch.",
+                "description": "Branch or tag to begin from. By default the branch that is checked out in a folder, and otherwise the default branch. In development\nmode, also a branch of a folder's remote, such as `origin/login`. With `pullRequest`, it names the base of that pull request.",
                 "type": "string",
                 "minLength": 1,
                 "maxLength": 250,
                 "pattern": "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"
               },
+              "pullRequest": {
+                "description": "Pull request to begin from, by its number or the URL of its page. For a folder, this requires development mode, and a number refers to\nits remote `upstream` if it has one. Fails with `NOT_FOUND` if it does not exist, and with `INVALID_MESSAGE` for another repository.",
+                "anyOf": [
+                  {
+                    "description": "Number of a pull request within its repository.",
+                    "type": "integer",
+                    "minimum": 1,
+                    "maximum": 2147483647
+                  },
+                  {
+                    "description": "URL of the page of a pull request.",
+                    "type": "string",
+                    "maxLength": 2000,
+                    "pattern": "^https?://\\S+$"
+                  }
+                ]
+              },
               "includeUncommitted": {
-                "description": "If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, and if\n`ref` is not the branch that is checked out.",
+                "description": "If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, with\n`pullRequest`, and if `ref` is not the branch that is checked out.",
                 "type": "boolean",
                 "default": false
               }
@@ -721,14 +738,31 @@ export const MCP_TOOLS: readonly McpTool[] = [
                 "format": "uuid"
               },
               "ref": {
-                "description": "Branch or tag to begin from. By default the branch that is checked out in a folder, and otherwise the default branch.",
+                "description": "Branch or tag to begin from. By default the branch that is checked out in a folder, and otherwise the default branch. In development\nmode, also a branch of a folder's remote, such as `origin/login`. With `pullRequest`, it names the base of that pull request.",
                 "type": "string",
                 "minLength": 1,
                 "maxLength": 250,
                 "pattern": "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"
               },
+              "pullRequest": {
+                "description": "Pull request to begin from, by its number or the URL of its page. For a folder, this requires development mode, and a number refers to\nits remote `upstream` if it has one. Fails with `NOT_FOUND` if it does not exist, and with `INVALID_MESSAGE` for another repository.",
+                "anyOf": [
+                  {
+                    "description": "Number of a pull request within its repository.",
+                    "type": "integer",
+                    "minimum": 1,
+                    "maximum": 2147483647
+                  },
+                  {
+                    "description": "URL of the page of a pull request.",
+                    "type": "string",
+                    "maxLength": 2000,
+                    "pattern": "^https?://\\S+$"
+                  }
+                ]
+              },
               "includeUncommitted": {
-                "description": "If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, and if\n`ref` is not the branch that is checked out.",
+                "description": "If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, with\n`pullRequest`, and if `ref` is not the branch that is checked out.",
                 "type": "boolean",
                 "default": false
               }

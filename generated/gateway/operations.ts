@@ -856,6 +856,8 @@ export interface RepositoriesBranchesInput {
   limit: number;
   /** The `nextCursor` of the previous page. Omit it to get the first page. */
   cursor?: Cursor;
+  /** Whether to add the branches of a folder's remotes as last fetched, such as `origin/login`. Only development mode has them. */
+  includeRemote: boolean;
 }
 
 export type RepositoriesBranchesResult = { status: 200; body: RepositoryBranchPage };
@@ -961,7 +963,7 @@ export interface SessionPullRequestsPushInput {
    * different request, or if the first request is still being processed.
    */
   idempotencyKey?: string;
-  body: NewPush;
+  body: WithDefaults<NewPush, "pushBack">;
 }
 
 export type SessionPullRequestsPushResult = { status: 200; body: PushReceipt };

@@ -1301,7 +1301,7 @@ export const ROUTES: readonly RouteRow[] = [
     waits: false,
     takesFiles: false,
     takesBytes: false,
-    parameters: [{ name: "repositoryId", wireName: "repositoryId", in: "path" }, { name: "limit", wireName: "limit", in: "query" }, { name: "cursor", wireName: "cursor", in: "query" }],
+    parameters: [{ name: "repositoryId", wireName: "repositoryId", in: "path" }, { name: "limit", wireName: "limit", in: "query" }, { name: "cursor", wireName: "cursor", in: "query" }, { name: "includeRemote", wireName: "includeRemote", in: "query" }],
     validators: { path: parameters.RepositoriesBranches_path, query: parameters.RepositoriesBranches_query },
     serializers: { 200: serializeRepositoryBranchPage },
     handle: (operations, input, call) => operations.repositories.branches(input as handler.RepositoriesBranchesInput, call),

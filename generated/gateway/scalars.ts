@@ -145,6 +145,8 @@ export const SCALARS = {
    * `{{event.subject}}` with a field of the journal's entry, `{{body.issue.title}}` with a field of a webhook's body.
    */
   PromptTemplate: { minLength: 1, maxLength: 100000 },
+  /** URL of the page of a pull request. */
+  PullRequestPage: { pattern: "^https?://\\S+$", maxLength: 2000 },
   /** Correlation ID chosen by the client. */
   Ref: { minLength: 1, maxLength: 64 },
   /** ID of a registered repository, assigned by the gateway. */

@@ -1751,6 +1751,9 @@ export function serializeSessionRepository(value: SessionRepository): string {
 
 export function serializeSessionSource(value: SessionSource): string {
   let json = "{\"repositoryId\":\"" + value.repositoryId + "\",\"kind\":" + (JSON.stringify(value.kind) ?? "null") + ",\"name\":" + JSON.stringify(value.name) + ",\"ref\":" + JSON.stringify(value.ref) + ",\"branch\":" + JSON.stringify(value.branch) + ",\"includeUncommitted\":" + value.includeUncommitted + ",\"state\":\"" + value.state + "\"";
+  if (value.remote !== undefined) json += ",\"remote\":" + JSON.stringify(value.remote);
+  if (value.pullRequest !== undefined) json += ",\"pullRequest\":" + jsonNumber(value.pullRequest);
+  if (value.head !== undefined) json += ",\"head\":" + JSON.stringify(value.head);
   if (value.progress !== undefined) json += ",\"progress\":" + jsonNumber(value.progress);
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
   return json + "}";
@@ -1941,6 +1944,7 @@ export function serializeRepositoryReference(value: RepositoryReference): string
 export function serializeSourceReference(value: SourceReference): string {
   let json = "{\"repositoryId\":\"" + value.repositoryId + "\"";
   if (value.ref !== undefined) json += ",\"ref\":" + JSON.stringify(value.ref);
+  if (value.pullRequest !== undefined) json += ",\"pullRequest\":" + jsonOf(value.pullRequest);
   if (value.includeUncommitted !== undefined) json += ",\"includeUncommitted\":" + value.includeUncommitted;
   return json + "}";
 }

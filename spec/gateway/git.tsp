@@ -25,16 +25,34 @@ union RepositoryKind {
   gitea: "gitea",
 }
 
+/** Number of a pull request within its repository. */
+@minValue(1)
+scalar PullRequestNumber extends int32;
+
+/** URL of the page of a pull request. */
+@maxLength(2000)
+@pattern("^https?://\\S+$")
+scalar PullRequestPage extends string;
+
 /** A registered repository that a session begins with. */
 model SourceReference {
   repositoryId: RepositoryId;
 
-  /** Branch or tag to begin from. By default the branch that is checked out in a folder, and otherwise the default branch. */
+  /**
+   * Branch or tag to begin from. By default the branch that is checked out in a folder, and otherwise the default branch. In development
+   * mode, also a branch of a folder's remote, such as `origin/login`. With `pullRequest`, it names the base of that pull request.
+   */
   ref?: GitReference;
 
   /**
-   * If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, and if
-   * `ref` is not the branch that is checked out.
+   * Pull request to begin from, by its number or the URL of its page. For a folder, this requires development mode, and a number refers to
+   * its remote `upstream` if it has one. Fails with `NOT_FOUND` if it does not exist, and with `INVALID_MESSAGE` for another repository.
+   */
+  pullRequest?: PullRequestNumber | PullRequestPage;
+
+  /**
+   * If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, with
+   * `pullRequest`, and if `ref` is not the branch that is checked out.
    */
   includeUncommitted?: boolean = false;
 }
@@ -47,10 +65,21 @@ model SessionSource {
   /** Name of the repository when the session began. */
   name: string;
 
-  /** Branch or tag that the session began from. Its changes are compared with it. */
+  /** Branch or tag that the session began from, or the base of `pullRequest`. Its changes are compared with it. */
   ref: GitReference;
 
-  /** The session's own branch. No other one can be pushed. */
+  /** Remote of the folder that has `ref` and `pullRequest`. Absent if the session began from the folder itself, or from a server. */
+  @maxLength(250)
+  @pattern("^\\w[\\w.-]*$")
+  remote?: string;
+
+  /** Number of the pull request that the session began from. */
+  pullRequest?: PullRequestNumber;
+
+  /** Branch of `remote` that the session began from, which `pushBack` writes. Absent for the default branch, and for a fork's pull request. */
+  head?: GitReference;
+
+  /** The session's own branch. Its programs can push no other one. */
   branch: GitReference;
 
   /** Whether the session began with the uncommitted files of the folder. */

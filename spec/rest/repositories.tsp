@@ -246,7 +246,13 @@ interface Repositories {
   @route("/{repositoryId}/branches")
   @permission(Permission.sessionRead)
   @raises(ErrorCode.NOT_FOUND, ErrorCode.INVALID_STATE)
-  branches(@path repositoryId: RepositoryId, ...PageRequest): RepositoryBranchPage | Problem;
+  branches(
+    @path repositoryId: RepositoryId,
+    ...PageRequest,
+
+    /** Whether to add the branches of a folder's remotes as last fetched, such as `origin/login`. Only development mode has them. */
+    @query includeRemote?: boolean = false,
+  ): RepositoryBranchPage | Problem;
 
   /**
    * Finds files and folders that a new session would have by their paths. Fails with `NOT_FOUND` if the branch or tag does not exist, and

@@ -4,13 +4,21 @@ using Protocol;
 
 namespace Diminuendo;
 
-/** Request body for pushing a commit. */
-model NewPush {
+/** The commit that a push sends. */
+alias PushedCommit = {
   /** A commit of the session. */
   commit: GitObjectId;
 
   /** The commit of the branch at the server that may be replaced although `commit` does not contain it. */
   replaces?: GitObjectId;
+};
+
+/** Request body for pushing a commit. */
+model NewPush {
+  ...PushedCommit;
+
+  /** If true, pushes to `source.head` instead of the session's own branch. Fails with `INVALID_MESSAGE` if the session has none. */
+  pushBack?: boolean = false;
 }
 
 /** Result of a push. */
@@ -23,7 +31,7 @@ model PushReceipt {
 
 /** Request body for creating or updating the pull request of a session. */
 model PullRequestProposal {
-  ...NewPush;
+  ...PushedCommit;
   title: GithubTitle;
 
   /** Text in Markdown. Unchanged if it is omitted. */

@@ -137,7 +137,7 @@ test("the longest keys fit into the indexes, and a backend keeps a limited numbe
   expect(await write(repository("a"), repository("b"))).toEqual([1, 0]);
   await write(privateSession("a", "ada", path), privateSession("b", "ada", path), privateSession("c", "ada", `${path}/`));
   expect(await read("SELECT id FROM sessions WHERE cwd = ? ORDER BY id", path)).toEqual([{ id: "a" }, { id: "b" }]);
-  const update = { ref: path, commit: "0".repeat(40), isCreation: true };
+  const update = { ref: path, commit: "0".repeat(40), previous: "0".repeat(40), isCreation: true };
   expect(await write(...recordPush("a", [update, update], 1))).toEqual([0, 1]);
   // As many bytes as a namespace and a key of the configuration.
   const subject = `${long(128)}/${long(512)}`;

@@ -4,7 +4,7 @@ import { pipeline } from "node:stream/promises";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
 import { expectSuccess, Git, GitError } from "../../sessions/git/git.ts";
-import { sessionBase } from "../../sessions/git/session-base.ts";
+import { mirroredRef, sessionBase } from "../../sessions/git/session-base.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionGit } from "../../sessions/session-git.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
@@ -75,7 +75,8 @@ async function baseCommit(store: CheckpointStore, record: SessionRecord, current
   const { head, merging = [] } = (current === null ? null : await store.read(current)) ?? {};
   if (base !== null && head && existsSync(base.mirror)) {
     const mirror = Git.outside(base.mirror);
-    const tip = (await resolve(mirror, `refs/heads/${base.ref}`)) ?? (await resolve(mirror, `refs/tags/${base.ref}`));
+    const branch = mirroredRef(base.remote, `refs/heads/${base.ref}`);
+    const tip = (await resolve(mirror, branch)) ?? (await resolve(mirror, `refs/tags/${base.ref}`));
     const common = tip === null ? null : await commitOf(store.git, ["merge-base", tip, head, ...merging]);
     if (common !== null) return common;
   }

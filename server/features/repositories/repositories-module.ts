@@ -14,6 +14,7 @@ import { pullRequestParts } from "./pull-requests/pull-requests-parts.ts";
 import { unpushedCommits } from "./pull-requests/push/folder-remote.ts";
 import type { ProposalParts } from "./pull-requests/unattended-proposals.ts";
 import { Registration, type RepositoryRegistry } from "./registration.ts";
+import type { ProgramPush } from "./remotes/proxy/folder-relay.ts";
 import { createRemoteParts } from "./remotes/remote-parts.ts";
 import { RepositoriesOperations } from "./repositories-operations.ts";
 
@@ -28,13 +29,27 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const { parts, integrations } = needs;
   const credentials = needs.credentials.store;
   const { config, now } = context;
-  const { store, folders, remotes, branches, gitAccess, mirrors, removal } = createRemoteParts(context, parts, integrations, credentials);
+  const push = async (request: ProgramPush): Promise<void> =>
+    pullRequests.service.pushForProgram(await parts.directory.find(request.remote.tenantId, request.sessionId), request);
+  const { store, folders, remotes, branches, gitAccess, mirrors, removal } = createRemoteParts(
+    context,
+    parts,
+    integrations,
+    credentials,
+    push,
+  );
   const changes = createChanges(context, parts.git, baseRemotes(remotes, mirrors, config.devMode ? unpushedCommits : null));
   const pullRequests = pullRequestParts(context, parts, { github: integrations.github, remotes, gitAccess, branches });
   const commits = new CommitsOperations(context, parts, remotes);
   const registration = new Registration(folders, config.integrationNetworks);
 
-  const clones = createClones(context, parts, { remotes, mirrors, gitAccess, github: integrations.github });
+  const clones = createClones(context, parts, {
+    remotes,
+    mirrors,
+    gitAccess,
+    github: integrations.github,
+    pullRequests: pullRequests.service,
+  });
 
   return {
     folders,

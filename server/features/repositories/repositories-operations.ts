@@ -18,6 +18,7 @@ import { MAX_NAMED_PATHS } from "../../sessions/changes/store-queries.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import type { Credentials } from "../credentials/credentials.ts";
 import { listUncommitted } from "./folders/folder-git.ts";
+import { folderServers } from "./folders/folder-servers.ts";
 import { checkSettings, defaultName, presentCloneSettings, type Registration, storedCloneSettings } from "./registration.ts";
 import { isSameRepository } from "./remotes/git-address.ts";
 import { branchesOf } from "./remotes/mirror-git.ts";
@@ -122,15 +123,20 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
     return { status: 204 } as const;
   }
 
-  async branches({ repositoryId, ...page }: rest.RepositoriesBranchesInput, { membership: { tenantId } }: Call) {
+  async branches({ repositoryId, includeRemote, ...page }: rest.RepositoriesBranchesInput, { membership: { tenantId } }: Call) {
     const { remotes, mirrors } = this.#options;
     const remote = await remotes.ofRepository(tenantId, repositoryId);
     // While the server cannot be reached, the mirror has the branches, and the repository's `message` the reason.
     await waitAtMost(mirrors.refresh(remote, { maxAgeMs: remote.kind === "folder" ? 0 : FRESH_MS }).catch(ignore), WAIT_MS);
     await this.#expectMirror(remote);
+    const branches = new Map<string, string>();
+    for (const server of [...(includeRemote ? await reportingGitErrors(() => folderServers(remote)) : []), undefined]) {
+      const prefix = server === undefined ? "" : `${server.name}/`;
+      for (const { name, commit } of await branchesOf(remote.mirror, server?.name)) branches.set(prefix + name, commit);
+    }
     return listed(
-      pageByKey(page, await branchesOf(remote.mirror), ({ name }) => name),
-      (branch) => branch,
+      pageByKey(page, [...branches], ([name]) => name),
+      ([name, commit]) => ({ name, commit }),
     );
   }
 

@@ -24,6 +24,7 @@ const FIXED_FIELDS = {
   branchHint: NEW_SESSION,
   "source/repositoryId": NEW_SESSION,
   "source/ref": NEW_SESSION,
+  "source/pullRequest": NEW_SESSION,
   "repository/owner": NEW_SESSION,
   "repository/name": NEW_SESSION,
   "repository/ref": NEW_SESSION,

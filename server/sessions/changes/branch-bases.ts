@@ -1,17 +1,19 @@
 import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import { namesIn } from "../../core/util/files.ts";
 import type { Checkpoint } from "../git/checkpoint.ts";
 import { OBJECT_ID } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { CheckpointedSession } from "../git/checkpoints.ts";
 import { Git, GitError } from "../git/git.ts";
-import { sessionBase } from "../git/session-base.ts";
+import { mirroredRef, NAMESPACES, sessionBase } from "../git/session-base.ts";
 import type { SessionRecord } from "../session-record.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
-import { mergeBase, resolveRevisions } from "./store-queries.ts";
+import { combinedBase, mergeBase, resolveRevisions } from "./store-queries.ts";
 
 /** Access to the folders and servers that sessions were cloned from. */
 export interface BaseRemotes {
@@ -34,6 +36,8 @@ export interface BranchBase {
   readonly commit: string | null;
   /** The commits that this one contains are not the session's. */
   readonly tip: string | null;
+  /** Set if `commit` has commits of a folder's remotes: the merge bases with them, and that with the folder's own branch if it adds any. */
+  readonly parts?: { readonly ofRemotes: readonly string[]; readonly ofFolder: string | null };
   readonly warning?: string;
 }
 
@@ -90,14 +94,20 @@ export class BranchBases {
     const base = sessionBase(this.#options.layout, tenantId, session.record);
     if (base === null || !existsSync(base.mirror)) return this.#start(session, store, checkpoint);
     const name = baseName(session.record, base.ref);
-    const candidates = [`refs/heads/${name}`, `refs/tags/${name}`, ...(OBJECT_ID.test(name) ? [name] : []), "HEAD"];
+    const remotes = base.remote === undefined ? await namesIn(join(base.mirror, NAMESPACES)) : [base.remote];
+    const own = base.remote === undefined ? [`refs/heads/${name}`, `refs/tags/${name}`, ...(OBJECT_ID.test(name) ? [name] : [])] : [];
+    const candidates = [...own, ...remotes.map((remote) => mirroredRef(remote, `refs/heads/${name}`)), mirroredRef(base.remote, "HEAD")];
     const tips = await resolveRevisions(
       Git.outside(base.mirror, { GIT_DIR: base.mirror }),
       candidates.map((candidate) => `${candidate}^{commit}`),
     );
     const tip = tips.find((found) => found !== null) ?? null;
     const commit = tip === null || head === null ? null : await mergeBase(store.git, tip, head, ...merging);
-    if (commit !== null) {
+    if (commit !== null && head !== null) {
+      const ofFolder = tips.slice(0, own.length).includes(tip) ? commit : null;
+      const remoteTips = tips.slice(own.length, -1).filter((found) => found !== null);
+      const newer = await withRemotes(store.git, ofFolder, remoteTips, [head, ...merging]);
+      if (newer !== null) return newer;
       if (tips.indexOf(tip) < candidates.length - 1) return { commit, tip };
       return { commit, tip, warning: `The branch ${name} no longer exists, so the files are compared with the default branch.` };
     }
@@ -149,6 +159,25 @@ export class BranchBases {
     }
     return { commit: tip === null || head === null ? tip : ((await mergeBase(store.git, tip, head, ...merging)) ?? tip), tip };
   }
+}
+
+/**
+ * Returns the base of work that has commits from the remotes of a folder, which the folder's branch lacks; null if it has none.
+ *
+ * @param ofFolder the merge base with the folder's branch; null if the session began from a remote
+ */
+async function withRemotes(
+  git: Git,
+  ofFolder: string | null,
+  tips: readonly string[],
+  heads: readonly string[],
+): Promise<BranchBase | null> {
+  const bases = await Promise.all([...new Set(tips)].map((tip) => mergeBase(git, tip, ...heads)));
+  const ofRemotes = bases.filter((base) => base !== null).filter((base) => base !== ofFolder);
+  if (ofRemotes.length === 0) return null;
+  const { commit, parents } = await combinedBase(git, ofFolder === null ? ofRemotes : [ofFolder, ...ofRemotes]);
+  if (commit === ofFolder) return null;
+  return { commit, tip: commit, parts: { ofRemotes, ofFolder: parents.find((parent) => parent === ofFolder) ?? null } };
 }
 
 function baseName({ pullRequest }: SessionRecord, ref: string): string {

@@ -43,19 +43,21 @@ export class Diffs {
   /** @param scope `push` begins before the unpushed commits of a folder */
   async ofBranch(tenantId: string, session: SessionRuntime, scope: "branch" | "push" = "branch"): Promise<Diff> {
     const reading = this.#current(tenantId, session);
-    const { commit, tip, warning } = await this.#options.bases.fetchAndFind(tenantId, session, reading);
+    const { commit, tip, parts, warning } = await this.#options.bases.fetchAndFind(tenantId, session, reading);
     const { store, checkpoint, warnings } = await reading;
     const diff = { store, from: await treeOf(store.git, commit), checkpoint, since: tip, warnings: [...warnings, warning] };
-    if (commit === null) return diff;
-    const found = await this.#options.remotes.unpushed(tenantId, session.record, store.path, commit).catch(returnGitError);
+    const { ofFolder, ofRemotes } = parts ?? { ofFolder: commit, ofRemotes: [] };
+    if (commit === null || ofFolder === null) return diff;
+    const found = await this.#options.remotes.unpushed(tenantId, session.record, store.path, ofFolder).catch(returnGitError);
     if (found === null) return diff;
     if (found instanceof GitError) {
       return { ...diff, warnings: [...diff.warnings, `A push may also publish commits of the folder. ${found.message}`] };
     }
-    const since = found.pushed.length === 0 ? null : await mergeBase(store.git, commit, ...found.pushed);
+    const pushed = [...found.pushed, ...ofRemotes];
+    const since = pushed.length === 0 ? null : await mergeBase(store.git, commit, ...pushed);
     const from = await treeOf(store.git, since);
     const [commits, changes] = await Promise.all([
-      commitsBetween(store.git, null, commit, found.pushed),
+      commitsBetween(store.git, null, ofFolder, pushed),
       changedPaths(store.git, from, diff.from),
     ]);
     const unpushed = { count: found.count, commits, paths: changes.slice(0, MAX_NAMED_PATHS).map(({ path }) => path) };

@@ -8,6 +8,12 @@ const MAX_COMMITS = 100;
 /** Maximum number of paths in a summary. */
 export const MAX_NAMED_PATHS = 100;
 const MAX_SUBJECT_LENGTH = 500;
+/** Author and committer of a combined base. They are constant, so that the same merge is stored once. */
+const MERGER = Object.fromEntries(
+  ["AUTHOR", "COMMITTER"].flatMap((role) =>
+    Object.entries({ NAME: "Diminuendo", EMAIL: "", DATE: "@0 +0000" }).map(([name, value]) => [`GIT_${role}_${name}`, value]),
+  ),
+);
 
 /** Returns the object that each revision names; null for one that does not exist. */
 export async function resolveRevisions(git: Git, revisions: readonly string[], signal?: AbortSignal): Promise<(string | null)[]> {
@@ -27,6 +33,19 @@ export async function mergeBase(git: Git, one: string, ...others: readonly strin
   if (result.exitCode === 1) return null;
   expectSuccess(result);
   return result.output.toString().trim();
+}
+
+/** Returns a commit that contains some others: one of them if possible, else a merge of those in `parents`, which may have conflicts. */
+export async function combinedBase(git: Git, commits: readonly string[]): Promise<{ commit: string; parents: string[] }> {
+  const parents = (await git.text(["merge-base", "--independent", ...commits])).split("\n");
+  let [commit = ""] = parents;
+  for (const other of parents.slice(1)) {
+    // Git before 2.38 cannot merge without working files, and prints no tree.
+    const [tree = ""] = (await git.run(["merge-tree", "--write-tree", commit, other])).output.toString().split("\n", 1);
+    if (OBJECT_ID.test(tree))
+      commit = await git.text(["commit-tree", "-m", "Base", "-p", commit, "-p", other, tree], { environment: MERGER });
+  }
+  return { commit, parents };
 }
 
 /** Whether a commit contains another one, or equals it. */

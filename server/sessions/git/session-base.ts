@@ -11,6 +11,16 @@ export interface SessionBase {
   readonly mirror: string;
   /** Branch or tag. */
   readonly ref: string;
+  /** Remote of the folder that has the branch. */
+  readonly remote?: string | undefined;
+}
+
+/** Folder of a mirror with the refs of its folder's remotes. See gitnamespaces(7). */
+export const NAMESPACES = "refs/namespaces/";
+
+/** Returns the name that a ref has in a mirror. Pure. @param remote of the folder; undefined for a ref of the repository itself */
+export function mirroredRef(remote: string | undefined, ref: string): string {
+  return remote === undefined ? ref : `${NAMESPACES}${remote}/${ref}`;
 }
 
 /** Returns null for a session that began without a repository. Pure. */
@@ -19,7 +29,7 @@ export function sessionBase(
   tenantId: string,
   { source, repository }: Pick<SessionRecord, "source" | "repository">,
 ): SessionBase | null {
-  if (source !== null) return { mirror: resolve(layout.mirror(tenantId, source.repositoryId)), ref: source.ref };
+  if (source !== null) return { mirror: resolve(layout.mirror(tenantId, source.repositoryId)), ref: source.ref, remote: source.remote };
   if (repository === null) return null;
   const hash = createHash("sha256").update(`${repository.owner}/${repository.name}`.toLowerCase()).digest("hex");
   return { mirror: resolve(layout.mirror(tenantId, `github-${hash.slice(0, 32)}`)), ref: repository.ref };

@@ -4,6 +4,7 @@ import type { AffectedFiles, RewindPreview } from "../../../generated/gateway/ty
 import { isVersioned } from "../../files/workspace/file-mode.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { Git } from "../git/git.ts";
+import { mirroredRef } from "../git/session-base.ts";
 import type { CheckpointScope } from "./checkpoint-scope.ts";
 import type { RepositoryPlan } from "./repository-plan.ts";
 import type { RewindPlan } from "./rewind-plan.ts";
@@ -78,7 +79,7 @@ export async function affectedCommits(
   const log = ["log", "-z", "--topo-order", "--format=%H%s", `--max-count=${LIMITS.rewindPreviewCommits}`, "--stdin"];
   const lines = (await store.git.text(log, revisions([present.head]))).split("\0").filter((line) => line !== "");
   const commits = lines.map((line) => ({ commit: line.slice(0, 40), subject: line.slice(40) }));
-  const tips = [...delivered, ...(pushed === null ? [] : await branchTip(pushed.mirror, pushed.branch ?? present.branch))];
+  const tips = [...delivered, ...(pushed === null ? [] : await branchTips(pushed.mirror, pushed.branch ?? present.branch))];
   const reached = tips.length === 0 ? "" : await store.git.text(["rev-list", "--ignore-missing", "--stdin"], revisions(tips));
   return { commits, deliveredCommits: commits.map(({ commit }) => commit).filter((commit) => reached.includes(commit)), ...checkedOut };
 }
@@ -91,10 +92,11 @@ export function changesRepository(plan: RepositoryPlan | null): boolean {
   return target.index !== present.index || target.conflicts !== present.conflicts || target.merging?.join() !== present.merging?.join();
 }
 
-async function branchTip(mirror: string, branch: string | null): Promise<string[]> {
+async function branchTips(mirror: string, branch: string | null): Promise<string[]> {
   if (branch === null || !existsSync(mirror)) return [];
-  const { exitCode, output } = await Git.outside(mirror).run(["show-ref", "--verify", "--hash", `refs/heads/${branch}`]);
-  return exitCode === 0 ? [output.toString().trim()] : [];
+  const refs = [undefined, "*"].map((remote) => mirroredRef(remote, `refs/heads/${branch}`));
+  const { output } = await Git.outside(mirror).run(["for-each-ref", "--format=%(objectname)", ...refs]);
+  return output.toString().split("\n").slice(0, -1);
 }
 
 function affected(paths: readonly string[], unnamed = 0): AffectedFiles {

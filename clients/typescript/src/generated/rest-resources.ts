@@ -778,6 +778,8 @@ export interface RepositoriesBranchesParams {
   readonly limit?: number;
   /** The `nextCursor` of the previous page. Omit it to get the first page. */
   readonly cursor?: Cursor;
+  /** Whether to add the branches of a folder's remotes as last fetched, such as `origin/login`. Only development mode has them. */
+  readonly includeRemote?: boolean;
 }
 
 export interface RepositoriesFindFilesParams {
@@ -3225,7 +3227,7 @@ export class RepositoriesRest {
    * Requires `session:read`. `GET /api/v1/repositories/{repositoryId}/branches`.
    */
   branches(input: RepositoriesBranchesParams, options?: RequestOptions): RestPages<RepositoryBranchPage, RepositoryBranch> {
-    return this.#rest.pages<RepositoryBranchPage, RepositoryBranch>({"method":"GET","path":"/api/v1/repositories/{repositoryId}/branches","body":"json","query":["limit","cursor"]}, input, options);
+    return this.#rest.pages<RepositoryBranchPage, RepositoryBranch>({"method":"GET","path":"/api/v1/repositories/{repositoryId}/branches","body":"json","query":["limit","cursor","includeRemote"]}, input, options);
   }
 
   /**

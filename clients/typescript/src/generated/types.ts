@@ -4608,6 +4608,8 @@ export interface NewPush {
   commit: GitObjectId;
   /** The commit of the branch at the server that may be replaced although `commit` does not contain it. */
   replaces?: GitObjectId;
+  /** If true, pushes to `source.head` instead of the session's own branch. Fails with `INVALID_MESSAGE` if the session has none. */
+  pushBack?: boolean;
 }
 
 /** Request body for registering a repository. */
@@ -5264,6 +5266,12 @@ export interface PullRequestCheck {
   /** Page with the details. Absent if it has none. */
   url?: string;
 }
+
+/** Number of a pull request within its repository. */
+export type PullRequestNumber = number;
+
+/** URL of the page of a pull request. */
+export type PullRequestPage = string;
 
 /** Request body for creating or updating the pull request of a session. */
 export interface PullRequestProposal {
@@ -6732,9 +6740,15 @@ export interface SessionSource {
   kind: RepositoryKind;
   /** Name of the repository when the session began. */
   name: string;
-  /** Branch or tag that the session began from. Its changes are compared with it. */
+  /** Branch or tag that the session began from, or the base of `pullRequest`. Its changes are compared with it. */
   ref: GitReference;
-  /** The session's own branch. No other one can be pushed. */
+  /** Remote of the folder that has `ref` and `pullRequest`. Absent if the session began from the folder itself, or from a server. */
+  remote?: string;
+  /** Number of the pull request that the session began from. */
+  pullRequest?: PullRequestNumber;
+  /** Branch of `remote` that the session began from, which `pushBack` writes. Absent for the default branch, and for a fork's pull request. */
+  head?: GitReference;
+  /** The session's own branch. Its programs can push no other one. */
   branch: GitReference;
   /** Whether the session began with the uncommitted files of the folder. */
   includeUncommitted: boolean;
@@ -7063,11 +7077,19 @@ export type SkippedReason = string | "files" | "bytes" | "unreadable" | "storage
 /** A registered repository that a session begins with. */
 export interface SourceReference {
   repositoryId: RepositoryId;
-  /** Branch or tag to begin from. By default the branch that is checked out in a folder, and otherwise the default branch. */
+  /**
+   * Branch or tag to begin from. By default the branch that is checked out in a folder, and otherwise the default branch. In development
+   * mode, also a branch of a folder's remote, such as `origin/login`. With `pullRequest`, it names the base of that pull request.
+   */
   ref?: GitReference;
   /**
-   * If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, and if
-   * `ref` is not the branch that is checked out.
+   * Pull request to begin from, by its number or the URL of its page. For a folder, this requires development mode, and a number refers to
+   * its remote `upstream` if it has one. Fails with `NOT_FOUND` if it does not exist, and with `INVALID_MESSAGE` for another repository.
+   */
+  pullRequest?: PullRequestNumber | PullRequestPage;
+  /**
+   * If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, with
+   * `pullRequest`, and if `ref` is not the branch that is checked out.
    */
   includeUncommitted?: boolean;
 }

@@ -125,8 +125,11 @@ export function atRest({ owner, name, ref, state }: SessionRepository): SessionR
 }
 
 /** Like `atRest`, for a registered repository. */
-export function sourceAtRest({ repositoryId, kind, name, ref, branch, includeUncommitted, state }: SessionSource): SessionSource {
-  const source = { repositoryId: repositoryId.toLowerCase(), kind, name, ref, branch, includeUncommitted };
+export function sourceAtRest(given: SessionSource): SessionSource {
+  // `head` is left out, because an archive must not choose a branch to push to.
+  const { repositoryId, kind, name, ref, remote, pullRequest, branch, includeUncommitted, state } = given;
+  const start = { ref, ...(remote !== undefined && { remote }), ...(pullRequest !== undefined && { pullRequest }) };
+  const source = { repositoryId: repositoryId.toLowerCase(), kind, name, ...start, branch, includeUncommitted };
   return state === "ready" ? { ...source, state } : { ...source, state: "failed", message: NOT_CLONED };
 }
 

@@ -5,13 +5,23 @@ import { statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace
 import { readInside } from "../../../files/workspace/workspace-path.ts";
 import { ALTERNATES, alternatesLine } from "../../../sessions/git/checkpoint-store.ts";
 import { Git } from "../../../sessions/git/git.ts";
+import { mirroredRef, NAMESPACES } from "../../../sessions/git/session-base.ts";
 import type { Author } from "../folders/user-git.ts";
+import { headOf } from "../remotes/mirror-git.ts";
+import type { RemoteAccess } from "../remotes/remote.ts";
 
 /* The files of `.git` are written without git, which would run programs that an existing configuration names. */
 
-export interface CloneSettings {
+/** The remotes that the clone of a folder has besides the folder. */
+export interface CloneRemotes {
+  readonly servers?: RemoteAccess["servers"];
+  /** Name of the one that the session began from. */
+  readonly remote?: string | undefined;
+}
+
+export interface CloneSettings extends CloneRemotes {
   readonly author: Author;
-  /** URL of the remote `origin`; null if the repository is no longer available. */
+  /** URL of the repository; null if the repository is no longer available. */
   readonly url: string | null;
   /** Branch or tag that the session began from. */
   readonly ref: string;
@@ -22,9 +32,9 @@ export type Refs = ReadonlyMap<string, string>;
 
 const HEADS = "refs/heads/";
 
-/** Returns the branches and tags of a mirror. @throws GitError */
+/** Returns the branches and tags of a mirror, with those of its folder's remotes. @throws GitError */
 export async function refsOf(mirror: string, signal?: AbortSignal): Promise<Refs> {
-  const args = ["--git-dir=.", "for-each-ref", "--format=%(objectname) %(refname)", "refs/heads", "refs/tags"];
+  const args = ["--git-dir=.", "for-each-ref", "--format=%(objectname) %(refname)", "refs/heads", "refs/tags", NAMESPACES];
   const lines = (await Git.outside(mirror).text(args, { signal })).split("\n").filter((line) => line !== "");
   return new Map(lines.map((line) => [line.slice(line.indexOf(" ") + 1), line.slice(0, line.indexOf(" "))]));
 }
@@ -40,16 +50,33 @@ export async function borrows(root: string): Promise<boolean> {
 }
 
 /** Gives a repository the refs of a fresh clone, unless it has packed refs. Its own refs take precedence. */
-export async function writeRefs(root: string, mirror: string, refs: Refs, ref: string): Promise<void> {
+export async function writeRefs(
+  root: string,
+  mirror: string,
+  refs: Refs,
+  ref: string,
+  { servers = [], remote }: CloneRemotes = {},
+): Promise<void> {
   if ((await statWorkspaceEntry(root, ".git/packed-refs")) !== null) return;
-  const lines = [...refs].map(([name, hash]) => `${hash} ${name.replace(HEADS, "refs/remotes/origin/")}\n`);
-  const base = refs.get(HEADS + ref);
+  // The tags of the repository itself come last, and replace those of the same name.
+  const sources = [...servers.map(({ name }) => [name, name] as const), [ownRemoteName(servers), undefined] as const];
+  const cloned = new Map<string, string>();
+  for (const [name, source] of sources) {
+    const prefix = mirroredRef(source, "");
+    for (const [full, hash] of refs) {
+      const own = full.startsWith(prefix) ? full.slice(prefix.length) : "";
+      if (own.startsWith(HEADS)) cloned.set(`refs/remotes/${name}/${own.slice(HEADS.length)}`, hash);
+      else if (own.startsWith("refs/tags/")) cloned.set(own, hash);
+    }
+    const main = `refs/remotes/${name}/${await headOf(mirror, source)}`;
+    if (cloned.has(main)) await writeWorkspaceFile(root, `.git/refs/remotes/${name}/HEAD`, `ref: ${main}\n`);
+  }
+  const lines = [...cloned].map(([name, hash]) => `${hash} ${name}\n`);
+  const base = refs.get(mirroredRef(remote, HEADS + ref));
   const head = (await readInside(root, ".git/HEAD", LIMITS.fileBytes))?.toString().trim() ?? "";
   // A branch cannot be the folder of another one.
   if (base !== undefined && !`${head}/`.startsWith(`ref: ${HEADS}${ref}/`)) lines.push(`${base} ${HEADS}${ref}\n`);
   await writeWorkspaceFile(root, ".git/packed-refs", lines.join(""));
-  const main = /^ref: refs\/heads\/(.+)/.exec((await readIfExists(join(mirror, "HEAD"))) ?? "")?.[1];
-  if (refs.has(`${HEADS}${main}`)) await writeWorkspaceFile(root, ".git/refs/remotes/origin/HEAD", `ref: refs/remotes/origin/${main}\n`);
   const shallow = await readIfExists(join(mirror, "shallow"));
   if (shallow !== null) await writeWorkspaceFile(root, ".git/shallow", shallow);
 }
@@ -59,15 +86,32 @@ export async function isUnconfigured(root: string): Promise<boolean> {
   return /^\[core\]\n(\t(repositoryformatversion|filemode|bare|logallrefupdates) = \w+\n)+$/.test(await readConfig(root));
 }
 
-/** Adds the author and the remote to the configuration of a repository, unless it has the remote. */
-export async function writeConfig(root: string, { author, url, ref }: CloneSettings): Promise<void> {
-  if ((await readConfig(root)).includes('[remote "origin"]')) return;
-  const remote = { url: url ?? "", fetch: "+refs/heads/*:refs/remotes/origin/*" };
-  const tracking = { remote: "origin", merge: HEADS + ref };
-  await addSections(root, {
-    user: { ...author },
-    ...(url !== null && { 'remote "origin"': remote, [`branch ${quoted(ref)}`]: tracking, push: { autoSetupRemote: "true" } }),
-  });
+/** Adds the author and the remotes to the configuration of a repository, unless it has a remote. */
+export async function writeConfig(root: string, settings: CloneSettings): Promise<void> {
+  if ((await readConfig(root)).includes('[remote "')) return;
+  await addSections(root, { user: { ...settings.author }, ...remoteSections(settings) });
+}
+
+/** Returns the sections by which a clone fetches and pushes. Pure. */
+function remoteSections({ url, ref, servers = [], remote }: CloneSettings): Record<string, Record<string, string>> {
+  if (url === null) return {};
+  const own = { name: ownRemoteName(servers), url };
+  const { name: first } = servers[0] ?? own;
+  const remotes = [...servers, own].map(({ name, url }) => [`remote "${name}"`, { url, fetch: `+${HEADS}*:refs/remotes/${name}/*` }]);
+  return {
+    ...Object.fromEntries(remotes),
+    [`branch ${quoted(ref)}`]: { remote: remote ?? own.name, merge: HEADS + ref },
+    push: { autoSetupRemote: "true" },
+    ...(first !== "origin" && { remote: { pushDefault: first } }),
+    // Otherwise git cannot choose between the remotes that have a branch.
+    ...(servers.length > 0 && { checkout: { defaultRemote: first } }),
+  };
+}
+
+/** Returns the name that a clone has for the repository itself. Pure. */
+function ownRemoteName(servers: NonNullable<CloneRemotes["servers"]>): string {
+  if (servers.length === 0) return "origin";
+  return servers.some(({ name }) => name === "folder") ? "local-folder" : "folder";
 }
 
 /** Appends sections to the configuration of a repository. */

@@ -26,7 +26,7 @@ interface RunningClone {
   readonly done: Promise<string | null>;
 }
 
-type CloneState = Pick<SessionSource, "state" | "progress" | "message"> & { readonly ref?: string };
+type CloneState = Pick<SessionSource, "state" | "progress" | "message"> & Partial<Pick<SessionSource, "ref" | "head">>;
 
 /** Maximum number of clones of a tenant that run at a time. */
 const CLONES_AT_ONCE = 4;
@@ -98,7 +98,7 @@ export class CloneQueue {
       report = (next) => git.setFields(tenantId, sessionId, withState(record, next));
       if ((record.source ?? record.repository)?.state !== "cloning") await report({ state: "cloning" });
       let shown = 0;
-      const { ref, notes, checkout } = await filler.fill(tenantId, record, signal, (progress) => {
+      const { notes, checkout, ...start } = await filler.fill(tenantId, record, signal, (progress) => {
         if (progress < shown + STEP) return;
         shown = progress;
         report({ state: "cloning", progress }).catch(warn("reporting the progress of a clone failed"));
@@ -106,7 +106,7 @@ export class CloneQueue {
       await git.checkpoints.take(tenantId, session, signal, checkout).catch(warn("the first checkpoint of a clone failed"));
       await session.cloned(signal).catch(warn("storing the first versions of files failed"));
       if (signal.aborted) return CANCELLED;
-      await report({ state: "ready", ref, ...(notes.length > 0 && { message: safeMessage(notes.join(" ")) }) });
+      await report({ state: "ready", ...start, ...(notes.length > 0 && { message: safeMessage(notes.join(" ")) }) });
       const used = [layout.uncommitted(sessionId), layout.pendingSetup(sessionId)];
       await Promise.all(used.map((path) => removeTree(path))).catch(warn("removing the inputs of a clone failed"));
       return null;

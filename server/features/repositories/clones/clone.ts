@@ -8,7 +8,7 @@ import { copyObjects } from "../../../sessions/git/copy-objects.ts";
 import { Git, GitError, NO_HOOKS, OUTSIDE } from "../../../sessions/git/git.ts";
 import { joined } from "../../../sessions/git/work-tree.ts";
 import { folderGit } from "../folders/folder-git.ts";
-import { borrowObjects, borrows, refsOf, writeRefs } from "./clone-config.ts";
+import { borrowObjects, borrows, type CloneRemotes, refsOf, writeRefs } from "./clone-config.ts";
 import { textOrNull } from "./git-data.ts";
 import type { readUncommitted } from "./uncommitted.ts";
 
@@ -17,10 +17,12 @@ const CLONE_GIT_SETTINGS = [...NO_HOOKS, ["gc.auto", "0"], ["maintenance.auto", 
   .map(([key, value]) => `'${key}=${value}'`)
   .join(" ");
 
-export interface CloneStart {
+export interface CloneStart extends CloneRemotes {
   readonly mirror: string;
   /** Branch or tag to begin from. */
   readonly ref: string;
+  /** Commit to begin from instead. */
+  readonly commit?: string | undefined;
   /** Branch to create; null to check out `ref` itself. */
   readonly branch: string | null;
   readonly uncommitted: Awaited<ReturnType<typeof readUncommitted>>;
@@ -33,19 +35,20 @@ export interface CloneStart {
  * @param isMounted whether the sandbox has the mirror. Otherwise git runs outside of it, and copies the objects
  * @throws GitError
  */
-export async function cloneMirror(given: CloneTarget, { mirror, ref, branch, uncommitted }: CloneStart, isMounted: boolean): Promise<void> {
+export async function cloneMirror(given: CloneTarget, from: CloneStart, isMounted: boolean): Promise<void> {
+  const { mirror, ref, commit, branch, uncommitted } = from;
   const place = isMounted ? given : { ...given, sandbox: OUTSIDE };
   const [git, { root, folder, signal }] = [gitIn(place), place];
   const refs = await refsOf(mirror, signal);
   const [ofBranch, ofTag] = [refs.get(`refs/heads/${ref}`), refs.get(`refs/tags/${ref}`)];
-  const start = uncommitted === null ? (ofBranch ?? ofTag ?? null) : uncommitted.head;
+  const start = uncommitted === null ? (commit ?? ofBranch ?? ofTag ?? null) : uncommitted.head;
   // A repository without commits has no branch yet.
   if (start === null && uncommitted === null && refs.size > 0) throw new GitError(`The repository has no branch or tag ${ref}.`);
   const checkedOut = branch ?? (ofBranch === undefined && ofTag !== undefined ? null : ref);
   await mkdir(root);
   await git.bytes(["init", "--quiet", "--template=", `--initial-branch=${checkedOut ?? "main"}`], { signal });
   await borrowObjects(root, mirror);
-  await writeRefs(root, mirror, refs, ref);
+  await writeRefs(root, mirror, refs, ref, from);
   if (uncommitted !== null) {
     // The user may have amended the commit before it was mirrored.
     if (start !== null && folder !== null && (await textOrNull(git, ["cat-file", "-e", start], signal)) === null) {
@@ -102,6 +105,8 @@ export interface CloneTarget {
   readonly folder: string | null;
   /** URL of its server; null if it comes from a folder, or if the server is not available. */
   readonly url: string | null;
+  /** Remote of the folder that the session began from. */
+  readonly remote?: string | undefined;
   /** Variables by which git finds the proxy. */
   readonly environment: Readonly<Record<string, string>>;
   /** Port of the proxy; undefined if there is none. */

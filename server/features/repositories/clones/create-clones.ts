@@ -6,13 +6,14 @@ import { readOnlyGit } from "../remotes/proxy/push-guard.ts";
 import { CloneQueue } from "./clone-queue.ts";
 import { SessionClones, type SessionClonesOptions } from "./session-clones.ts";
 import { SetupCommands } from "./setup-commands.ts";
+import type { StartPointOptions } from "./start-point.ts";
 import { WorkspaceFiller } from "./workspace-filler.ts";
 
 /** Creates the service for the clones of sessions, and the hooks that its module has to call. */
 export function createClones(
   { storage, gateways, config, logger }: ModuleContext,
   { directory, owners, launchSettings, catalogues, git }: SessionParts,
-  given: Pick<SessionClonesOptions, "remotes" | "mirrors" | "gitAccess" | "github">,
+  given: Pick<SessionClonesOptions, "remotes" | "mirrors" | "gitAccess" | "github"> & Pick<StartPointOptions, "pullRequests">,
 ) {
   const [{ layout }, isDevelopment] = [storage, config.devMode];
   const filler = new WorkspaceFiller({ ...given, storage, sandboxes: git.sandboxes, isDevelopment });

@@ -15,7 +15,7 @@ const FILTER = { clean: "git-lfs clean -- %f", smudge: "git-lfs smudge -- %f", p
  * @returns sentences about the files that stay pointers
  */
 export async function addLargeFiles(place: CloneTarget): Promise<string[]> {
-  const { root, folder, url, signal } = place;
+  const { root, folder, url, remote, signal } = place;
   const git = gitIn(place);
   const tracked = splitRecords(await git.bytes(["ls-files", "-z", "--", ":(attr:filter=lfs)"], { signal }));
   if (tracked.length === 0) return [];
@@ -31,18 +31,24 @@ export async function addLargeFiles(place: CloneTarget): Promise<string[]> {
   if (folder !== null) {
     await copyContent(place, folder);
     reason = "The folder lacks their content: run git lfs pull there.";
-  } else if (url !== null && (await isProxied(place, url))) {
-    // Otherwise `.lfsconfig` could name any server.
-    const endpoint = `lfs.url=${url.replace(/(\.git)?\/?$/, ".git")}/info/lfs`;
-    const { lines } = await git.run(["-c", endpoint, "-c", "lfs.transfer.maxRetries=1", "lfs", "fetch", "origin"], { signal });
-    reason = gitFailure(
-      "Their download has failed.",
-      lines.slice(0, 1).map((line) => `error: ${line}`),
-    );
-  }
+    if (remote !== undefined) reason = await download(place, await git.text(["ls-remote", "--get-url", "--", remote], { signal }), remote);
+  } else if (url !== null && (await isProxied(place, url))) reason = await download(place, url, "origin");
   await git.run(["lfs", "checkout"], { signal });
   const missing = (await pointersOf(place)).map(({ path }) => path);
   return missing.length === 0 ? [] : [`These files are pointers of Git LFS: ${abbreviatedPaths(missing)}. ${reason}`];
+}
+
+/** Returns the reason that applies if files stay pointers. */
+async function download(place: CloneTarget, url: string, remote: string): Promise<string> {
+  // Otherwise `.lfsconfig` could name any server.
+  const endpoint = `lfs.url=${url.replace(/(\.git)?\/?$/, ".git")}/info/lfs`;
+  const { lines } = await gitIn(place).run(["-c", endpoint, "-c", "lfs.transfer.maxRetries=1", "lfs", "fetch", remote], {
+    signal: place.signal,
+  });
+  return gitFailure(
+    "Their download has failed.",
+    lines.slice(0, 1).map((line) => `error: ${line}`),
+  );
 }
 
 async function copyContent(place: CloneTarget, folder: string): Promise<void> {

@@ -42,6 +42,28 @@ test("a session on a folder begins with the branch that is checked out, else wit
   expect([250, 251].map((length) => isGitReference("a".repeat(length)))).toEqual([true, false]);
 });
 
+test("a remote branch or a pull request must be at a remote of the user's own folder, or at the server", async () => {
+  const folder = await createRepository();
+  await sh(
+    folder,
+    `git clone -q --bare . ../up; git -C ../up branch topic; git -C ../up update-ref refs/merge-requests/7/head HEAD
+    git remote add origin ../gone; git remote add upstream work:acme/shop; git config url.../up.insteadOf work:acme/shop`,
+  );
+  const { find, refOf } = finderOf(remoteOf(folder, { isOwn: true }));
+  expect(await find({ ref: "upstream/topic" })).toMatchObject({ remote: "upstream", ref: "topic" });
+  for (const pullRequest of [7, "https://git.example/Acme/shop/-/merge_requests/7/diffs"]) {
+    expect(await find({ pullRequest })).toMatchObject({ remote: "upstream", pullRequest: 7, ref: "HEAD" });
+  }
+  const codes = (given: Partial<SourceReference>[], ask = refOf) => Promise.all(given.map(async (one) => (await ask(one)).split(" ")[0]));
+  expect(await codes([{ ref: "topic" }, { pullRequest: 8 }, { pullRequest: 7, ref: "gone" }])).toEqual(Array(3).fill("NOT_FOUND"));
+  const invalid = [{ pullRequest: "https://git.example/other/shop/pull/7" }, { pullRequest: 7, includeUncommitted: true }];
+  expect(await codes(invalid)).toEqual(Array(2).fill("INVALID_MESSAGE"));
+  const ofTenant = finderOf(remoteOf(folder)).refOf;
+  expect(await codes([{ ref: "upstream/topic" }, { pullRequest: 7 }], ofTenant)).toEqual(["NOT_FOUND", "INVALID_MESSAGE"]);
+  const ofServer = finderOf(remoteOf(join(folder, "../up"), { kind: "git" })).refOf;
+  expect(await codes([{ pullRequest: 7, ref: "topic" }, { pullRequest: 8 }], ofServer)).toEqual(["topic", "NOT_FOUND"]);
+});
+
 test("a ref of a server is found in the mirror or by its full name, and is accepted if the server does not answer", async () => {
   const server = await createRepository();
   await sh(server, "git tag v1; git branch x/refs/heads/part; cp -R .git ../mirror; mv ../mirror/refs/tags/v1 ../mirror/refs/tags/old");

@@ -74,7 +74,7 @@ async function checkOut(outer: CloneTarget, { path, commit, url: named }: Submod
   if (folder === null && (url === null || !(await isProxied(outer, url)))) {
     throw new GitError("It is not on the server of the repository. The agent or the set-up command can run git submodule update.");
   }
-  const place = { ...outer, root: join(outer.root, path), folder, url };
+  const place = { ...outer, root: join(outer.root, path), folder, url, remote: undefined };
   const [git, { root, signal }] = [gitIn(place), place];
   await git.bytes(["init", "--quiet", "--template="], { signal });
   const remote = url === null ? {} : { 'remote "origin"': { url, fetch: "+refs/heads/*:refs/remotes/origin/*" } };

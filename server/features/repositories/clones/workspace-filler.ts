@@ -26,21 +26,20 @@ import { copyHooksPath, copyIgnoreRules, missingHooks } from "./folder-rules.ts"
 import { addLargeFiles } from "./large-files.ts";
 import { planSetup } from "./setup-commands.ts";
 import { UNKNOWN_REF } from "./source-finder.ts";
+import { fetchStartPoint, type StartPoint, type StartPointOptions } from "./start-point.ts";
 import { addSubmodules } from "./submodules.ts";
 import { readUncommitted } from "./uncommitted.ts";
 
-export interface WorkspaceFillerOptions extends Pick<ModuleContext, "storage"> {
+export interface WorkspaceFillerOptions extends Pick<ModuleContext, "storage">, StartPointOptions {
   readonly remotes: Pick<Remotes, "ofSession">;
-  readonly mirrors: Pick<Mirrors, "refresh" | "defaultBranch">;
+  readonly mirrors: Pick<Mirrors, "refresh" | "fetch" | "defaultBranch">;
   readonly gitAccess: Pick<GitAccess, "forSession" | "forGateway">;
   readonly sandboxes: Pick<GitSandboxes, "use" | "reuse">;
   /** Whether the gateway's user is the one who creates sessions. */
   readonly isDevelopment: boolean;
 }
 
-export interface FilledWorkspace {
-  /** Branch or tag that the session began from. */
-  readonly ref: string;
+export interface FilledWorkspace extends Pick<StartPoint, "ref" | "head"> {
   /** Sentences about what the clone lacks. */
   readonly notes: readonly string[];
   /** Undefined if the workspace may have uncommitted files. */
@@ -82,18 +81,21 @@ export class WorkspaceFiller {
       notes.push(error.message);
       return null;
     });
-    let { ref } = base;
+    let start: StartPoint = { ref: base.ref, notes: [] };
     if (remote !== null && !isRestored) {
       await mirrors.refresh(remote, { signal, onProgress: (percent) => onProgress(Math.floor(percent * MIRROR_SHARE)) });
-      if (ref === UNKNOWN_REF) ref = (await mirrors.defaultBranch(remote)) ?? "main";
+      start = await fetchStartPoint(this.#options, remote, session.source ?? { ref: base.ref }, signal);
+      if (start.ref === UNKNOWN_REF) start = { ...start, ref: (await mirrors.defaultBranch(remote)) ?? "main" };
     }
+    const { ref, commit, head } = start;
+    notes.push(...start.notes);
     const [access, author] = await Promise.all([
       remote && this.#options.gitAccess.forSession(remote, session),
       this.#authorOf(tenantId, session, remote),
     ]);
     const folder = remote?.kind === "folder" ? remote.location : null;
     const localSettings = this.#options.isDevelopment ? COPIED_SETTINGS : [];
-    const settings = { author, url: access?.url ?? null, ref };
+    const settings = { author, url: access?.url ?? null, ref, servers: access?.servers, remote: base.remote };
     const limits = { maxBytes: LIMITS.cloneBytes, timeoutMs: LIMITS.cloneTimeout, signal };
     const url = folder === null ? settings.url : null;
     const uncommitted = isRestored ? null : await readUncommitted(layout.uncommitted(session.id));
@@ -108,10 +110,23 @@ export class WorkspaceFiller {
         const root = isRestored ? workspace : join(scratch, "clone");
         const hidden = new SecretValues(secrets);
         await limitedDownload(limits, root, async (limited) => {
-          const place: CloneTarget = { sandbox, root, folder, url, environment, proxyPort: gitProxy?.port, signal: limited };
+          const place: CloneTarget = {
+            sandbox,
+            root,
+            folder,
+            url,
+            remote: base.remote,
+            environment,
+            proxyPort: gitProxy?.port,
+            signal: limited,
+          };
           if (!isRestored)
-            await cloneMirror(place, { mirror: base.mirror, ref, branch: session.source?.branch ?? null, uncommitted }, mirror !== null);
-          else if (mirror !== null && (await borrows(root))) await writeRefs(root, mirror, await refsOf(mirror, limited), ref);
+            await cloneMirror(
+              place,
+              { ...settings, mirror: base.mirror, commit, branch: session.source?.branch ?? null, uncommitted },
+              mirror !== null,
+            );
+          else if (mirror !== null && (await borrows(root))) await writeRefs(root, mirror, await refsOf(mirror, limited), ref, settings);
           await writeConfig(root, settings);
           if (folder !== null && !isRestored && this.#options.isDevelopment) await copyIgnoreRules(folder, root);
           if (!isRestored) await prependExclusions(root, [Buffer.from(LOCAL_SETTINGS.map((path) => `**/${path}\n`).join(""))]);
@@ -128,9 +143,11 @@ export class WorkspaceFiller {
         const isWhole = await moveClone(root, workspace);
         return isWhole && uncommitted === null && head !== null ? { head, branch } : undefined;
       });
-    const checkout = await (remote === null || folder !== null ? fillWith({}) : gitAccess.forGateway(remote, fillWith));
+    // Only files of Git LFS from a remote of the folder need the proxy.
+    const ofFolder = (base.remote !== undefined && access) || {};
+    const checkout = await (remote === null || folder !== null ? fillWith(ofFolder) : gitAccess.forGateway(remote, fillWith));
     if (remote?.setupCommand) await planSetup(layout, session.id, remote.setupCommand);
-    return { ref, notes, checkout };
+    return { ref, ...(head !== undefined && { head }), notes, checkout };
   }
 
   async #authorOf(tenantId: string, { createdBy }: SessionRecord, remote: Remote | null): Promise<Author> {

@@ -81,7 +81,12 @@ async function merge({ bare }: Staging, sides: { branch: string; head: string; s
   }
   const { tree, isClean, conflicts } = await mergeTree(bare, head, commit);
   if (!isClean) {
-    throw filesConflict("/commit", conflicts, `The work conflicts with ${branch}`, `Ask the agent to fetch and merge origin/${branch}.`);
+    throw filesConflict(
+      "/commit",
+      conflicts,
+      `The work conflicts with ${branch}`,
+      `Ask the agent to fetch and merge ${branch} of the folder.`,
+    );
   }
   return bare.text(["commit-tree", "-p", head, "-p", commit, tree], { input: `Merge branch '${source}' into ${branch}\n` });
 }

@@ -13,6 +13,8 @@ import {
 } from "../../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
+import { fingerprint } from "../clones/testing/test-clones.ts";
+import { sh, startReview } from "../deliveries/testing/test-review.ts";
 import { watchDelay } from "./pull-request-watch.ts";
 import { MockHost, type TestHost } from "./testing/mock-hosts.ts";
 import { startGitea } from "./testing/real-gitea.ts";
@@ -182,6 +184,44 @@ test(
     expect(await client.next("commit.delivered")).toMatchObject({ commit: one, how: "push", branch });
     expect([await git(remote, "rev-parse", branch), await git(folder, "for-each-ref")]).toEqual([one, refs]);
     expect(await propose({ commit: one })).toMatchObject({ code: "INVALID_STATE", detail: expect.stringContaining("no token") });
+  },
+  TIME_LIMIT_MS,
+);
+
+test(
+  "a session of a folder fetches the team's work, pushes its own branch, and begins from a remote branch or a pull request",
+  async () => {
+    const folder = await createRepository();
+    const [server, colleague] = [join(folder, "../server.git"), join(folder, "../colleague")];
+    await sh(
+      folder,
+      `git clone -q --bare . ${server}; git remote add origin ../server.git; git fetch -q; git clone -q ${server} ${colleague}; ${add("mine")}
+      cd ${colleague}; ${add("theirs")}; git push -q; git checkout -qb develop; ${add("next")}; git checkout -qb login; ${add("login")}
+      git push -q origin develop login login:refs/pull/7/head`,
+    );
+    const before = await fingerprint(folder);
+    const { changes, paths, call, turn, session, another } = await startReview(folder);
+    expect(session.source?.message).toBe("The folder's main is 1 commit behind origin/main.");
+    await sh(colleague, `git checkout -q main; ${add("later")}; git push -q`);
+    await turn(
+      `git fetch -q; git merge -q --no-edit origin/main; ${add("work")}; git push -q; git commit -q --amend -m Work; git push -qf`,
+    );
+    expect(await git(server, "log", "-1", "--format=%s", session.source?.branch ?? "")).toBe("Work");
+    expect(await changes()).toMatchObject({ items: [{ path: "work" }], unpushed: { count: 1, paths: ["mine"] } });
+    expect(await paths("scope=push")).toEqual(["mine", "work"]);
+    const push = { commit: await git(session.workspace, "rev-parse", "HEAD"), pushBack: true };
+    expect(await call("POST", "/push", push)).toMatchObject({ code: "INVALID_MESSAGE" });
+
+    const proposed = await another({ pullRequest: 7 });
+    expect(proposed.session.source).toMatchObject({ remote: "origin", ref: "develop", head: "login" });
+    const commit = await proposed.work(`${add("fix")}; git rev-parse HEAD`);
+    expect(await proposed.paths()).toEqual(["fix", "login"]);
+    expect(await proposed.call("POST", "/push", { commit, pushBack: true })).toEqual({ commit, branch: "login" });
+    await sh(folder, `mv ${server} ${server}.away`);
+    const offline = await another({ ref: "origin/develop" });
+    expect(offline.session.source).toMatchObject({ ref: "develop", message: expect.stringContaining("origin cannot be reached") });
+    expect(await offline.turn("git fetch 2>&1; git log -1 --format=%s")).toMatch(/as-last-fetched.*\nnext$/s);
+    expect([await offline.paths(), await fingerprint(folder)]).toEqual([[], before]);
   },
   TIME_LIMIT_MS,
 );

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { NewPush, PullRequestProposal, PushReceipt, SessionPullRequest } from "../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
-import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
 import { expectCloned, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
@@ -12,13 +12,16 @@ import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.t
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionGit } from "../../../sessions/session-git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
+import { type FolderServer, folderServers } from "../folders/folder-servers.ts";
+import type { ProgramPush } from "../remotes/proxy/folder-relay.ts";
 import type { Remote } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
+import { ownBranchOf } from "../remotes/session-branches.ts";
 import type { CodeHost, HostedPullRequest, PullRequestFields } from "./hosts/code-host.ts";
 import type { CodeHosts } from "./hosts/code-hosts.ts";
 import { watch } from "./pull-request-watch.ts";
 import { expandedUrl, folderRemoteUrl } from "./push/folder-remote.ts";
-import type { Pusher } from "./push/pusher.ts";
+import type { Pusher, PushRequest } from "./push/pusher.ts";
 
 /** Time after a push in which a host may still report the previous commit, in ms. */
 const LAG_MS = 60_000;
@@ -58,9 +61,38 @@ export class PullRequests {
     const { session } = call;
     return this.#alone(session, async () => {
       const remote = await this.#writableRemote(call);
-      const branch = await this.#push(request, remote, call, { preferred: await this.#preferredBranch(session.record) });
+      const back = request.pushBack && { to: await sourceBranch(remote, session.record) };
+      const branch = await this.#push(request, remote, call, { preferred: await this.#preferredBranch(session.record), ...back });
       return { commit: request.commit, branch };
     }).finally(() => session.log.whenPersisted());
+  }
+
+  /** Pushes for the programs of a folder's session. Git has rejected a push that would lose commits, unless it is forced. */
+  pushForProgram(session: SessionRuntime, { remote, server, update, signal }: ProgramPush): Promise<void> {
+    const [{ commit, previous }, to] = [update, { url: server.pushUrl, branch: ownBranchOf(session.record) }];
+    return this.#alone(session, async () => {
+      await this.#options.pusher
+        .push({ commit, replaces: previous, session, remote, preferred: null, to, signal })
+        .catch((error: unknown) => {
+          const isUnknown = error instanceof GatewayError && error.code === "NOT_FOUND";
+          throw isUnknown ? new GatewayError("NOT_FOUND", "Only HEAD and its ancestors can be pushed. Check the commit out first.") : error;
+        });
+      await this.#watch(remote.tenantId, session.record, true);
+    });
+  }
+
+  /** Returns the base of any pull request of a repository; null if its host cannot be asked. @param server the remote of a folder that has it */
+  async baseOf(remote: Remote, server: FolderServer | undefined, number: number): Promise<string | null> {
+    const { hosts } = this.#options;
+    try {
+      const host = await (server === undefined
+        ? hosts.of(remote)
+        : hosts.ofRemote(remote.tenantId, await expandedUrl(remote.location, server.url)));
+      return (await host.read(number)).base;
+    } catch (error) {
+      if (error instanceof GatewayError) return null;
+      throw error;
+    }
   }
 
   /**
@@ -127,7 +159,7 @@ export class PullRequests {
   }
 
   /** Pushes, and reports that. Returns the branch. */
-  async #push({ commit, replaces }: NewPush, remote: Remote, call: SessionCall, target: { preferred: string | null; base?: string }) {
+  async #push({ commit, replaces }: NewPush, remote: Remote, call: SessionCall, target: Pick<PushRequest, "preferred" | "base" | "to">) {
     const { pusher, now } = this.#options;
     const { session, membership } = call;
     const signal = call.isAutomatic ? new AbortController().signal : call.http.closed;
@@ -193,6 +225,15 @@ export class PullRequests {
       await reportingGitErrors(async () => expandedUrl(folder, await folderRemoteUrl(folder, source?.ref ?? ""))),
     );
   }
+}
+
+/** Returns the branch of a folder's remote that a session began from. @throws GatewayError INVALID_MESSAGE if there is none */
+async function sourceBranch(remote: Remote, { source }: SessionRecord): Promise<{ url: string; branch: string }> {
+  const server = (await reportingGitErrors(() => folderServers(remote))).find(({ name }) => name === source?.remote);
+  if (server !== undefined && source?.head !== undefined) return { url: server.pushUrl, branch: source.head };
+  const message =
+    "The session did not begin from a branch of the folder's remote, or from its default branch. Push its own branch instead.";
+  throw invalidField("/pushBack", "requires source.head", message);
 }
 
 /** Changes a pull request, unless it has these fields. */

@@ -56,6 +56,8 @@ async function prepared(server: GitServer, options: Partial<GitAccessOptions> = 
     branches,
     failures: new FailedPushes(layout, async () => "turn"),
     refresh: async () => undefined,
+    fetch: async () => undefined,
+    push: async () => undefined,
     owns: () => true,
     onPush: async (_tenantId, _sessionId, updates) => pushes.push(...updates.map(({ ref }) => ref)),
     ...options,

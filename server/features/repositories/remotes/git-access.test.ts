@@ -48,6 +48,8 @@ async function prepared(kind: Remote["kind"], location: string, maxBytes = 2 ** 
     branches: stub({}),
     failures: { begin: async () => undefined, set: async () => undefined },
     refresh: (given) => mirrors.refresh(given),
+    fetch: (given, refs) => mirrors.fetch(given, refs),
+    push: async () => undefined,
     owns: () => true,
     onPush: async () => undefined,
   });
@@ -128,6 +130,26 @@ test("the session of a folder fetches its new commits, and cannot push", async (
   const commit = await commitFiles(folder, { "new.txt": "" });
   expect(await shell(access, "cd work; git -c protocol.version=0 fetch -q; git rev-parse origin/main")).toBe(`${commit}\n`);
   expect(await shell(access, "git -C work push origin HEAD:own")).toContain("can only be fetched");
+});
+
+test("the remotes of a folder are only for the user's own machine, hide their login, and keep the guard", async () => {
+  const [folder, server] = await Promise.all([createRepository(), GitServer.start({ password: TOKEN })]);
+  const url = await server.add("acme/shop");
+  await git(folder, "remote", "add", "team", url.replace("://", `://ada:${TOKEN}@`));
+  const { remote, gitAccess, shell } = await prepared("folder", folder);
+  const status = async ({ gitProxy, secrets }: RemoteAccess, path: string, body?: string) =>
+    (await fetch(`http://127.0.0.1:${gitProxy?.port}/git/${secrets[0]}/${remote.id}/${path}`, body ? { method: "POST", body } : {})).status;
+  const ofTenant = await gitAccess.forSession(remote, SESSION);
+  expect([ofTenant.servers, await status(ofTenant, "team.git/info/refs?service=git-upload-pack")]).toEqual([[], 403]);
+  const own = { ...remote, isOwn: true };
+  const reader = await gitAccess.forSession(own, { ...SESSION, restrictions: stub({ git: "read" }) });
+  const writes = [["info/refs?service=git-receive-pack"], ["git-receive-pack", "0000"], ["info/lfs/objects/batch", "{}"]];
+  for (const [path, body] of writes) expect(await status(reader, `team.git/${path}`, body)).toBe(403);
+  expect(server.arrived).toEqual([]);
+
+  const access = await gitAccess.forSession(own, SESSION);
+  expect([access.servers, JSON.stringify(access).includes(TOKEN)]).toEqual([[{ name: "team", url }], false]);
+  expect(await shell(access, `git clone -q ${url} work; git -C work push origin HEAD:other`)).toContain("can push only its own branch");
 });
 
 test("a mirror has no stash, survives a killed git, and keeps dropped history when it combines its packs", async () => {

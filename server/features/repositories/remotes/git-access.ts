@@ -1,25 +1,22 @@
 import { randomUUID } from "node:crypto";
-import { pipeline } from "node:stream/promises";
-import { createGunzip } from "node:zlib";
 import type { OpenRequest } from "../../../../packages/network/fetch.ts";
-import { Git, GitError } from "../../../sessions/git/git.ts";
+import { GitError } from "../../../sessions/git/git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
-import { basicAuthorization, gitEnvironment, isSameRepository, withoutEnding } from "./git-address.ts";
+import { folderServers, projectServer } from "../folders/folder-servers.ts";
+import { basicAuthorization, gitEnvironment, githubVariables, isSameRepository, withoutEnding } from "./git-address.ts";
+import { answerForFolder, answerForServer, type FolderRelayOptions } from "./proxy/folder-relay.ts";
 import { type GitProxy, gitErrorMessage } from "./proxy/git-proxy.ts";
 import { type GitRequest, isPush, Rejection } from "./proxy/git-request.ts";
 import { type PushGuardOptions, pushGuard } from "./proxy/push-guard.ts";
-import { packetLine } from "./proxy/ref-updates.ts";
 import { ServerRelay, type Target } from "./proxy/server-relay.ts";
 import type { Remote, RemoteAccess } from "./remote.ts";
 import type { Remotes } from "./remotes.ts";
 import type { BranchHolder } from "./session-branches.ts";
 
-export interface GitAccessOptions extends PushGuardOptions {
+export interface GitAccessOptions extends PushGuardOptions, FolderRelayOptions {
   readonly proxy: GitProxy;
   readonly open: OpenRequest;
   readonly remotes: Pick<Remotes, "current" | "list" | "token" | "nextToken">;
-  /** Brings the mirror of a remote up to date. */
-  readonly refresh: (remote: Remote) => Promise<void>;
   /** Whether this gateway still owns a session. Only its owner learns that it was archived or deleted. */
   readonly owns: (tenantId: string, sessionId: string) => boolean;
 }
@@ -42,27 +39,34 @@ export class GitAccess {
   }
 
   /**
-   * Gives the programs of a session access to its remote, and to no other repository, until `end`. They fetch a folder from its mirror.
+   * Gives the programs of a session access to its remote, and to no other repository, until `end`. The user's own folder includes its remotes.
    *
    * They may push only as `mayPushTo` permits; in a read-only session, nothing.
    */
   async forSession(remote: Remote, session: GitHolder): Promise<RemoteAccess> {
     const { id: sessionId, restrictions } = session;
-    const { proxy, remotes, refresh, failures } = this.#options;
+    const { proxy, remotes, failures } = this.#options;
     const rights =
       restrictions?.git === "read" ? { readOnlyReason: READ_ONLY } : { push: pushGuard(this.#options, remote.tenantId, session) };
     const url = remote.kind === "folder" ? `${FOLDER_SERVER}/${remote.id}.git` : remote.location;
     const { kind, formerLocations = [] } = remote;
+    // An agent can work without the remotes, for example if the user's settings of git are damaged.
+    const servers = await folderServers(remote).catch(() => []);
+    const serversPath = `/${remote.id}/`;
     const serve = async (git: GitRequest) => {
+      if (kind === "folder" && git.repository.startsWith(serversPath)) {
+        const [name] = git.repository.slice(serversPath.length).split("/");
+        const current = await remotes.current(remote);
+        const server = (await folderServers(current)).find((each) => [".git", ".git.git"].some((end) => each.name + end === name));
+        if (server === undefined) throw new Rejection(403, `This session has access to the remotes of ${remote.name} only.`);
+        return answerForServer(this.#options, git, { remote: current, server, sessionId, ...rights });
+      }
       // Programs that started before the repository moved ask for its former path.
       if (![url, ...formerLocations].some((location) => isSameRepository({ kind, location }, new URL(location).origin + git.repository))) {
         throw new Rejection(403, `This session has access to ${remote.name} only.`);
       }
       const current = await remotes.current(remote);
-      if (current.kind === "folder") {
-        if (git.action === "fetch-refs") await refresh(current);
-        return serveMirror(git, current.mirror);
-      }
+      if (current.kind === "folder") return answerForFolder(this.#options, git, current);
       return this.#relay.answer(git, { ...(await this.#targetOf(current)), ...rights });
     };
     const answer = (git: GitRequest) =>
@@ -71,7 +75,10 @@ export class GitAccess {
         throw error;
       });
     const access = await proxy.open(sessionId, { isValid: () => this.serves(remote.tenantId, sessionId), answer });
-    return { url, environment: gitEnvironment(access.url, url, formerLocations), secrets: [access.key], gitProxy: access.listener };
+    const others = servers.map((server) => [server.url, `${serversPath}${server.name}.git`] as const);
+    const project = kind === "github" ? url : projectServer(servers)?.url;
+    const environment = { ...gitEnvironment(access.url, url, formerLocations, others), ...githubVariables(project) };
+    return { url, environment, secrets: [access.key], gitProxy: access.listener, servers: servers.map(({ name, url }) => ({ name, url })) };
   }
 
   /**
@@ -131,23 +138,4 @@ export class GitAccess {
       },
     };
   }
-}
-
-/** Lets the agent of a folder fetch from its mirror, which stands in for the folder. See gitprotocol-http(5). @throws Rejection */
-async function serveMirror({ action, request, response }: GitRequest, mirror: string): Promise<void> {
-  if (action !== "fetch-refs" && action !== "fetch") {
-    throw new Rejection(403, "The user's folder can only be fetched. Commit your work; the user brings it into the folder.");
-  }
-  const isListing = action === "fetch-refs";
-  const isVersion2 = request.headers["git-protocol"] === "version=2";
-  const closed = new AbortController();
-  response.on("close", () => closed.abort());
-  response.writeHead(200, { "content-type": `application/x-git-upload-pack-${isListing ? "advertisement" : "result"}` });
-  if (isListing && !isVersion2) response.write(`${packetLine("# service=git-upload-pack\n")}0000`);
-  const input = request.headers["content-encoding"] === "gzip" ? request.pipe(createGunzip()) : request;
-  await Git.outside(mirror, isVersion2 ? { GIT_PROTOCOL: "version=2" } : {}).read(
-    ["upload-pack", "--stateless-rpc", ...(isListing ? ["--advertise-refs"] : []), "."],
-    { input, signal: closed.signal },
-    (output) => pipeline(output, response),
-  );
 }

@@ -3,10 +3,12 @@ import { promisify } from "node:util";
 import { expect, test } from "vitest";
 import { stub } from "../../../core/request/testing/access-checks.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { publicUrl } from "../folders/folder-servers.ts";
 import {
   basicAuthorization,
   gitEnvironment,
   gitHostOf,
+  githubVariables,
   isSameRepository,
   repositoryAt,
   serverLocation,
@@ -107,4 +109,15 @@ test("in a read-only session, pushes to the origin reach the proxy, and all othe
   expect(stdout).toContain(`r0\t${PROXY}/acme/shop.git (fetch)\nr0\t${PROXY}/acme/shop.git (push)\n`);
   expect(stdout).toContain(`r1\t${PROXY}/acme/shop-docs (push)\n`);
   expect(stdout.match(/\tthis-session-is-read-only::\S+ \(push\)/g)).toHaveLength(others.length);
+});
+
+test.for([
+  ["https://token@github.com/acme/shop.git", "https://github.com/acme/shop.git", "github.com/acme/shop"],
+  ["https://ada:p@s/s@git.example:8443/acme/shop?key=1", "https://git.example:8443/acme/shop", "git.example:8443/acme/shop"],
+  ["ssh://git:secret@ssh.github.com:443/acme/shop", "ssh://git@ssh.github.com:443/acme/shop", "acme/shop"],
+  ["git@github.com-work:acme/shop.git", "git@github.com-work:acme/shop.git", "acme/shop"],
+  ["work:acme/web/shop", "work:acme/web/shop", undefined],
+  ["../shop.git", "/acme/shop.git", undefined],
+] as const)("the remote %s of a folder is %s in a clone, and %s for gh", ([given, url, repository]) => {
+  expect([publicUrl("/acme/folder", given), githubVariables(url).GH_REPO]).toEqual([url, repository]);
 });

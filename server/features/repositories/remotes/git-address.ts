@@ -80,17 +80,29 @@ export function basicAuthorization(kind: Remote["kind"], token: string): string 
  * @param proxyUrl URL of the proxy with a key
  * @param location URL of a repository, or of a server for all of its repositories
  * @param formerLocations further URLs that lead to the repository
+ * @param others URLs in any form of further repositories, with their paths at the proxy
  */
-export function gitEnvironment(proxyUrl: string, location: string, formerLocations: readonly string[] = []): Record<string, string> {
+export function gitEnvironment(
+  proxyUrl: string,
+  location: string,
+  formerLocations: readonly string[] = [],
+  others: readonly (readonly [url: string, path: string])[] = [],
+): Record<string, string> {
   const { pathname } = new URL(withoutEnding(location));
   const aliases = [location, ...formerLocations].flatMap((each) => {
     const url = new URL(withoutEnding(each));
     return [`${url.origin}/`, `git@${url.hostname}:`, `ssh://git@${url.hostname}/`].map((start) => start + url.pathname.slice(1));
   });
+  const neighboursOf = (url: string) => (url.endsWith(".git") ? [] : [`${url}-`, `${url}_`]);
   const settings = [
     ...aliases.map((alias) => [`url.${proxyUrl}${pathname}.insteadOf`, alias]),
+    // A `pushInsteadOf` of the user would take precedence over `insteadOf`.
+    ...others.flatMap(([url, path]) => ["insteadOf", "pushInsteadOf"].map((rule) => [`url.${proxyUrl}${path}.${rule}`, url])),
     // Git matches prefixes, and takes the longest one: `acme/site-docs` is not `acme/site`.
-    ...(pathname === "/" ? [] : aliases.flatMap((alias) => [`${alias}-`, `${alias}_`])).map((other) => [`url.${other}.insteadOf`, other]),
+    ...(pathname === "/" ? [] : aliases.flatMap(neighboursOf)).map((other) => [`url.${other}.insteadOf`, other]),
+    ...others
+      .flatMap(([url]) => neighboursOf(url))
+      .flatMap((other) => ["insteadOf", "pushInsteadOf"].map((rule) => [`url.${other}.${rule}`, other])),
     // The proxy is on this machine, whatever proxy the environment names for others.
     [`http.${new URL(proxyUrl).origin}/.proxy`, ""],
     // Git LFS would find out that the proxy has no locks, and store that in the repository together with the key.
@@ -98,6 +110,23 @@ export function gitEnvironment(proxyUrl: string, location: string, formerLocatio
   ] as const;
   // Fail instead of asking for a password that nobody can enter.
   return { ...configVariables(settings), GIT_TERMINAL_PROMPT: "0" };
+}
+
+/** Returns the host and the path of a repository's URL in any form, without `.git`; null for a folder. Pure. */
+export function addressOf(url: string): { host: string; path: string } | null {
+  const parsed = URL.parse(url.replace(/^(?:[^@/]+@)?([^:/]+):(?!\/\/)\/?/, "ssh://$1/"));
+  if (parsed === null || parsed.hostname === "") return null;
+  const path = parsed.pathname.split("/").filter((part) => part !== "");
+  return { host: parsed.protocol.startsWith("http") ? parsed.host : parsed.hostname, path: withoutEnding(path.join("/")) };
+}
+
+/** Returns the variable by which `gh` finds a repository. It would otherwise take the proxy for the server. Pure. */
+export function githubVariables(url: string | undefined): { GH_REPO?: string } {
+  const address = addressOf(url ?? "");
+  if (address === null || address.path.split("/").length !== 2) return {};
+  // An alias of SSH, such as `github-work`, leaves the host to `gh`.
+  const isAlias = !address.host.includes(".") || /github\.com./.test(address.host) || address.host.endsWith(".github.com");
+  return { GH_REPO: isAlias ? address.path : `${address.host}/${address.path}` };
 }
 
 export function withoutEnding(location: string): string {

@@ -1,30 +1,59 @@
 import { randomUUID } from "node:crypto";
 import { mkdir, readdir, rename, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
 import { namesIn, readIfExists } from "../../../core/util/files.ts";
 import { expectSuccess, Git, GitError } from "../../../sessions/git/git.ts";
+import { mirroredRef } from "../../../sessions/git/session-base.ts";
 import { type DownloadLimits, limitedDownload, percentOf } from "./download.ts";
 import type { Remote, RemoteAccess } from "./remote.ts";
 
 /* Git's work on a mirror. Call the functions that write only while nobody else writes the mirror. */
 
-export interface MirrorWork extends DownloadLimits {
-  readonly remote: Pick<Remote, "kind" | "mirror">;
-  readonly access: RemoteAccess;
+interface Download extends DownloadLimits {
+  readonly remote: Pick<Remote, "kind" | "mirror" | "isOwn">;
   readonly onProgress: (percent: number) => void;
 }
 
+export interface MirrorWork extends Download {
+  readonly access: RemoteAccess;
+}
+
+/** A server whose refs a mirror gets. */
+interface ListedServer {
+  /** Git on the mirror that reaches the URL. */
+  readonly git: Git;
+  readonly url: string;
+  /** Name of the folder's remote; undefined for the server of the mirror itself. */
+  readonly name: string | undefined;
+  /** Output of `git ls-remote`. */
+  readonly listing: string;
+}
+
 const BRANCHES = "refs/heads/";
+const TRACKING = "refs/remotes/";
+/** Folders of the refs that a clone gets. */
+export const CLONED_REFS = [BRANCHES, "refs/tags/"];
+const FETCH = ["fetch", "--prune", "--progress", "--no-tags", "--no-write-fetch-head", "--no-recurse-submodules"];
+const LIST = ["for-each-ref", "--format=%(objectname) %(refname)"];
 /** Sessions borrow objects that the mirror's own refs may no longer reach, so git must never remove any. */
 const SETTINGS = ["gc.auto=0", "gc.pruneExpire=never", "maintenance.auto=false", "fetch.unpackLimit=1", "core.fsync=committed"];
 /** Number of packs above which they are combined. */
 const MAX_PACKS = 20;
+const HEAD = /^ref: refs\/heads\/(.+)\tHEAD$/m;
 const UNREADABLE = "The repository cannot be read.";
 
-/** Returns the branch that HEAD of a mirror names; null if the mirror does not exist. */
-export async function headOf(mirror: string): Promise<string | null> {
-  return /^ref: refs\/heads\/(.+)/.exec((await readIfExists(join(mirror, "HEAD"))) ?? "")?.[1] ?? null;
+/** Returns the branch that HEAD of a mirror names, or that of a remote of its folder; null if the mirror does not have it. */
+export async function headOf(mirror: string, remote?: string): Promise<string | null> {
+  const head = (await readIfExists(join(mirror, mirroredRef(remote, "HEAD")))) ?? "";
+  const start = `ref: ${mirroredRef(remote, BRANCHES)}`;
+  return head.startsWith(start) ? head.slice(start.length).trimEnd() : null;
+}
+
+/** Returns the folders in which GitHub, Gitea and GitLab have the refs of a pull request. Pure. */
+export function pullRequestRefs(number: number): string[] {
+  return [`refs/pull/${number}/`, `refs/merge-requests/${number}/`];
 }
 
 /** Returns the URLs from which a mirror was fetched, oldest first. The clones of sessions have one of them as their remote. */
@@ -33,10 +62,11 @@ export async function urlsOf(mirror: string): Promise<string[]> {
   return [...config.matchAll(/^\turl = "?(https?:[^"\n]+)/gm)].map(([, url = ""]) => url);
 }
 
-/** Returns the branches of a mirror. */
-export async function branchesOf(mirror: string): Promise<{ name: string; commit: string }[]> {
-  const refs = refsIn(await Git.outside(mirror).text(["for-each-ref", "--format=%(objectname) %(refname)", BRANCHES]));
-  return [...refs].map(([ref, commit]) => ({ name: ref.slice(BRANCHES.length), commit }));
+/** Returns the branches of a mirror, or those of a remote of its folder. */
+export async function branchesOf(mirror: string, remote?: string): Promise<{ name: string; commit: string }[]> {
+  const prefix = mirroredRef(remote, BRANCHES);
+  const refs = refsIn(await Git.outside(mirror).text([...LIST, prefix]), [prefix]);
+  return [...refs].map(([ref, commit]) => ({ name: ref.slice(prefix.length), commit }));
 }
 
 /** Creates a mirror beside its place, and moves it there once it is complete. */
@@ -56,7 +86,7 @@ export async function createMirror(work: MirrorWork): Promise<void> {
       "--template=",
       ...SETTINGS.map((each) => `--config=${each}`),
     ];
-    await download(work, parent, folder, ["clone", ...options, "--", access.url, folder]);
+    await download(work, Git.outside(parent, access.environment), folder, ["clone", ...options, "--", access.url, folder]);
     if ((await Git.outside(folder).text(["rev-parse", "--show-object-format"])) !== "sha1") {
       throw new GitError("The repository uses SHA-256, and the gateway supports only SHA-1.");
     }
@@ -82,39 +112,80 @@ export async function updateMirror(work: MirrorWork): Promise<void> {
   }
   const [listing, known] = await Promise.all([
     limitedDownload(work, null, (signal) => git.run(["ls-remote", "--symref", "--", access.url], { signal })),
-    git.text(["for-each-ref", "--format=%(objectname) %(refname)"]),
+    git.text(LIST),
   ]);
   expectSuccess(listing, UNREADABLE);
-  const [wanted, present] = [refsIn(listing.output.toString()), refsIn(known)];
-  const isCurrent = wanted.size === present.size && [...wanted].every(([ref, id]) => present.get(ref) === id);
-  const head = /^ref: refs\/heads\/(.+)\tHEAD$/m.exec(listing.output.toString())?.[1] ?? (await unbornBranchOf(work));
+  if (remote.isOwn) await followTracking(work, listing.output.toString(), known);
+  const isCurrent = isDeepStrictEqual(refsIn(listing.output.toString(), CLONED_REFS), refsIn(known, CLONED_REFS));
+  const head = HEAD.exec(listing.output.toString())?.[1] ?? (await unbornBranchOf(work));
   const hasMoved = head !== null && head !== (await headOf(mirror));
   if (isCurrent && !hasMoved) return;
   await removeLeftovers(mirror);
-  if (!isCurrent) {
-    const options = ["--prune", "--progress", "--no-tags", "--no-write-fetch-head", "--no-recurse-submodules"];
-    await download(work, mirror, mirror, ["fetch", ...options, "--", access.url, "+refs/heads/*:refs/heads/*", "+refs/tags/*:refs/tags/*"]);
-  }
+  if (!isCurrent) await download(work, git, mirror, [...FETCH, "--", access.url, ...CLONED_REFS.map((refs) => `+${refs}*:${refs}*`)]);
   if (hasMoved) await setHead(mirror, head);
-  if ((await namesIn(join(mirror, "objects", "pack"))).filter((name) => name.endsWith(".pack")).length > MAX_PACKS) {
-    // A geometric repack combines whole packs, whether or not their objects are reachable.
-    await git.text(["repack", "--geometric=2", "-d", "-n", "--no-write-bitmap-index", "--quiet"], { signal: work.signal });
+  await combinePacks(work);
+}
+
+/** Gives a mirror the refs that a server has in some folders, and its default branch if the listing names it. */
+export async function updateRefs(work: Download, { git, url, name, listing }: ListedServer, folders: readonly string[]): Promise<void> {
+  const { mirror } = work.remote;
+  const targets = folders.map((refs) => mirroredRef(name, refs));
+  const wanted = new Map([...refsIn(listing, folders)].map(([ref, id]) => [mirroredRef(name, ref), id]));
+  if (!isDeepStrictEqual(wanted, refsIn(await Git.outside(mirror).text([...LIST, ...targets]), targets))) {
+    await removeLeftovers(mirror);
+    await download(work, git, mirror, [...FETCH, "--", url, ...folders.map((refs) => `+${refs}*:${mirroredRef(name, refs)}*`)]);
+    await combinePacks(work);
+  }
+  const head = HEAD.exec(listing)?.[1];
+  if (head !== undefined && head !== (await headOf(mirror, name))) await setHead(mirror, head, name);
+}
+
+/**
+ * Gives a mirror the remote-tracking branches of its folder. Those that have moved also count as the newest state of their remote, which
+ * the gateway may be unable to reach. The folder's own branches do not depend on this, so a failure of git is ignored.
+ */
+async function followTracking(work: MirrorWork, listing: string, known: string): Promise<void> {
+  const { remote, access } = work;
+  const [wanted, present] = [refsIn(listing, [TRACKING]), refsIn(known, [TRACKING])];
+  if (isDeepStrictEqual(wanted, present)) return;
+  const git = Git.outside(remote.mirror, access.environment);
+  const updates = [...wanted].flatMap(([ref, id]) => {
+    const [name, ...branch] = ref.slice(TRACKING.length).split("/");
+    const isMoved = present.get(ref) !== id && branch.length > 0 && branch.join("/") !== "HEAD";
+    return isMoved ? [`update ${mirroredRef(name, BRANCHES + branch.join("/"))} ${id}\n`] : [];
+  });
+  try {
+    await removeLeftovers(remote.mirror);
+    await download(work, git, remote.mirror, [...FETCH, "--", access.url, `+${TRACKING}*:${TRACKING}*`]);
+    await git.text(["update-ref", "--stdin"], { input: updates.join("") });
+    for (const [, name, head = ""] of listing.matchAll(/^ref: refs\/remotes\/([^/]+)\/(.+)\trefs\/remotes\/\1\/HEAD$/gm)) {
+      if ((await headOf(remote.mirror, name)) === null) await setHead(remote.mirror, head, name);
+    }
+  } catch (error) {
+    if (!(error instanceof GitError) || work.signal.aborted) throw error;
   }
 }
 
-async function download(work: MirrorWork, cwd: string, folder: string, args: readonly string[]): Promise<void> {
+async function combinePacks({ remote: { mirror }, signal }: Download): Promise<void> {
+  if ((await namesIn(join(mirror, "objects", "pack"))).filter((name) => name.endsWith(".pack")).length > MAX_PACKS) {
+    // A geometric repack combines whole packs, whether or not their objects are reachable.
+    await Git.outside(mirror).text(["repack", "--geometric=2", "-d", "-n", "--no-write-bitmap-index", "--quiet"], { signal });
+  }
+}
+
+async function download(work: Download, git: Git, folder: string, args: readonly string[]): Promise<void> {
   const onLine = (line: string) => {
     const percent = percentOf(line);
     if (percent !== null) work.onProgress(percent);
     return percent !== null || /^remote: (Enumerating|Counting|Compressing|Total) /.test(line);
   };
   await limitedDownload(work, join(folder, "objects"), async (signal) =>
-    expectSuccess(await Git.outside(cwd, work.access.environment).run(args, { signal, onLine }), UNREADABLE),
+    expectSuccess(await git.run(args, { signal, onLine }), UNREADABLE),
   );
 }
 
-async function setHead(mirror: string, branch: string): Promise<void> {
-  await Git.outside(mirror).text(["symbolic-ref", "HEAD", BRANCHES + branch]);
+async function setHead(mirror: string, branch: string, remote?: string): Promise<void> {
+  await Git.outside(mirror).text(["symbolic-ref", mirroredRef(remote, "HEAD"), mirroredRef(remote, BRANCHES + branch)]);
 }
 
 /** `ls-remote` omits a HEAD whose branch has no commit. */
@@ -132,7 +203,8 @@ async function removeLeftovers(mirror: string): Promise<void> {
   }
 }
 
-/** Returns the objects of the branches and tags in a listing, by ref. */
-function refsIn(listing: string): Map<string, string> {
-  return new Map([...listing.matchAll(/^([0-9a-f]+)[ \t](refs\/(?:heads|tags)\/[^\n^]+)$/gm)].map(([, id = "", ref = ""]) => [ref, id]));
+/** Returns the objects of the refs that a listing has in some folders, by ref. Pure. */
+function refsIn(listing: string, folders: readonly string[]): Map<string, string> {
+  const refs = [...listing.matchAll(/^([0-9a-f]+)[ \t](refs\/[^\n^]+)$/gm)].map(([, id = "", ref = ""]) => [ref, id] as const);
+  return new Map(refs.filter(([ref]) => folders.some((folder) => ref.startsWith(folder))));
 }

@@ -8,9 +8,11 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Queue } from "../../../core/util/queues.ts";
 import { CoalescedTask } from "../../../core/util/queues.ts";
 import { Git, GitError } from "../../../sessions/git/git.ts";
+import { listServer, mirrorGitWithLogins } from "../folders/folder-servers.ts";
+import { limitedDownload } from "./download.ts";
 import type { GitAccess } from "./git-access.ts";
-import { createMirror, headOf, updateMirror } from "./mirror-git.ts";
-import type { Remote } from "./remote.ts";
+import { CLONED_REFS, createMirror, headOf, pullRequestRefs, updateMirror, updateRefs } from "./mirror-git.ts";
+import type { FetchedRefs, Remote } from "./remote.ts";
 
 export interface MirrorsOptions extends Pick<ModuleContext, "logger"> {
   readonly gitAccess: Pick<GitAccess, "forGateway">;
@@ -73,6 +75,30 @@ export class Mirrors {
     const entry = this.#entryOf(remote);
     if (performance.now() - entry.refreshedAt < maxAgeMs && (await headOf(remote.mirror)) !== null) return;
     await this.#wait(entry, this.#run(entry), call);
+  }
+
+  /** Refreshes a mirror, and gives it the branches and tags of a remote of its folder, a pull request, or both. @throws GitError */
+  async fetch(remote: Remote, { server, pullRequest }: FetchedRefs): Promise<void> {
+    const { gitAccess, queue, maxBytes = LIMITS.cloneBytes } = this.#options;
+    // What the folder knows comes first, so that it does not replace the answer of the server.
+    await this.refresh(remote);
+    const { location, mirror } = remote;
+    const { signal } = this.#entryOf(remote).stop;
+    const work = { remote, onProgress: () => undefined, maxBytes, timeoutMs: LIMITS.cloneTimeout, signal };
+    const ofPullRequest = pullRequest === undefined ? [] : pullRequestRefs(pullRequest);
+    if (server === undefined) {
+      return gitAccess.forGateway(remote, async ({ url, environment }) => {
+        const git = Git.outside(mirror, environment);
+        const listing = await limitedDownload(work, null, (signal) => git.text(["ls-remote", "--", url], { signal }));
+        await queue.run(mirrorKey(remote), () => updateRefs(work, { git, url, name: undefined, listing }, ofPullRequest));
+      });
+    }
+    const { name, fetchUrl: url } = server;
+    // A complete listing has all pull requests, which can be many. The login is outside of the queue, because it can take long to fail.
+    const isComplete = pullRequest !== undefined || (await headOf(mirror, name)) === null;
+    const listing = await listServer(location, name, url, isComplete ? ["--symref"] : ["--heads", "--tags"], signal);
+    const git = await mirrorGitWithLogins(location, mirror);
+    await queue.run(mirrorKey(remote), () => updateRefs(work, { git, url, name, listing }, [...CLONED_REFS, ...ofPullRequest]));
   }
 
   /** Returns the default branch as of the last refresh, for a folder the one that is checked out; null if there is no mirror yet. */

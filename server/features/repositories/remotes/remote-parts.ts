@@ -3,7 +3,7 @@ import { restrictedRequest } from "../../../core/security/restricted-fetch.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import type { Integrations } from "../../integrations/integrations-module.ts";
 import { FolderAccess } from "../folders/folder-access.ts";
-import { GitAccess } from "./git-access.ts";
+import { GitAccess, type GitAccessOptions } from "./git-access.ts";
 import { MirrorRemoval } from "./mirror-removal.ts";
 import { Mirrors } from "./mirrors.ts";
 import { GitProxy } from "./proxy/git-proxy.ts";
@@ -18,12 +18,13 @@ export function createRemoteParts(
   { directory }: SessionParts,
   { github }: Integrations,
   credentials: RemotesOptions["credentials"],
+  push: GitAccessOptions["push"],
 ) {
   const { layout } = storage;
   const { devMode, repositoryRoots, dataDir } = config;
   const store = new RepositoryStore(storage);
   const folders = new FolderAccess({ devMode, repositoryRoots, dataFolders: [dataDir, layout.files], isCluster: gateways.isCluster });
-  const remotes = new Remotes({ layout, store, folders, github, credentials });
+  const remotes = new Remotes({ layout, store, folders, github, credentials, devMode });
   const branches = new SessionBranches(layout);
   const gitAccess: GitAccess = new GitAccess({
     proxy: new GitProxy(layout.gitProxy),
@@ -33,6 +34,8 @@ export function createRemoteParts(
     branches,
     failures: new FailedPushes(layout, async (...session) => (await directory.find(...session)).state.active?.turn.turnId),
     refresh: (remote) => mirrors.refresh(remote),
+    fetch: (remote, refs) => mirrors.fetch(remote, refs),
+    push,
     owns: (tenantId, sessionId) => !gateways.isCluster || directory.loaded(tenantId, sessionId) !== undefined,
     onPush: (tenantId, sessionId, updates) => storage.transact({ kind: "registry", tenantId }, recordPush(sessionId, updates, now())),
   });

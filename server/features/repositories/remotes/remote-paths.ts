@@ -11,9 +11,11 @@ const TIMEOUT_MS = 30_000;
  *
  * @throws GatewayError NOT_FOUND
  */
-export async function committedPaths({ kind, location, mirror, name }: Remote, ref: string | undefined): Promise<string[]> {
+export async function committedPaths({ kind, location, mirror, name, isOwn }: Remote, ref: string | undefined): Promise<string[]> {
   const git = kind === "folder" ? folderGit(location) : Git.outside(mirror);
-  for (const fullName of ref === undefined ? ["HEAD"] : [`refs/heads/${ref}`, `refs/tags/${ref}`]) {
+  for (const fullName of ref === undefined
+    ? ["HEAD"]
+    : ["heads", "tags", ...(isOwn ? ["remotes"] : [])].map((refs) => `refs/${refs}/${ref}`)) {
     const { exitCode, output } = await git.run(["show-ref", "--verify", "--hash", fullName]);
     if (exitCode === 0) return records(git, ["ls-tree", "-r", "-z", "--name-only", output.toString().trim()]);
   }

@@ -45,6 +45,7 @@ function prepared() {
   const check = vi.fn(async (_tenantId: string, path: string) => realpath(path));
   const read = async (_tenantId: string, id: string) => (id === "shop" ? { ...repository(id), credential: "changed" } : null);
   const remotes = new Remotes({
+    devMode: false,
     layout: new Layout("/data"),
     store: stub({ read }),
     folders: { check },
@@ -179,7 +180,7 @@ test("a push is kept for four days, for the session that has made it last", asyn
       REGISTRY,
       recordPush(
         sessionId,
-        refs.map((ref) => ({ ref, commit: "c", isCreation: false })),
+        refs.map((ref) => ({ ref, commit: "c", previous: "b", isCreation: false })),
         now,
       ),
     );

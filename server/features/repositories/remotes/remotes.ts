@@ -22,6 +22,8 @@ export interface RemotesOptions {
   readonly folders: Pick<FolderAccess, "check">;
   readonly github: Pick<GithubIntegration, "apiUrl" | "gitToken" | "nextGitToken">;
   readonly credentials: Pick<Credentials, "find">;
+  /** Whether the gateway's user is the one who creates sessions. */
+  readonly devMode: boolean;
 }
 
 /** Maximum number of former URLs of a repository that its sessions can use. Each adds to the environment of their programs. */
@@ -69,7 +71,8 @@ export class Remotes {
   /** Returns the remote of a repository, without checking its folder. */
   of(tenantId: string, { id, name, kind, location, credential, setupCommand, copyFiles }: RepositoryFields): Remote {
     const mirror = resolve(this.#options.layout.mirror(tenantId, id));
-    return { tenantId, id, name, kind, location, mirror, credential, setupCommand, copyFiles: copyFiles ?? [] };
+    const own = kind === "folder" && this.#options.devMode && { isOwn: true };
+    return { tenantId, id, name, kind, location, ...own, mirror, credential, setupCommand, copyFiles: copyFiles ?? [] };
   }
 
   /** Returns a remote if its folder can be used. @throws GatewayError INVALID_STATE, FORBIDDEN */

@@ -39,8 +39,8 @@ export interface RepositoryFork {
 }
 
 /** Returns the source of a fork, which has its own branch and repeats the set-up. Pure. */
-export function forkedSource({ repositoryId, kind, name, ref, includeUncommitted }: SessionSource, fork: SessionRecord): SessionSource {
-  return { repositoryId, kind, name, ref, branch: sessionBranch(fork.name, fork.id), includeUncommitted, state: "cloning" };
+export function forkedSource({ progress: _progress, message: _message, ...source }: SessionSource, fork: SessionRecord): SessionSource {
+  return { ...source, branch: sessionBranch(fork.name, fork.id), state: "cloning" };
 }
 
 /**

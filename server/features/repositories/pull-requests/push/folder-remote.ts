@@ -1,6 +1,8 @@
 import { join } from "node:path";
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import type { BaseRemotes } from "../../../../sessions/changes/branch-bases.ts";
+import type { Git } from "../../../../sessions/git/git.ts";
+import { transportVariables } from "../../folders/folder-servers.ts";
 import { gitWithUserLogins } from "../../folders/user-logins.ts";
 import type { PushRemote } from "./remote-branches.ts";
 
@@ -19,7 +21,7 @@ export async function folderRemoteUrl(folder: string, branch: string): Promise<s
 export async function unpushedCommits(folder: string, branch: string, store: string, commit: string): ReturnType<BaseRemotes["unpushed"]> {
   const remote = await pushRemoteOf(folder, branch);
   if (remote === null) return null;
-  const { git } = folderRemote(folder, remote.url, store);
+  const git = gitWithStore(folder, store);
   const lines = (await git.text(["rev-list", "--boundary", commit, "--not", `--remotes=${remote.name}/*`, "--"])).split("\n");
   const pushed = lines.filter((line) => line.startsWith("-")).map((line) => line.slice(1));
   return lines[0] === "" ? null : { count: lines.length - pushed.length, pushed };
@@ -41,8 +43,12 @@ export function expandedUrl(folder: string, url: string): Promise<string> {
 }
 
 /** Returns the way to a folder's remote. Git runs in the folder for its configuration. A push to a URL writes no ref there. */
-export function folderRemote(folder: string, url: string, store: string): PushRemote {
+export async function folderRemote(folder: string, url: string, store: string): Promise<PushRemote> {
+  const variables = await transportVariables(folder);
+  return { url, git: gitWithStore(folder, store), gitIn: (other) => gitWithUserLogins(other, variables) };
+}
+
+function gitWithStore(folder: string, store: string): Git {
   // Quoted, because a colon would separate two paths.
-  const git = gitWithUserLogins(folder, { GIT_ALTERNATE_OBJECT_DIRECTORIES: JSON.stringify(join(store, "objects")) });
-  return { url, git, gitIn: (other) => gitWithUserLogins(other) };
+  return gitWithUserLogins(folder, { GIT_ALTERNATE_OBJECT_DIRECTORIES: JSON.stringify(join(store, "objects")) });
 }

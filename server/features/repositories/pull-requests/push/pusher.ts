@@ -28,11 +28,13 @@ export interface PusherOptions extends BranchSources, Pick<ModuleContext, "logge
   readonly sandboxes: Pick<GitSandboxes, "use">;
 }
 
-export interface PushRequest extends NewPush {
+export interface PushRequest extends Pick<NewPush, "commit" | "replaces"> {
   readonly session: SessionRuntime;
   readonly remote: Remote;
   /** For a session with `repository`: the branch to use if the session may push to it. */
   readonly preferred: string | null;
+  /** For a folder: the URL and the branch, in place of the remote that its settings choose and the session's own branch. */
+  readonly to?: { readonly url: string; readonly branch: string };
   /** Branch that a pull request will be for. It must exist, and lack the commit. */
   readonly base?: string;
   readonly signal: AbortSignal;
@@ -76,7 +78,7 @@ export class Pusher {
     }
   }
 
-  /** Shows the agent what the server has. For a folder, `origin` is the folder itself, which a push does not change. Never rejects. */
+  /** Shows the agent what the server has. In the clone of a folder, `origin` may be another repository. Never rejects. */
   async #track({ session, remote: { tenantId, kind }, commit }: PushRequest, { branch, previous }: Pushed): Promise<void> {
     if (kind === "folder" || previous === commit || session.deletion !== null) return;
     const { sandboxes, logger } = this.#options;
@@ -100,9 +102,10 @@ export class Pusher {
     });
   }
 
-  async #withRemote({ remote, session }: PushRequest, store: CheckpointStore, work: (access: PushRemote) => Promise<Pushed>) {
+  async #withRemote({ remote, session, to }: PushRequest, store: CheckpointStore, work: (access: PushRemote) => Promise<Pushed>) {
     if (remote.kind === "folder") {
-      return work(folderRemote(remote.location, await folderRemoteUrl(remote.location, session.record.source?.ref ?? ""), store.path));
+      const url = to?.url ?? (await folderRemoteUrl(remote.location, session.record.source?.ref ?? ""));
+      return work(await folderRemote(remote.location, url, store.path));
     }
     return this.#options.gitAccess.forGateway(remote, ({ url, environment }) =>
       work({ url, git: store.git.with(environment), gitIn: (folder) => Git.outside(folder, environment) }),
@@ -121,7 +124,7 @@ export class Pusher {
         if (await this.#create(attempt, preferred)) return { branch: preferred, previous: undefined };
       }
     }
-    return this.#update(attempt, own);
+    return this.#update(attempt, attempt.to?.branch ?? own);
   }
 
   /** Returns false if somebody else was faster, or the server does not permit the name. */

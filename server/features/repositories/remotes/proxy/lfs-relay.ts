@@ -15,7 +15,7 @@ interface BatchObject {
   readonly actions?: Readonly<Record<string, { readonly href?: string; readonly header?: Record<string, string> } | null>>;
 }
 
-const MEDIA_TYPE = "application/vnd.git-lfs+json";
+export const MEDIA_TYPE = "application/vnd.git-lfs+json";
 const METHODS: Readonly<Record<string, string>> = { download: "GET", upload: "PUT", verify: "POST" };
 const MAX_BATCH_BYTES = 4 * 1024 * 1024;
 const MAX_REDIRECTS = 5;
@@ -99,7 +99,8 @@ export class LfsRelay {
   }
 }
 
-async function readJson(body: AsyncIterable<Buffer>): Promise<Record<string, unknown>> {
+/** Reads the body of a batch request or of its answer. @throws Rejection */
+export async function readJson(body: AsyncIterable<Buffer>): Promise<Record<string, unknown>> {
   const chunks: Buffer[] = [];
   let bytes = 0;
   for await (const chunk of body) {

@@ -1,7 +1,7 @@
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { expect, test } from "vitest";
-import { packetLine, parsePushCommands, parsePushReport, readPush, rejectionReport } from "./ref-updates.ts";
+import { packetLine, parsePushCommands, parsePushReport, pushReport, readPush } from "./ref-updates.ts";
 
 const [NONE, OLD, NEW] = ["0", "a", "b"].map((digit) => digit.repeat(40));
 const push = (...lines: string[]) => Buffer.concat([...lines.map(packetLine), Buffer.from("0000")]);
@@ -11,8 +11,8 @@ test("the updates of a push are known once its commands are complete", () => {
   for (let length = 0; length < bytes.length; length++) expect(parsePushCommands(bytes.subarray(0, length))).toBeNull();
   expect(parsePushCommands(Buffer.concat([bytes, Buffer.from("PACK")]))).toEqual({
     updates: [
-      { ref: "refs/heads/größe", commit: NEW, isCreation: true },
-      { ref: "refs/tags/v1", commit: NONE, isCreation: false },
+      { ref: "refs/heads/größe", commit: NEW, previous: NONE, isCreation: true },
+      { ref: "refs/tags/v1", commit: NONE, previous: OLD, isCreation: false },
     ],
     capabilities: ["report-status", "atomic"],
   });
@@ -35,12 +35,12 @@ test("a push is read across its pieces and passed on whole, unless its commands 
 });
 
 test("a rejection names each ref, in parts of a side band if git has asked for one", () => {
-  const updates = ["refs/a", "refs/b"].map((ref) => ({ ref, commit: "", isCreation: false }));
+  const updates = ["refs/a", "refs/b"].map((ref) => ({ ref, commit: "", previous: "", isCreation: false }));
   const reason = "x".repeat(600);
-  const plain = rejectionReport({ updates, capabilities: [] }, reason);
+  const plain = pushReport({ updates, capabilities: [] }, reason);
   expect(plain).toEqual(push("unpack ok\n", `ng refs/a ${reason}\n`, `ng refs/b ${reason}\n`));
   const parts = [plain.subarray(0, 995), plain.subarray(995)].map((part) => `\x01${part}`);
-  expect(rejectionReport({ updates, capabilities: ["side-band-64k"] }, reason)).toEqual(push(...parts));
+  expect(pushReport({ updates, capabilities: ["side-band-64k"] }, reason)).toEqual(push(...parts));
 });
 
 test("a report is read across the parts of its band, and the output of hooks is not part of it", () => {

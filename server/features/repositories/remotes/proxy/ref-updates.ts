@@ -6,6 +6,8 @@ export interface RefUpdate {
   readonly ref: string;
   /** New value of the ref; zeros to delete it. */
   readonly commit: string;
+  /** Value of the ref that git has seen; zeros if it has seen none. */
+  readonly previous: string;
   /** Whether the server accepts the update only if the ref does not exist. */
   readonly isCreation: boolean;
 }
@@ -46,7 +48,7 @@ export function parsePushCommands(bytes: Buffer): PushCommands | null {
     const [, old = "", commit = "", ref, listed] = COMMAND.exec(line) ?? [];
     if (ref === undefined) break;
     // A server deletes a ref whatever its old value is.
-    updates.push({ ref, commit, isCreation: old === NO_COMMIT && commit !== NO_COMMIT });
+    updates.push({ ref, commit, previous: old, isCreation: old === NO_COMMIT && commit !== NO_COMMIT });
     capabilities.push(...(listed?.split(" ") ?? []));
   }
   throw unreadable();
@@ -68,9 +70,9 @@ export async function readPush(request: AsyncIterable<Buffer>): Promise<PushComm
   throw unreadable();
 }
 
-/** Returns the answer that rejects all updates of a push. Git shows the reason beside each ref, unlike the body of an HTTP error. Pure. */
-export function rejectionReport({ updates, capabilities }: PushCommands, reason: string): Buffer {
-  const lines = ["unpack ok\n", ...updates.map(({ ref }) => `ng ${ref} ${reason}\n`)];
+/** Returns the answer to a push. Git shows the reason beside each ref, unlike the body of an HTTP error. Pure. @param reason null to accept it */
+export function pushReport({ updates, capabilities }: PushCommands, reason: string | null): Buffer {
+  const lines = ["unpack ok\n", ...updates.map(({ ref }) => (reason === null ? `ok ${ref}\n` : `ng ${ref} ${reason}\n`))];
   const report = Buffer.concat([...lines.map(packetLine), FLUSH]);
   if (!capabilities.includes("side-band-64k")) return report;
   const parts: Buffer[] = [];
@@ -78,6 +80,13 @@ export function rejectionReport({ updates, capabilities }: PushCommands, reason:
     parts.push(packetLine(Buffer.concat([Buffer.of(1), report.subarray(offset, offset + BAND_BYTES)])));
   }
   return Buffer.concat([...parts, FLUSH]);
+}
+
+/** Returns the answer that precedes a push. Pure. @param refs the objects of the server's refs, by ref */
+export function pushListing(refs: ReadonlyMap<string, string>): Buffer {
+  const [first = `${NO_COMMIT} capabilities^{}`, ...others] = [...refs].map(([ref, id]) => `${id} ${ref}`);
+  const lines = [`${first}\0report-status`, ...others].map((line) => packetLine(`${line}\n`));
+  return Buffer.concat([packetLine("# service=git-receive-pack\n"), FLUSH, ...lines, FLUSH]);
 }
 
 /** Reads a server's answer to a push. Returns for each ref that it names the reason of the rejection, or null if it is accepted. Pure. */

@@ -3,7 +3,7 @@ import type { OpenRequest } from "../../../../../packages/network/fetch.ts";
 import { withoutEnding } from "../git-address.ts";
 import { type GitRequest, isPush, Rejection } from "./git-request.ts";
 import { LfsRelay } from "./lfs-relay.ts";
-import { type PushCommands, readPush, rejectionReport } from "./ref-updates.ts";
+import { type PushCommands, pushReport, readPush } from "./ref-updates.ts";
 import { isRedirect, passedOn, relay, relayObserved, send, type UpstreamRequest } from "./upstream.ts";
 
 /** Statuses by which servers deny access. */
@@ -18,6 +18,9 @@ export interface PushHooks {
   /** Called instead if the answer has another status than 200. */
   onError?(status: number): Promise<void>;
 }
+
+/** The right of one holder to push. */
+export type PushRights = Pick<Target, "push" | "readOnlyReason">;
 
 /** A repository on a server, and the rights of one holder in it. */
 export interface Target {
@@ -66,7 +69,7 @@ export class ServerRelay {
     if (push !== null && reason !== null) {
       // Git reads the answer only after it has sent everything.
       for await (const _ of push.body);
-      response.writeHead(200, { "content-type": "application/x-git-receive-pack-result" }).end(rejectionReport(push, reason));
+      response.writeHead(200, { "content-type": "application/x-git-receive-pack-result" }).end(pushReport(push, reason));
       return;
     }
     const { method, headers, body } = passedOn(git);
@@ -101,7 +104,8 @@ export class ServerRelay {
   }
 }
 
-function requireWritable({ push, readOnlyReason }: Target): PushHooks {
+/** @throws Rejection if the repository may only be read */
+export function requireWritable({ push, readOnlyReason }: PushRights): PushHooks {
   if (push === undefined) throw new Rejection(403, readOnlyReason ?? "This repository can only be read.");
   return push;
 }

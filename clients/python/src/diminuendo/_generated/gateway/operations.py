@@ -2953,6 +2953,7 @@ class RepositoriesOperations:
         repository_id: RepositoryId,
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
+        include_remote: Optional[bool] = None,
     ) -> RepositoryBranchPage:
         """Lists the branches of a repository. Fails with `INVALID_STATE` until it is mirrored.
 
@@ -2962,6 +2963,7 @@ class RepositoriesOperations:
 
         - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
         - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - include_remote: Whether to add the branches of a folder's remotes as last fetched, such as `origin/login`. Only development mode has them.
         """
         request = Request(
             "GET",
@@ -2974,6 +2976,7 @@ class RepositoriesOperations:
                 {
                     "limit": limit,
                     "cursor": cursor,
+                    "includeRemote": include_remote,
                 },
             ),
         )
@@ -2986,6 +2989,7 @@ class RepositoriesOperations:
         *,
         repository_id: RepositoryId,
         limit: Optional[int] = None,
+        include_remote: Optional[bool] = None,
     ) -> AsyncIterator[RepositoryBranch]:
         """Iterates over all items of `branches` and loads pages on demand. `limit` is the page size."""
         request = Request(
@@ -2998,6 +3002,7 @@ class RepositoriesOperations:
                 {},
                 {
                     "limit": limit,
+                    "includeRemote": include_remote,
                 },
             ),
         )
@@ -3367,6 +3372,7 @@ class SessionPullRequestsOperations:
         commit: GitObjectId,
         idempotency_key: Optional[str] = None,
         replaces: Optional[GitObjectId] = None,
+        push_back: Optional[bool] = None,
     ) -> PushReceipt:
         """Pushes a commit to the session's branch at the repository's server. Fails with `CONFLICT` if the branch has commits that it does not
         contain. The detail for `replaces` then names the commit by which the caller can confirm that they are replaced. Fails with
@@ -3381,6 +3387,7 @@ class SessionPullRequestsOperations:
           different request, or if the first request is still being processed.
         - commit: A commit of the session.
         - replaces: The commit of the branch at the server that may be replaced although `commit` does not contain it.
+        - push_back: If true, pushes to `source.head` instead of the session's own branch. Fails with `INVALID_MESSAGE` if the session has none.
         """
         request = Request(
             "POST",
@@ -3401,6 +3408,7 @@ class SessionPullRequestsOperations:
                 },
                 {
                     "replaces": replaces,
+                    "pushBack": push_back,
                 },
             ),
         )

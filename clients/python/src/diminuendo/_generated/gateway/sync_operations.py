@@ -2952,6 +2952,7 @@ class SyncRepositoriesOperations:
         repository_id: RepositoryId,
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
+        include_remote: Optional[bool] = None,
     ) -> RepositoryBranchPage:
         """Lists the branches of a repository. Fails with `INVALID_STATE` until it is mirrored.
 
@@ -2961,6 +2962,7 @@ class SyncRepositoriesOperations:
 
         - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
         - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - include_remote: Whether to add the branches of a folder's remotes as last fetched, such as `origin/login`. Only development mode has them.
         """
         request = Request(
             "GET",
@@ -2973,6 +2975,7 @@ class SyncRepositoriesOperations:
                 {
                     "limit": limit,
                     "cursor": cursor,
+                    "includeRemote": include_remote,
                 },
             ),
         )
@@ -2985,6 +2988,7 @@ class SyncRepositoriesOperations:
         *,
         repository_id: RepositoryId,
         limit: Optional[int] = None,
+        include_remote: Optional[bool] = None,
     ) -> Generator[RepositoryBranch, None, None]:
         """Iterates over all items of `branches` and loads pages on demand. `limit` is the page size."""
         request = Request(
@@ -2997,6 +3001,7 @@ class SyncRepositoriesOperations:
                 {},
                 {
                     "limit": limit,
+                    "includeRemote": include_remote,
                 },
             ),
         )
@@ -3366,6 +3371,7 @@ class SyncSessionPullRequestsOperations:
         commit: GitObjectId,
         idempotency_key: Optional[str] = None,
         replaces: Optional[GitObjectId] = None,
+        push_back: Optional[bool] = None,
     ) -> PushReceipt:
         """Pushes a commit to the session's branch at the repository's server. Fails with `CONFLICT` if the branch has commits that it does not
         contain. The detail for `replaces` then names the commit by which the caller can confirm that they are replaced. Fails with
@@ -3380,6 +3386,7 @@ class SyncSessionPullRequestsOperations:
           different request, or if the first request is still being processed.
         - commit: A commit of the session.
         - replaces: The commit of the branch at the server that may be replaced although `commit` does not contain it.
+        - push_back: If true, pushes to `source.head` instead of the session's own branch. Fails with `INVALID_MESSAGE` if the session has none.
         """
         request = Request(
             "POST",
@@ -3400,6 +3407,7 @@ class SyncSessionPullRequestsOperations:
                 },
                 {
                     "replaces": replaces,
+                    "pushBack": push_back,
                 },
             ),
         )

@@ -352,6 +352,9 @@ RepositoryKind: TypeAlias = Union[
 - `gitea`: the same at Gitea or Forgejo.
 """
 
+PullRequestNumber: TypeAlias = int
+"""Number of a pull request within its repository."""
+
 
 class SessionSource(TypedDict):
     """The registered repository that a session began with."""
@@ -361,9 +364,15 @@ class SessionSource(TypedDict):
     name: str
     """Name of the repository when the session began."""
     ref: GitReference
-    """Branch or tag that the session began from. Its changes are compared with it."""
+    """Branch or tag that the session began from, or the base of `pullRequest`. Its changes are compared with it."""
+    remote: NotRequired[str]
+    """Remote of the folder that has `ref` and `pullRequest`. Absent if the session began from the folder itself, or from a server."""
+    pullRequest: NotRequired[PullRequestNumber]
+    """Number of the pull request that the session began from."""
+    head: NotRequired[GitReference]
+    """Branch of `remote` that the session began from, which `pushBack` writes. Absent for the default branch, and for a fork's pull request."""
     branch: GitReference
-    """The session's own branch. No other one can be pushed."""
+    """The session's own branch. Its programs can push no other one."""
     includeUncommitted: bool
     """Whether the session began with the uncommitted files of the folder."""
     state: Literal["cloning", "ready", "failed"]
@@ -3177,15 +3186,25 @@ class RepositoryReference(TypedDict):
     """Branch or tag to check out. By default the repository's default branch."""
 
 
+PullRequestPage: TypeAlias = str
+"""URL of the page of a pull request."""
+
+
 class SourceReference(TypedDict):
     """A registered repository that a session begins with."""
 
     repositoryId: RepositoryId
     ref: NotRequired[GitReference]
-    """Branch or tag to begin from. By default the branch that is checked out in a folder, and otherwise the default branch."""
+    """Branch or tag to begin from. By default the branch that is checked out in a folder, and otherwise the default branch. In development
+    mode, also a branch of a folder's remote, such as `origin/login`. With `pullRequest`, it names the base of that pull request.
+    """
+    pullRequest: NotRequired[Union[PullRequestNumber, PullRequestPage]]
+    """Pull request to begin from, by its number or the URL of its page. For a folder, this requires development mode, and a number refers to
+    its remote `upstream` if it has one. Fails with `NOT_FOUND` if it does not exist, and with `INVALID_MESSAGE` for another repository.
+    """
     includeUncommitted: NotRequired[bool]
-    """If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, and if
-    `ref` is not the branch that is checked out.
+    """If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, with
+    `pullRequest`, and if `ref` is not the branch that is checked out.
     """
 
 
@@ -6202,6 +6221,8 @@ class NewPush(TypedDict):
     """A commit of the session."""
     replaces: NotRequired[GitObjectId]
     """The commit of the branch at the server that may be replaced although `commit` does not contain it."""
+    pushBack: NotRequired[bool]
+    """If true, pushes to `source.head` instead of the session's own branch. Fails with `INVALID_MESSAGE` if the session has none."""
 
 
 RepositoryTitle: TypeAlias = str
