@@ -20,16 +20,20 @@ export function checkSource({ source, uncommitted, repository }: SourceValues): 
 /** Returns the field `source` of a request. Finds the repository by its ID, name or location. @throws UsageError */
 export async function readSource(rest: RestClient, values: SourceValues): Promise<{ source?: SourceReference }> {
   checkSource(values);
-  const { source: text, uncommitted } = values;
-  if (text === undefined) return {};
+  const { source: given, uncommitted } = values;
+  if (given === undefined) return {};
   const all = await collect(rest.repositories.list());
+  const isName = all.some(({ name, location }) => [name, location].includes(given));
+  const [, text = given, number, url] = isName ? [] : (/^(.+?)#(?:(\d+)|(https?:\/\/\S+))$/.exec(given) ?? []);
+  const pullRequest = number === undefined ? url : Number(number);
   // Names and branches can both contain an @.
   for (const at of [text.length, ...[...text.matchAll(/@(?=.)/g)].map(({ index }) => index)]) {
     const [found, other] = await matchingRepositories(all, text.slice(0, at));
     if (found === undefined) continue;
     if (other !== undefined) throw new UsageError(`--source: several repositories are named ${text.slice(0, at)}. Give the ID.`);
     const ref = text.slice(at + 1);
-    return { source: { repositoryId: found.id, ...(ref !== "" && { ref }), ...(uncommitted && { includeUncommitted: true }) } };
+    const start = { ...(ref !== "" && { ref }), ...(pullRequest !== undefined && { pullRequest }) };
+    return { source: { repositoryId: found.id, ...start, ...(uncommitted && { includeUncommitted: true }) } };
   }
   throw new UsageError(`--source: ${text} is not a registered repository. List them with: diminuendo repositories list`);
 }

@@ -15,13 +15,13 @@ export const DATA_DIR_OPTION = {
 export const REPOSITORY_OPTION = {
   type: "string",
   value: "OWNER/NAME[@REF]",
-  about: "repository of GitHub that the new session begins with, optionally with a branch or tag",
+  about: "repository of GitHub that the new session begins with, optionally with a branch or tag, or the number or URL of a pull request",
 } as const;
 
 export const SOURCE_OPTIONS = {
   source: {
     type: "string",
-    value: "REPOSITORY[@REF]",
+    value: "REPOSITORY[@REF][#PR]",
     about: "registered repository to begin with, by name, ID or folder, optionally with a branch or tag",
   },
   uncommitted: { type: "boolean", about: "with --source: also copy the uncommitted files of the folder" },

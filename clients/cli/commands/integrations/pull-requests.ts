@@ -18,10 +18,16 @@ export const COMMANDS = [
     about: "push the latest commit of a session to its branch at the server",
     example: "diminuendo sessions push $ID",
     arguments: [SESSION],
-    options: { ...PUSH_OPTIONS, ...COMMON },
+    options: {
+      ...PUSH_OPTIONS,
+      back: { type: "boolean", about: "push to the remote branch or pull request that the session began from" },
+      ...COMMON,
+    },
     async run({ args: [sessionId], options, rest }) {
-      const { commit, replaces } = options;
-      const pushed = await push({ rest, sessionId, commit, replaces }, (body) => rest.sessionPullRequests.push({ sessionId, body }));
+      const { commit, replaces, back } = options;
+      const pushed = await push({ rest, sessionId, commit, replaces }, (body) =>
+        rest.sessionPullRequests.push({ sessionId, body: { ...body, ...(back && { pushBack: true }) } }),
+      );
       return { ...pushed, note: `Pushed ${pushed.json.commit} to ${harmless(pushed.json.branch)}.` };
     },
   }),

@@ -7,7 +7,6 @@ import type { Repository } from "#sdk";
 import { visibleText } from "../content/visible-text.tsx";
 import { may } from "../gateway/client.ts";
 import { chosenRepository, hasGithub, repositoryName } from "../gateway/repositories.ts";
-import { rest } from "../gateway/rest.ts";
 import { messageOf } from "../page/drafts.ts";
 import { counted } from "../page/format.ts";
 import { Button } from "../ui/button.tsx";
@@ -15,8 +14,7 @@ import { ChipSelect } from "../ui/chip-select.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { lazy } from "../ui/lazy.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
-import { all, PAGE } from "../ui/use-lists.ts";
-import { useLoaded } from "../ui/use-loaded.ts";
+import { BranchPicker } from "./branch-picker.tsx";
 import { MirrorState, useMirroring } from "./mirror-state.tsx";
 import { choice, choose, chooseRepository, chosen, offered, reloadOffered, sourceProblem, uncommittedFiles } from "./source-choice.ts";
 
@@ -122,28 +120,12 @@ export function WorkplaceNote({ isSandboxed }: { isSandboxed: boolean }): JSX.El
 }
 
 function Details({ repository }: { repository: Repository }): JSX.Element {
-  const { id: repositoryId, state, defaultBranch, setupCommand, uncommittedPaths = [] } = repository;
-  const { ref, includeUncommitted } = choice.value;
-  const { value: branches } = useLoaded(
-    async () => (state === "ready" ? all(rest.repositories.branches({ repositoryId, limit: PAGE })) : []),
-    [state],
-  );
-  const names = new Set([
-    ...(ref === undefined ? [] : [ref]),
-    ...(branches ?? []).map(({ name }) => name).filter((name) => name !== defaultBranch),
-  ]);
+  const { setupCommand, uncommittedPaths = [] } = repository;
+  const { includeUncommitted } = choice.value;
   const named = visibleText(someFilesNote(uncommittedPaths.slice(0, MAX_NAMED), uncommittedFiles.value));
   return (
     <>
-      <ChipSelect
-        label="Branch"
-        value={ref ?? ""}
-        choices={[["", defaultBranch ?? "Default branch"], ...[...names].sort().map((name) => [name, name] as const)]}
-        onChange={(name) => choose({ ref: name || undefined })}
-      >
-        <Drawing node={GitBranch} size={15} />
-        <span class="cut">{ref ?? defaultBranch ?? "Default branch"}</span>
-      </ChipSelect>
+      <BranchPicker repository={repository} />
       {uncommittedFiles.value > 0 && (
         <label class="check" title={uncommittedPaths.join("\n")}>
           <input

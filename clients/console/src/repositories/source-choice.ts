@@ -16,6 +16,8 @@ interface Choice {
   readonly repositoryId: string | null;
   /** Absent for the default branch. */
   readonly ref?: string | undefined;
+  /** Number or URL of the pull request to begin from. */
+  readonly pullRequest?: number | string | undefined;
   readonly includeUncommitted: boolean;
 }
 
@@ -32,7 +34,9 @@ export const chosen = computed(() =>
 );
 
 /** Number of uncommitted files that the task can include. They belong to the branch that is checked out. */
-export const uncommittedFiles = computed(() => (choice.value.ref === undefined ? (chosen.value?.uncommittedFiles ?? 0) : 0));
+export const uncommittedFiles = computed(() =>
+  (choice.value.ref ?? choice.value.pullRequest) === undefined ? (chosen.value?.uncommittedFiles ?? 0) : 0,
+);
 
 let loading: Promise<void> | null = null;
 /** ID of the repository that the address has named, until the person makes a choice. */
@@ -52,7 +56,7 @@ export function choose(changes: Partial<Choice>): void {
 export function chooseRepository(repositoryId: string | null, ref?: string): void {
   named = null;
   chosenRepository.value = null;
-  choose({ repositoryId, ref, includeUncommitted: false });
+  choose({ repositoryId, ref, pullRequest: undefined, includeUncommitted: false });
   void reloadOffered();
 }
 
@@ -78,8 +82,8 @@ export async function sourceOfTask(prompt: string): Promise<Pick<NewSession, "so
     if (sourceProblem.value === null) return undefined;
     throw new Error(sourceProblem.value);
   }
-  const { ref, includeUncommitted } = choice.value;
-  const start = ref === undefined ? {} : { ref };
+  const { ref, pullRequest, includeUncommitted } = choice.value;
+  const start = { ...(ref !== undefined && { ref }), ...(pullRequest !== undefined && { pullRequest }) };
   const source = { repositoryId: chosen.value.id, ...start, includeUncommitted: includeUncommitted && uncommittedFiles.value > 0 };
   // A name in place of the hint would keep the agent from giving the session a title.
   const words = prompt.match(/[\p{L}\p{M}\p{N}]{1,30}/gu)?.slice(0, BRANCH_WORDS);
@@ -102,7 +106,7 @@ function takeFromAddress(): void {
   const repositoryId = address.searchParams.get(PARAMETER);
   if (repositoryId === null) return;
   named = repositoryId;
-  choose({ repositoryId, ref: undefined, includeUncommitted: false });
+  choose({ repositoryId, ref: undefined, pullRequest: undefined, includeUncommitted: false });
   address.searchParams.delete(PARAMETER);
   history.replaceState(null, "", address);
 }

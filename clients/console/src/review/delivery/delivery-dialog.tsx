@@ -49,6 +49,8 @@ export function DeliveryDialog({ session, how, reviewed, branch, onCommit, onClo
   const replacement = useReplacement();
   const [outcome, setOutcome] = useState<{ readonly branch?: string; readonly unchanged?: boolean } | null>(null);
   const [hasConflicts, setHasConflicts] = useState(false);
+  const [pushBack, setPushBack] = useState(false);
+  const head = how === "push" ? session.source?.head : undefined;
   const { id: sessionId } = session;
   const origin = originOf(session);
   const commit = how === "apply" ? reviewed.checkpoint : (reviewed.head ?? "");
@@ -56,7 +58,7 @@ export function DeliveryDialog({ session, how, reviewed, branch, onCommit, onClo
     const body = { commit, ...fields };
     return (
       await (how === "push"
-        ? rest.sessionPullRequests.push({ sessionId, body })
+        ? rest.sessionPullRequests.push({ sessionId, body: { ...body, pushBack } })
         : rest.sessionCommits.deliver({ sessionId, body: { ...body, how } }))
     ).body;
   };
@@ -79,20 +81,31 @@ export function DeliveryDialog({ session, how, reviewed, branch, onCommit, onClo
     onClose();
     askAgent(
       sessionId,
-      `Fetch origin, merge origin/${body.defaultBranch ?? origin?.ref ?? "HEAD"} into this branch, resolve the conflicts, and commit the result.`,
+      `Fetch the remote "folder" (or origin, if there is none), merge its ${body.defaultBranch ?? origin?.ref ?? "HEAD"} into this branch, resolve the conflicts, and commit the result.`,
     );
   };
   return (
     <Dialog title={ACTION_NAMES[how]} class="review-dialog" onClose={onClose}>
       <div role="status">
         {outcome === null ? (
-          visibleText(EFFECTS[how](origin?.branch ?? reviewed.branch ?? ""))
+          visibleText(EFFECTS[how]((pushBack ? head : origin?.branch) ?? reviewed.branch ?? ""))
         ) : outcome.unchanged && how !== "branch" ? (
           "Nothing has changed, because your folder already has this work."
         ) : (
           <DeliveryOutcome session={session} how={how} branch={outcome.branch} />
         )}
       </div>
+      {outcome === null && head !== undefined && (
+        <label class="check">
+          <input
+            type="checkbox"
+            checked={pushBack}
+            disabled={replacement.isNeeded}
+            onChange={({ currentTarget }) => setPushBack(currentTarget.checked)}
+          />
+          Push to {visibleText(head)}, which the session began from
+        </label>
+      )}
       {outcome === null && how !== "apply" && <LeftOut reviewed={reviewed} onCommit={onCommit} />}
       {outcome === null && how === "push" && <AlsoPublished changes={branch} />}
       {outcome === null && replacement.isNeeded && <ReplaceWarning />}
