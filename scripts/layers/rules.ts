@@ -10,6 +10,7 @@ const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   "event-log": [],
   metrics: [],
   network: ["async"],
+  "project-setup": [],
   rooms: ["async", "event-log"],
   "text-files": [],
 };

@@ -1,0 +1,80 @@
+import { expect, test } from "vitest";
+import { detectSetup, isProjectFile } from "./detect-setup.ts";
+
+const APP = { scripts: { start: "x", dev: "x", test: "x" }, dependencies: { a: "1" } };
+const VENV = "python3 -m venv .venv && echo '*' > .venv/.gitignore && .venv/bin/pip install";
+
+/** @param empty paths of files without content */
+function detect(empty: string, texts: Record<string, string | object> = {}) {
+  const given = [...empty.split(" ").map((path) => [path, ""] as const), ...Object.entries(texts)];
+  const files = given.map(([path, text]) => [path, typeof text === "string" ? text : JSON.stringify(text)] as const);
+  return detectSetup(new Map(files.filter(([path]) => isProjectFile(path))));
+}
+
+test.each([
+  ["package-lock.json", {}, "npm ci"],
+  ["", {}, "npm install --no-package-lock"],
+  ["pnpm-lock.yaml package-lock.json", {}, "pnpm install --frozen-lockfile"],
+  ["bun.lockb", {}, "bun install --frozen-lockfile"],
+  ["yarn.lock", {}, "yarn install --frozen-lockfile"],
+  ["yarn.lock .yarnrc.yml", {}, "yarn install --immutable"],
+  ["yarn.lock pnpm-lock.yaml", { packageManager: "yarn@4.1.0+sha512.1" }, "yarn install --immutable"],
+  ["package-lock.json", { devEngines: { packageManager: { name: "pnpm" } } }, "pnpm install"],
+  ["package-lock.json", { packageManager: "npm; rm -r ." }, "npm ci"],
+])("a package with %j and %j is installed by %s", (files, fields, setupCommand) => {
+  const [name] = setupCommand.split(" ");
+  const commands = { setupCommand, runCommand: `${name} run dev`, testCommand: `${name} run test` };
+  expect(detect(files, { "package.json": { ...APP, ...fields } })).toEqual({ commands, packages: [] });
+});
+
+test.each<[string, Record<string, string | object>, (string | undefined)[]]>([
+  ["README.md examples/a/go.mod node_modules/a/go.mod", { "package.json": "{", "pyproject.toml": "[tool.ruff]" }, []],
+  ["", { "package.json": { scripts: { test: 'echo "Error: no test specified"' } } }, []],
+  [
+    "uv.lock",
+    { "pyproject.toml": '[project.optional-dependencies]\ndev = ["pytest"]' },
+    ["uv sync --extra dev --locked", undefined, "uv run python -m pytest"],
+  ],
+  [
+    "poetry.lock manage.py",
+    { "pyproject.toml": "[project]" },
+    ["poetry install", "poetry run python manage.py runserver", "poetry run python manage.py test"],
+  ],
+  ["Pipfile Pipfile.lock tests/__init__.py", {}, ["pipenv sync --dev", undefined, "pipenv run python -m unittest"]],
+  ["requirements.txt setup.py tests/conftest.py", {}, [`${VENV} -r requirements.txt -e .`, undefined, ".venv/bin/python -m pytest"]],
+  ["Cargo.toml Cargo.lock src/main.rs", {}, ["cargo fetch --locked", "cargo run", "cargo test"]],
+  ["go.mod cmd/server/main.go docs/requirements.txt", {}, ["go mod download", "go run ./cmd/server", "go test ./..."]],
+  ["Gemfile .rspec bin/rails", {}, ["bundle install", "bin/rails server", "bundle exec rspec"]],
+  [
+    "artisan",
+    { "composer.json": { scripts: { test: [] } } },
+    ["composer install --no-interaction", "php artisan serve", "composer run test"],
+  ],
+  ["mvnw", { "pom.xml": "spring-boot-maven-plugin" }, ["./mvnw -B test-compile", "./mvnw spring-boot:run", "./mvnw -B test"]],
+  ["gradlew settings.gradle", { "app/build.gradle": "mainClass" }, ["./gradlew assemble", "cd app && ../gradlew run", "./gradlew test"]],
+  ["", { Makefile: "install:\nsetup := 1\nrun: a\ncheck:\n" }, [undefined, "make run", "make check"]],
+  ["go.mod", { Makefile: "test:\ndev:\n" }, ["go mod download", "make dev", "go test ./..."]],
+])("%j with %j", (files, texts, [setupCommand, runCommand, testCommand]) => {
+  expect(detect(files, texts).commands).toEqual({ setupCommand, runCommand, testCommand });
+});
+
+test("a monorepo is installed once for each workspace, and offers its packages", () => {
+  const { commands, packages } = detect("pnpm-lock.yaml pnpm-workspace.yaml api/uv.lock api/pytest.ini", {
+    "package.json": {},
+    "apps/ada's shop/package.json": APP,
+    "packages/types/package.json": {},
+  });
+  const [pnpm, shop] = ["pnpm install --frozen-lockfile", "cd 'apps/ada'\\''s shop' && pnpm run"];
+  const setupCommand = `${pnpm} &&\n(cd api && uv sync --locked)`;
+  const testCommand = "pnpm -r --if-present run test &&\n(cd api && uv run python -m pytest)";
+  expect(commands).toEqual({ setupCommand, runCommand: `${shop} dev`, testCommand });
+  expect(packages).toEqual([
+    { path: "api", commands: { setupCommand, testCommand: "cd api && uv run python -m pytest" } },
+    { path: "apps/ada's shop", commands: { setupCommand: pnpm, runCommand: `${shop} dev`, testCommand: `${shop} test` } },
+  ]);
+});
+
+test("many independent projects are only offered", () => {
+  const { commands, packages } = detect([..."abcdefg"].map((name) => `${name}/go.mod`).join(" "));
+  expect([commands, packages.length, packages[0]?.commands.setupCommand]).toEqual([{}, 7, "cd a && go mod download"]);
+});

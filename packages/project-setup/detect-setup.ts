@@ -1,0 +1,109 @@
+import { type Commands, ECOSYSTEMS, MANIFESTS, MARKERS, makeCommands, type ProjectFolder, shellWord } from "./ecosystems.ts";
+
+/** Commands for the shell, to be run at the top of a repository. */
+export interface DetectedCommands {
+  readonly setupCommand?: string;
+  readonly runCommand?: string;
+  readonly testCommand?: string;
+}
+
+/** The commands for a whole repository, and for each of its packages if it has several. */
+export interface DetectedSetup {
+  readonly commands: DetectedCommands;
+  readonly packages: readonly { readonly path: string; readonly commands: DetectedCommands }[];
+}
+
+/** The use of one ecosystem in one folder. */
+interface Project extends Commands {
+  readonly path: string;
+  /** The workspace that installs it; absent if it installs itself. */
+  readonly root?: Project | undefined;
+}
+
+/** Maximum number of folders in the path of a file that counts. */
+const MAX_DEPTH = 5;
+/** Number of independent projects above which a repository is not installed as a whole. */
+const MAX_INSTALLED = 6;
+/** Folders with projects that are samples, dependencies or parts of another build, and names that a command cannot show. */
+const SKIPPED = /(?:^|\/)(?:[.-][^/]*|node_modules|vendor|third_party|examples?|samples?|templates?|_*fixtures_*|testdata)\/|\p{C}/u;
+/** Folders with projects that are only installed if they are chosen. */
+const AUXILIARY = /^(?:docs?|e2e|tests?|scripts|tools|bench(?:marks?)?|fuzz|android|ios)(?:\/|$)/;
+const KNOWN = [...MANIFESTS, ...MARKERS];
+const KNOWN_PATH = new RegExp(`(?:^|/)(?:${KNOWN.join("|").replaceAll(".", "\\.")})$`);
+
+/** Whether `detectSetup` needs to know of a file. Pure. */
+export function isProjectFile(path: string): boolean {
+  return KNOWN_PATH.test(path) && !SKIPPED.test(path) && path.split("/").length <= MAX_DEPTH + 1;
+}
+
+/** Whether `detectSetup` needs the text of such a file. Pure. */
+export function isManifest(path: string): boolean {
+  return MANIFESTS.includes(path.slice(path.lastIndexOf("/") + 1));
+}
+
+/** Suggests the commands that install, run and test a repository. Pure. @param files texts of its project files, by path */
+export function detectSetup(files: ReadonlyMap<string, string>): DetectedSetup {
+  const projects = projectsIn(files);
+  const independent = projects.filter(({ root, path }) => root === undefined && !AUXILIARY.test(path));
+  const atTop = independent.filter(({ path }) => path === "");
+  const installed = independent.length > MAX_INSTALLED ? atTop : independent;
+  const members = projects.filter(({ root }) => root !== undefined && installed.includes(root));
+  const isTested = (project: Project) => project.test !== undefined;
+  // A workspace without a command for all of its tests gets those of its members.
+  const untested = members.filter((member) => isTested(member) && member.root?.test === undefined).slice(0, MAX_INSTALLED);
+  const paths = [...new Set(projects.flatMap(({ path, run, test }) => (path !== "" && (run ?? test) !== undefined ? [path] : [])))];
+  const packages = paths.sort().map((path) => {
+    const own = projects.filter((project) => project.path === path);
+    return { path, commands: combined([...new Set([...atTop, ...own.map((project) => project.root ?? project)])], own, own) };
+  });
+  const commands = combined(installed, [...installed, ...members], [...installed, ...untested]);
+  return { commands, packages: packages.filter((each) => JSON.stringify(each.commands) !== JSON.stringify(commands)) };
+}
+
+/** Returns the projects, those of outer folders first. */
+function projectsIn(files: ReadonlyMap<string, string>): Project[] {
+  const paths = new Set([...files.keys()].map((path) => path.slice(0, Math.max(0, path.lastIndexOf("/")))));
+  const depthOf = (path: string) => (path === "" ? 0 : path.split("/").length);
+  const folders = [...paths]
+    .sort()
+    .sort((one, other) => depthOf(one) - depthOf(other))
+    .map((path): ProjectFolder => ({ path, text: (name) => files.get(path === "" ? name : `${path}/${name}`) }));
+  const roots = ECOSYSTEMS.map(() => new Map<ProjectFolder, Project>());
+  return folders.flatMap((folder) => {
+    const own = ECOSYSTEMS.flatMap(({ isProject, includes, commands }, index): Project[] => {
+      if (!isProject(folder)) return [];
+      const [outer = folder, root] = [...(roots[index] ?? [])].findLast(([one]) => isBelow(folder, one) && includes?.(one, folder)) ?? [];
+      const project = { path: folder.path, root, ...commands(folder, outer) };
+      if (root === undefined) roots[index]?.set(folder, project);
+      return [project];
+    });
+    if (folder.path !== "") return own;
+    // The Makefile only adds what is missing, because its targets mostly call the same programs.
+    const missing = Object.entries(makeCommands(folder)).filter(([name]) => own.every((each) => !each[name as keyof Commands]));
+    return missing.some(([, command]) => command !== undefined) ? [...own, { path: "", ...Object.fromEntries(missing) }] : own;
+  });
+}
+
+function isBelow(folder: ProjectFolder, outer: ProjectFolder): boolean {
+  return outer.path === "" || folder.path.startsWith(`${outer.path}/`);
+}
+
+function combined(installed: readonly Project[], started: readonly Project[], tested: readonly Project[]): DetectedCommands {
+  const application = started.filter(({ run }) => run !== undefined).slice(0, 1);
+  const commands = {
+    setupCommand: chain(installed, "install"),
+    runCommand: chain(application, "run"),
+    testCommand: chain(tested, "test"),
+  };
+  return Object.fromEntries(Object.entries(commands).filter(([, command]) => command !== ""));
+}
+
+/** Joins one command of some projects, so that each runs in its folder and the first failure ends all. */
+function chain(projects: readonly Project[], name: keyof Commands): string {
+  const steps = projects.filter((project) => project[name] !== undefined);
+  const lines = steps.map(({ path, [name]: command }) => {
+    const moved = `cd ${shellWord(path)} && ${command}`;
+    return path === "" ? command : steps.length === 1 ? moved : `(${moved})`;
+  });
+  return lines.join(" &&\n");
+}
