@@ -230,6 +230,8 @@ import type {
   SessionPullRequest,
   Settings,
   SettingsPatch,
+  SetupFile,
+  SetupProposal,
   SignInProvider,
   SignInProviderName,
   SignInProviderPage,
@@ -884,6 +886,20 @@ export interface FoldersListInput {
 }
 
 export type FoldersListResult = { status: 200; body: FolderPage };
+
+export interface RepositorySetupsProposeInput {
+  repositoryId: RepositoryId;
+  /** Branch or tag to read. By default the working files of a folder, or the default branch of a URL. */
+  ref?: GitReference;
+}
+
+export type RepositorySetupsProposeResult = { status: 200; body: SetupProposal };
+
+export interface RepositorySetupsStoreInput {
+  repositoryId: RepositoryId;
+}
+
+export type RepositorySetupsStoreResult = { status: 200; body: SetupFile };
 
 export interface SessionChangesListInput {
   sessionId: SessionId;
@@ -3428,6 +3444,21 @@ export interface FoldersOperations<Call> {
   readonly list: (input: FoldersListInput, call: Call) => Promise<FoldersListResult>;
 }
 
+export interface RepositorySetupsOperations<Call> {
+  /**
+   * Proposes the set-up of a repository from its files. Nothing runs, and nothing is saved. To accept it, update the repository with the
+   * settings that the person has seen. Fails with `NOT_FOUND` if the branch or tag does not exist, and for a URL with `INVALID_STATE` until
+   * it is mirrored.
+   */
+  readonly propose: (input: RepositorySetupsProposeInput, call: Call) => Promise<RepositorySetupsProposeResult>;
+
+  /**
+   * Returns the saved settings as `diminuendo.json`, and writes that file into a folder. It is not committed. Fails with `CONFLICT` if the
+   * present file is invalid, or has settings that nobody has reviewed.
+   */
+  readonly store: (input: RepositorySetupsStoreInput, call: Call) => Promise<RepositorySetupsStoreResult>;
+}
+
 export interface SessionChangesOperations<Call> {
   /** Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first. */
   readonly list: (input: SessionChangesListInput, call: Call) => Promise<SessionChangesListResult>;
@@ -4486,6 +4517,7 @@ export interface Operations<Call> {
   readonly sessionProcesses: SessionProcessesOperations<Call>;
   readonly repositories: RepositoriesOperations<Call>;
   readonly folders: FoldersOperations<Call>;
+  readonly repositorySetups: RepositorySetupsOperations<Call>;
   readonly sessionChanges: SessionChangesOperations<Call>;
   readonly sessionCommits: SessionCommitsOperations<Call>;
   readonly sessionPullRequests: SessionPullRequestsOperations<Call>;

@@ -87,6 +87,9 @@ export const RepositoriesBranches_query = validate_e0d1329ce249;
 export const RepositoriesFindFiles_path = validate_0dadffe116eb;
 export const RepositoriesFindFiles_query = validate_9c526775fb2d;
 export const FoldersList_query = validate_f45417eac608;
+export const RepositorySetupsPropose_path = validate_0dadffe116eb;
+export const RepositorySetupsPropose_query = validate_4ae7c455af5e;
+export const RepositorySetupsStore_path = validate_0dadffe116eb;
 export const SessionChangesList_path = validate_cf5f523dbbaa;
 export const SessionChangesList_query = validate_e976c76ed202;
 export const SessionChangesDiff_path = validate_cf5f523dbbaa;
@@ -4330,6 +4333,67 @@ return false;
 }
 }
 validate_42825f21d4d1.errors = vErrors;
+return errors === 0;
+}
+
+function validate_4ae7c455af5e(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.ref !== undefined){
+let data0 = data.ref;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate_4ae7c455af5e.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["ref"] = coerced0;
+}
+}
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_59327812f6a0.test(data0)){
+validate_4ae7c455af5e.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 250 && func_0044e423799d(data0) > 250){
+validate_4ae7c455af5e.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_4ae7c455af5e.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+}
+}
+}
+else {
+validate_4ae7c455af5e.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_4ae7c455af5e.errors = vErrors;
 return errors === 0;
 }
 

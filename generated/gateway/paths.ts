@@ -57,6 +57,8 @@ export const PATHS = {
   "Repositories.branches": "/api/v1/repositories/{repositoryId}/branches",
   "Repositories.findFiles": "/api/v1/repositories/{repositoryId}/files/matches",
   "Folders.list": "/api/v1/folders",
+  "RepositorySetups.propose": "/api/v1/repositories/{repositoryId}/setup",
+  "RepositorySetups.store": "/api/v1/repositories/{repositoryId}/setup/file",
   "SessionChanges.list": "/api/v1/sessions/{sessionId}/changes",
   "SessionChanges.diff": "/api/v1/sessions/{sessionId}/changes/diff",
   "SessionChanges.patch": "/api/v1/sessions/{sessionId}/changes/patch",

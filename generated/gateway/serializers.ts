@@ -236,6 +236,7 @@ import type {
   RepositoryBranchPage,
   RepositoryPage,
   RepositoryReference,
+  RepositorySetup,
   ResumableUpload,
   ResumableUploadPage,
   RetriedJobs,
@@ -302,6 +303,9 @@ import type {
   SettingValues,
   Settings,
   SettingsUpdated,
+  SetupChoice,
+  SetupFile,
+  SetupProposal,
   SignInProvider,
   SignInProviderPage,
   SignedInAgent,
@@ -769,6 +773,7 @@ export function serializeRepository(value: Repository): string {
   if (value.credential !== undefined) json += ",\"credential\":" + JSON.stringify(value.credential);
   if (value.setupCommand !== undefined) json += ",\"setupCommand\":" + JSON.stringify(value.setupCommand);
   if (value.copyFiles !== undefined) json += ",\"copyFiles\":" + (JSON.stringify(value.copyFiles) ?? "null");
+  if (value.runCommand !== undefined) json += ",\"runCommand\":" + JSON.stringify(value.runCommand);
   if (value.testCommand !== undefined) json += ",\"testCommand\":" + JSON.stringify(value.testCommand);
   if (value.testPaths !== undefined) json += ",\"testPaths\":" + (JSON.stringify(value.testPaths) ?? "null");
   if (value.testTimeLimitMs !== undefined) json += ",\"testTimeLimitMs\":" + jsonNumber(value.testTimeLimitMs);
@@ -786,6 +791,17 @@ export function serializeRepositoryBranchPage(value: RepositoryBranchPage): stri
 
 export function serializeFolderPage(value: FolderPage): string {
   return "{\"items\":" + `[${value.items.map(serializeFolder).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeSetupProposal(value: SetupProposal): string {
+  let json = "{\"settings\":" + serializeRepositorySetup(value.settings) + ",\"choices\":" + `[${value.choices.map(serializeSetupChoice).join(",")}]` + ",\"notes\":" + (JSON.stringify(value.notes) ?? "null") + ",\"hash\":" + JSON.stringify(value.hash) + ",\"needsReview\":" + value.needsReview;
+  if (value.file !== undefined) json += ",\"file\":" + JSON.stringify(value.file);
+  if (value.problem !== undefined) json += ",\"problem\":" + JSON.stringify(value.problem);
+  return json + "}";
+}
+
+export function serializeSetupFile(value: SetupFile): string {
+  return "{\"path\":" + JSON.stringify(value.path) + ",\"content\":" + JSON.stringify(value.content) + ",\"isWritten\":" + value.isWritten + "}";
 }
 
 export function serializeChangedFilePage(value: ChangedFilePage): string {
@@ -1796,6 +1812,21 @@ export function serializeRepositoryBranch(value: RepositoryBranch): string {
 
 export function serializeFolder(value: Folder): string {
   return "{\"path\":" + JSON.stringify(value.path) + ",\"isRepository\":" + value.isRepository + "}";
+}
+
+export function serializeRepositorySetup(value: RepositorySetup): string {
+  let json = "";
+  if (value.setupCommand !== undefined) json += ",\"setupCommand\":" + JSON.stringify(value.setupCommand);
+  if (value.copyFiles !== undefined) json += ",\"copyFiles\":" + (JSON.stringify(value.copyFiles) ?? "null");
+  if (value.runCommand !== undefined) json += ",\"runCommand\":" + JSON.stringify(value.runCommand);
+  if (value.testCommand !== undefined) json += ",\"testCommand\":" + JSON.stringify(value.testCommand);
+  if (value.testPaths !== undefined) json += ",\"testPaths\":" + (JSON.stringify(value.testPaths) ?? "null");
+  if (value.testTimeLimitMs !== undefined) json += ",\"testTimeLimitMs\":" + jsonNumber(value.testTimeLimitMs);
+  return `{${json.slice(1)}}`;
+}
+
+export function serializeSetupChoice(value: SetupChoice): string {
+  return "{\"name\":" + JSON.stringify(value.name) + ",\"settings\":" + serializeRepositorySetup(value.settings) + "}";
 }
 
 export function serializeChangedFile(value: ChangedFile): string {

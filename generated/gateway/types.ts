@@ -1034,6 +1034,8 @@ export interface ArchivedRepository {
   setupCommand?: SetupCommand;
   /** Ignored files of a folder that each new clone gets, such as `.env`. */
   copyFiles?: CopyFiles;
+  /** Command that starts the application for a preview, such as `npm run dev`. */
+  runCommand?: SetupCommand;
   /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
   testCommand?: SetupCommand;
   /** Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`. */
@@ -5491,6 +5493,8 @@ export interface NewRepository {
   setupCommand?: SetupCommand;
   /** Ignored files of a folder that each new clone gets, such as `.env`. */
   copyFiles?: CopyFiles;
+  /** Command that starts the application for a preview, such as `npm run dev`. */
+  runCommand?: SetupCommand;
   /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
   testCommand?: SetupCommand;
   /** Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`. */
@@ -5594,7 +5598,7 @@ export interface NewSessionPreview {
 
 /** Request body for starting a process. */
 export interface NewSessionProcess {
-  /** Command for the shell, on one line. By default the shell is interactive. */
+  /** Command for the shell. By default the shell is interactive. */
   command?: string;
   columns?: TerminalColumns;
   rows?: TerminalRows;
@@ -6501,6 +6505,8 @@ export interface Repository {
   setupCommand?: SetupCommand;
   /** Ignored files of a folder that each new clone gets, such as `.env`. */
   copyFiles?: CopyFiles;
+  /** Command that starts the application for a preview, such as `npm run dev`. */
+  runCommand?: SetupCommand;
   /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
   testCommand?: SetupCommand;
   /** Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`. */
@@ -6538,6 +6544,24 @@ export interface RepositoryBranchPage {
   items: RepositoryBranch[];
   /** Pass it as `cursor` to get the next page. Null on the last page. */
   nextCursor: Cursor | null;
+}
+
+/** Content of `diminuendo.json` at the top of a repository. It takes effect only after somebody has accepted it. */
+export interface RepositoryFile {
+  /** Address of this schema, for editors. */
+  $schema?: string;
+  /** Command that runs in each new clone before its first turn, such as `npm ci`. */
+  setupCommand?: SetupCommand;
+  /** Ignored files of a folder that each new clone gets, such as `.env`. */
+  copyFiles?: CopyFiles;
+  /** Command that starts the application for a preview, such as `npm run dev`. */
+  runCommand?: SetupCommand;
+  /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
+  testCommand?: SetupCommand;
+  /** Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`. */
+  testPaths?: TestPaths;
+  /** Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes. */
+  testTimeLimitMs?: TestTimeLimit;
 }
 
 /** ID of a registered repository, assigned by the gateway. */
@@ -6581,12 +6605,16 @@ export interface RepositoryPatch {
   setupCommand?: SetupCommand | null;
   /** New list of ignored files for new clones. It may be empty. */
   copyFiles?: CopyFiles;
+  /** New command that starts the application. */
+  runCommand?: SetupCommand | null;
   /** New command that runs the tests. */
   testCommand?: SetupCommand | null;
   /** New patterns of test files. An empty list restores the default. */
   testPaths?: TestPaths;
   /** New time limit of a test run, in milliseconds. */
   testTimeLimitMs?: TestTimeLimit | null;
+  /** The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too. */
+  reviewedSetup?: ContentHash;
 }
 
 /** A repository that a session begins with. */
@@ -6595,6 +6623,22 @@ export interface RepositoryReference {
   name: RepositoryName;
   /** Branch or tag to check out. By default the repository's default branch. */
   ref?: GitReference;
+}
+
+/** Settings by which the clones of a repository are prepared, started and tested. */
+export interface RepositorySetup {
+  /** Command that runs in each new clone before its first turn, such as `npm ci`. */
+  setupCommand?: SetupCommand;
+  /** Ignored files of a folder that each new clone gets, such as `.env`. */
+  copyFiles?: CopyFiles;
+  /** Command that starts the application for a preview, such as `npm run dev`. */
+  runCommand?: SetupCommand;
+  /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
+  testCommand?: SetupCommand;
+  /** Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`. */
+  testPaths?: TestPaths;
+  /** Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes. */
+  testTimeLimitMs?: TestTimeLimit;
 }
 
 /** Display name of a repository. */
@@ -7855,8 +7899,50 @@ export interface SettingsUpdated {
   isReset?: boolean;
 }
 
+/** A package of a monorepo, or one of several applications in a file. */
+export interface SetupChoice {
+  /** Folder of the package, or name of the script. */
+  name: string;
+  /** The whole proposal for this choice. */
+  settings: RepositorySetup;
+}
+
 /** Command for the shell. */
 export type SetupCommand = string;
+
+/** The saved settings of a repository as a file. */
+export interface SetupFile {
+  /** Path within the repository. */
+  path: string;
+  /** Text of the file, a `RepositoryFile`. */
+  content: string;
+  /** False if the repository has no working files, or if its present file has comments or unknown fields, which would be lost. */
+  isWritten: boolean;
+}
+
+/** Proposed settings of a repository. Nothing of them takes effect until a client saves it in the repository. */
+export interface SetupProposal {
+  /**
+   * The settings of `file`, else those that the lock files and scripts suggest. If a file of another tool lacks a setting, it is the saved
+   * or the suggested one.
+   */
+  settings: RepositorySetup;
+  /** Alternatives to `settings`. */
+  choices: SetupChoice[];
+  /** The first of `diminuendo.json`, `.conductor/settings.toml`, `conductor.json`, `paseo.json` and `.worktreeinclude` that exists. */
+  file?: string;
+  /** Reason why `file` is invalid, with the line and the column if they are known. */
+  problem?: string;
+  /** Sentences about the parts of the files that are not used. */
+  notes: string[];
+  /** Identifies the settings in `file`. Send it as `reviewedSetup` when a person has accepted or dismissed the proposal. */
+  hash: ContentHash;
+  /**
+   * Whether to ask a person: `file` differs from the saved settings and from the last review, or there is a suggestion for a repository
+   * without settings that nobody has reviewed.
+   */
+  needsReview: boolean;
+}
 
 /** Data of entries about sign-ins. */
 export interface SignInData {

@@ -21,7 +21,7 @@ import { PERSONAL_CREDENTIAL_TABLES } from "./credentials/personal-migration.ts"
 import { TRANSFER_TABLES } from "./import-export/transfers-migration.ts";
 import { NOTIFICATION_TABLES } from "./notifications/notifications-migration.ts";
 import { SESSION_PUSHES_TABLE } from "./repositories/remotes/session-pushes-migration.ts";
-import { REPOSITORY_TABLES } from "./repositories/repositories-migration.ts";
+import { REPOSITORY_SETUP_COLUMNS, REPOSITORY_TABLES } from "./repositories/repositories-migration.ts";
 import { ROOM_AGENT_TABLES } from "./rooms/agents/room-agents-migration.ts";
 import { TENANT_TABLES } from "./tenants/tenants-migration.ts";
 import { WEBHOOK_TABLES } from "./webhooks/webhooks-migration.ts";
@@ -46,6 +46,7 @@ export const MIGRATIONS = orderMigrations([
   NOTIFICATION_TABLES,
   PERSONAL_CREDENTIAL_TABLES,
   QUOTA_TABLES,
+  REPOSITORY_SETUP_COLUMNS,
   REPOSITORY_TABLES,
   RESTRICTIONS_COLUMN,
   ROOM_AGENT_TABLES,

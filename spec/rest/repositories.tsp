@@ -57,13 +57,7 @@ model Repository {
   /** Credential of the tenant with the token for the server. */
   credential?: CredentialName;
 
-  /** Command that runs in each new clone before its first turn, such as `npm ci`. */
-  setupCommand?: SetupCommand;
-
-  /** Ignored files of a folder that each new clone gets, such as `.env`. */
-  copyFiles?: CopyFiles;
-
-  ...RepositoryTests;
+  ...RepositorySetup;
 
   /** `mirroring` until the mirror is complete. Sessions can be created before. If it has `failed`, the next session tries again. */
   state: "mirroring" | "ready" | "failed";
@@ -114,13 +108,7 @@ model NewRepository {
    */
   credential?: CredentialName;
 
-  /** Command that runs in each new clone before its first turn, such as `npm ci`. */
-  setupCommand?: SetupCommand;
-
-  /** Ignored files of a folder that each new clone gets, such as `.env`. */
-  copyFiles?: CopyFiles;
-
-  ...RepositoryTests;
+  ...RepositorySetup;
 }
 
 /** Request body for changing a repository. Omitted fields stay unchanged, and null removes a field. */
@@ -145,6 +133,9 @@ model RepositoryPatch {
   /** New list of ignored files for new clones. It may be empty. */
   copyFiles?: CopyFiles;
 
+  /** New command that starts the application. */
+  runCommand?: SetupCommand | null;
+
   /** New command that runs the tests. */
   testCommand?: SetupCommand | null;
 
@@ -153,6 +144,9 @@ model RepositoryPatch {
 
   /** New time limit of a test run, in milliseconds. */
   testTimeLimitMs?: TestTimeLimit | null;
+
+  /** The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too. */
+  reviewedSetup?: ContentHash;
 }
 
 /** A branch of a repository. */

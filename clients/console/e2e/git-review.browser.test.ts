@@ -17,12 +17,16 @@ test("a task on a folder with uncommitted work ends as a reviewed commit on a br
   const dialog = page.getByRole("dialog");
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   await button("Add a repository").click();
-  await dialog.getByLabel("Set-up command").fill("echo installed 3 packages");
   await button(dirname(folder)).click();
   await button("project git repository").click();
   expect(await findings(page)).toEqual([]);
   await button("Add").click();
   await page.getByText(`${folder} · main`).waitFor();
+  await button("Set-up of project").click();
+  await dialog.getByLabel("Set-up command").fill("echo installed 3 packages");
+  expect(await findings(page)).toEqual([]);
+  await button("Save").click();
+  await dialog.waitFor({ state: "detached" });
 
   const { items } = (await (await gateway.request("GET", "/api/v1/repositories")).json()) as { items: { id: string }[] };
   await page.goto(`${gateway.url}/?repository=${items[0]?.id}`);

@@ -14,6 +14,7 @@ import { createSession, join, runTurn, TURN_MS, waitForTurnEnd } from "../gatewa
 const FORK = "REST-FORK-4";
 const FAILURES = "REST-COMPARISON-5";
 const MOVE = "REST-REPOSITORY-3";
+const SETUP = "REST-SETUP-1";
 
 /** Checks that need a git repository on the gateway's machine. */
 export const REPOSITORY_CHECKS: readonly Check[] = [
@@ -48,6 +49,30 @@ export const REPOSITORY_CHECKS: readonly Check[] = [
       await create(context, "repositories", { kind: "folder", location: first }, MOVE);
       verifyMatch({ code: "CONFLICT" }, (await moveTo(id, first)).body, MOVE);
       verifyMatch({ location: second }, (await context.request({ method: "GET", path: `/api/v1/repositories/${id}` })).body, MOVE);
+    },
+  },
+  {
+    id: "rest-v3/repositories/setup",
+    covers: [SETUP],
+    about: "The set-up in a repository's file is only proposed, and needs a review again after a change.",
+    needs: {},
+    async run(context) {
+      const location = await createFolder(context);
+      const path = `/api/v1/repositories/${await create(context, "repositories", { kind: "folder", location }, SETUP)}`;
+      const propose = async (setupCommand: string, needsReview: boolean) => {
+        await writeFile(`${location}/diminuendo.json`, JSON.stringify({ setupCommand }));
+        const { body } = await context.request({ method: "GET", path: `${path}/setup` });
+        verifyMatch({ settings: { setupCommand }, needsReview }, body, SETUP);
+        return String((body as JsonObject)["hash"]);
+      };
+      await context.request({
+        method: "PATCH",
+        path,
+        body: { setupCommand: "echo saved", reviewedSetup: await propose("echo one", true) },
+      });
+      await propose("echo one", false);
+      await propose("echo two", true);
+      verifyMatch({ setupCommand: "echo saved" }, (await context.request({ method: "GET", path })).body, SETUP);
     },
   },
 ];

@@ -50,6 +50,12 @@ export const REGISTRATION_MUTANTS: readonly Mutant[] = [
   onHttp({ name: "repository-stays", rule: "REST-REPOSITORY-3", about: "Ignores a new location." }, () => ({
     request: (request) => (request.method === "PATCH" ? replacedInBody(request, /"location":"[^"]*"/, "") : request),
   })),
+  onHttp({ name: "setup-without-review", rule: "REST-SETUP-1", about: "Never asks for the review of a set-up." }, () => ({
+    answer: ({ path }, answer) =>
+      /\/repositories\/[^/]+\/setup$/.test(path) && answer.status === 200
+        ? { ...answer, body: { ...(answer.body as object), needsReview: false } }
+        : answer,
+  })),
 ];
 
 /** Servers that violate the requirements for terminals and previews. */

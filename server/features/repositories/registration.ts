@@ -8,6 +8,7 @@ import type { FolderAccess } from "./folders/folder-access.ts";
 import { checkRepositoryFolder } from "./folders/folder-check.ts";
 import { serverLocation, withoutEnding } from "./remotes/git-address.ts";
 import type { RepositorySettings, RepositoryStore } from "./remotes/repository-store.ts";
+import { textViolationOf } from "./setup/setup-file.ts";
 
 /** The registered repositories, for other modules. */
 export interface RepositoryRegistry {
@@ -50,36 +51,30 @@ export function defaultName(location: string): string {
 
 /** Rejects settings that a kind of repository cannot use. @throws GatewayError INVALID_MESSAGE */
 export function checkSettings(kind: NewRepository["kind"], settings: Partial<RepositorySettings>): void {
-  const { credential, copyFiles, testCommand } = settings;
-  for (const field of ["setupCommand", "testCommand"] as const) {
-    if (settings[field]?.includes("\0")) throw invalidField(`/${field}`, "must not contain a null character");
-  }
-  // The shell exits with 0 for a blank command, so every attempt would pass.
-  if (testCommand?.trim() === "") throw invalidField("/testCommand", "must not be blank");
+  const { credential, copyFiles } = settings;
+  const violation = textViolationOf(settings);
+  if (violation !== undefined) throw invalidField(violation.path, violation.message);
   if (kind === "folder" && credential != null) throw invalidField("/credential", "must be omitted for a folder");
   if (kind !== "folder" && copyFiles != null && copyFiles.length > 0)
     throw invalidField("/copyFiles", "must be omitted except for a folder");
-  for (const field of ["copyFiles", "testPaths"] as const) {
-    const index = settings[field]?.findIndex((pattern) => /[\0\r\n]/.test(pattern)) ?? -1;
-    if (index !== -1) throw invalidField(`/${field}/${index}`, "must be one line");
-  }
 }
 
 /** Settings for preparing and testing the clones of a repository. */
-type CloneSettings = Omit<RepositorySettings, "name" | "location" | "credential">;
+type CloneSettings = Omit<RepositorySettings, "name" | "location" | "credential" | "reviewedSetups">;
 
 /** Returns the settings of a request or an archive as they are stored. Pure. */
 export function storedCloneSettings(given: Partial<CloneSettings>): CloneSettings {
-  const { setupCommand = null, copyFiles = null, testCommand = null, testPaths, testTimeLimitMs = null } = given;
-  return { setupCommand, copyFiles, testCommand, testPaths: testPaths?.length ? testPaths : null, testTimeLimitMs };
+  const { setupCommand = null, copyFiles = null, runCommand = null, testCommand = null, testPaths, testTimeLimitMs = null } = given;
+  return { setupCommand, copyFiles, runCommand, testCommand, testPaths: testPaths?.length ? testPaths : null, testTimeLimitMs };
 }
 
 /** Returns stored settings as responses and archives contain them. Pure. */
 export function presentCloneSettings(stored: CloneSettings): Pick<NewRepository, keyof CloneSettings> {
-  const { setupCommand, copyFiles, testCommand, testPaths, testTimeLimitMs } = stored;
+  const { setupCommand, copyFiles, runCommand, testCommand, testPaths, testTimeLimitMs } = stored;
   return {
     ...(setupCommand !== null && { setupCommand }),
     ...(copyFiles !== null && { copyFiles: [...copyFiles] }),
+    ...(runCommand !== null && { runCommand }),
     ...(testCommand !== null && { testCommand }),
     ...(testPaths !== null && { testPaths: [...testPaths] }),
     ...(testTimeLimitMs !== null && { testTimeLimitMs }),

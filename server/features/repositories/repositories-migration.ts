@@ -25,3 +25,14 @@ export const REPOSITORY_TABLES = {
   ALTER TABLE sessions ADD COLUMN pull_request TEXT;
 `,
 } as const;
+
+/** Columns for the command that starts an application, and for the reviews of set-up files. */
+export const REPOSITORY_SETUP_COLUMNS = {
+  database: "registry",
+  version: 28,
+  sql: `
+  ALTER TABLE repositories ADD COLUMN run_command TEXT;
+  -- As JSON.
+  ALTER TABLE repositories ADD COLUMN reviewed_setups TEXT;
+`,
+} as const;

@@ -17,6 +17,7 @@ import { Registration, type RepositoryRegistry } from "./registration.ts";
 import type { ProgramPush } from "./remotes/proxy/folder-relay.ts";
 import { createRemoteParts } from "./remotes/remote-parts.ts";
 import { RepositoriesOperations } from "./repositories-operations.ts";
+import { SetupOperations } from "./setup/setup-operations.ts";
 
 interface Needs {
   readonly parts: SessionParts;
@@ -44,6 +45,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const registration = new Registration(folders, config.integrationNetworks);
 
   const clones = createClones(context, parts, {
+    store,
     remotes,
     mirrors,
     gitAccess,
@@ -59,6 +61,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     proposalParts: { owners: parts.owners, diffs: changes.diffs, commits, pullRequests: pullRequests.service },
     operations: {
       repositories: new RepositoriesOperations({ store, registration, remotes, mirrors, removal, credentials, now }),
+      repositorySetups: new SetupOperations({ config, store, remotes, mirrors }),
       folders: new FoldersOperations(folders),
       sessionChanges: changes.operations,
       sessionCommits: commits,

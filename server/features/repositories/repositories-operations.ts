@@ -27,7 +27,7 @@ import type { MirrorStatus, Mirrors } from "./remotes/mirrors.ts";
 import type { Remote } from "./remotes/remote.ts";
 import { committedPaths, workingPaths } from "./remotes/remote-paths.ts";
 import type { Remotes } from "./remotes/remotes.ts";
-import type { RepositoryFields, RepositoryStore } from "./remotes/repository-store.ts";
+import { type RepositoryFields, type RepositoryStore, withReview } from "./remotes/repository-store.ts";
 
 export interface RepositoriesOptions extends Pick<ModuleContext, "now"> {
   readonly store: RepositoryStore;
@@ -64,7 +64,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
     const { kind, credential = null } = body;
     const location = await registration.locationOf(tenantId, body);
     await this.#check(kind, body, call);
-    const settings = { name: body.name ?? defaultName(location), credential, ...storedCloneSettings(body) };
+    const settings = { name: body.name ?? defaultName(location), credential, ...storedCloneSettings(body), reviewedSetups: null };
     const repository = { id: randomUUID(), kind, location, ...settings, createdBy, createdAt: now(), version: 1 };
     const status = { state: "mirroring", progress: 0 } as const;
     const answer = created(`repositories/${repository.id}`, etagVersion(repository, status), toView(repository, status));
@@ -96,7 +96,8 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
       const isMoved = location !== old.location;
       // A credential that the repository keeps counts as named, because the new location receives it.
       await this.#check(old.kind, isMoved ? { ...body, credential } : body, call);
-      const settings = { name, location, credential, ...storedCloneSettings({ ...old, ...body }) };
+      const reviewedSetups = withReview(old, body.reviewedSetup);
+      const settings = { name, location, credential, ...storedCloneSettings({ ...old, ...body }), reviewedSetups };
       const repository = { ...old, ...settings, version: old.version + 1 };
       if (isMoved) expectUnregistered(repository, await store.all(tenantId));
       await store.update(tenantId, old, settings, call.actor);

@@ -25,6 +25,7 @@ const SETTINGS = {
   credential: { type: "string", value: "NAME", about: "credential with a token for the server, or with USER:PASSWORD" },
   setup: { type: "string", value: "COMMAND", about: "command that runs in each new clone, for example npm ci" },
   copy: { type: "string", value: "PATTERN", about: "ignored files of a folder that clones get; repeat it for several", multiple: true },
+  run: { type: "string", value: "COMMAND", about: "command that starts the application for a preview, for example npm run dev" },
   test: { type: "string", value: "COMMAND", about: "command that runs the tests in comparisons, for example npm test" },
   "test-path": { type: "string", value: "PATTERN", about: "test files; repeat it for several (default: common layouts)", multiple: true },
   "test-time-limit": { type: "string", value: "SECONDS", about: "time after which a test run is stopped (default: 600)" },
@@ -63,7 +64,7 @@ export const COMMANDS = [
     },
     async run({
       args: [given],
-      options: { kind = kindOf(given), name, credential, setup, copy, test, "test-path": testPaths, "test-time-limit": limit },
+      options: { kind = kindOf(given), name, credential, setup, copy, run, test, "test-path": testPaths, "test-time-limit": limit },
       rest,
     }) {
       const { body } = await rest.repositories.create({
@@ -74,6 +75,7 @@ export const COMMANDS = [
           ...(credential !== undefined && { credential }),
           ...(setup !== undefined && { setupCommand: setup }),
           ...(copy.length > 0 && { copyFiles: copy }),
+          ...(run !== undefined && { runCommand: run }),
           ...(test !== undefined && { testCommand: test }),
           ...(testPaths.length > 0 && { testPaths }),
           ...(limit !== undefined && { testTimeLimitMs: timeLimitOf(limit) }),
@@ -106,7 +108,7 @@ export const COMMANDS = [
     options: { ...CHANGES, ...COMMON },
     async run({
       args: [given],
-      options: { location, name, credential, setup, copy, test, "test-path": testPaths, "test-time-limit": limit },
+      options: { location, name, credential, setup, copy, run, test, "test-path": testPaths, "test-time-limit": limit },
       rest,
     }) {
       const repositoryId = await findRepository(rest, given);
@@ -117,6 +119,7 @@ export const COMMANDS = [
         ...(credential !== undefined && { credential: credential || null }),
         ...(setup !== undefined && { setupCommand: setup || null }),
         ...(copy.length > 0 && { copyFiles: patterns }),
+        ...(run !== undefined && { runCommand: run || null }),
         ...(test !== undefined && { testCommand: test || null }),
         ...(testPaths.length > 0 && { testPaths: testPaths.filter((pattern) => pattern !== "") }),
         ...(limit !== undefined && { testTimeLimitMs: limit === "" ? null : timeLimitOf(limit) }),
@@ -180,6 +183,7 @@ function details(repository: Repository): Result {
     Credential: repository.credential,
     "Set-up": repository.setupCommand,
     Copies: repository.copyFiles?.join(", "),
+    Run: repository.runCommand,
     Tests: repository.testCommand,
     "Test files": repository.testPaths?.join(", "),
     "Time limit": repository.testTimeLimitMs && `${repository.testTimeLimitMs / 1000} s`,

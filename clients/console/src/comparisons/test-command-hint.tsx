@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import type { Repository } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
-import { RegistrationDialog } from "../repositories/registration-dialog.tsx";
+import { SetupDialog } from "../repositories/setup-card.tsx";
 import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
@@ -25,7 +25,7 @@ export function TestCommandHint({ repositoryId, onSaved }: { repositoryId: strin
         </Button>
       )}
       <Problem message={problem} />
-      {edited !== null && <RegistrationDialog repository={edited} onDone={done} onClose={close} />}
+      {edited !== null && <SetupDialog repository={edited} onDone={done} onClose={close} />}
     </div>
   );
 }

@@ -45,6 +45,7 @@ const loadMcp = async () => (await import("../mcp/mcp-dialog.tsx")).McpDialog;
 const loadSources = () => import("../repositories/source-bar.tsx");
 const SourceBar = lazy(async () => (await loadSources()).SourceBar, true);
 const WorkplaceNote = lazy(async () => (await loadSources()).WorkplaceNote, true);
+const RepositorySetupCard = lazy(async () => (await import("../repositories/setup-card.tsx")).RepositorySetupCard, true);
 const CompareTask = lazy(async () => (await import("../comparisons/compare-task.tsx")).CompareTask, true);
 const OpenComparisons = lazy(async () => (await import("../comparisons/open-comparisons.tsx")).OpenComparisons, true);
 const SetupOffer = lazy(async () => (await import("../setup/setup-offer.tsx")).SetupOffer, true);
@@ -188,6 +189,7 @@ function NewTask(): JSX.Element {
         <CompareTask draft={DRAFT} agentType={chosen.agentType} optionsOf={optionsOf} onClose={() => setComparing(false)} />
       )}
       <WorkplaceNote isSandboxed={chosen?.sandbox?.state === "active"} />
+      <RepositorySetupCard />
       {chosen !== undefined && <TaskSettings agent={chosen} />}
       {chosen?.sandbox?.cause !== undefined && <SandboxNotice agent={chosen} />}
       {isChoosingMcp && chosen !== undefined && (

@@ -3,6 +3,7 @@ import RotateCw from "lucide/dist/esm/icons/rotate-cw.mjs";
 import type { JSX } from "preact";
 import { useMemo, useRef, useState } from "preact/hooks";
 import type { SessionProcess } from "#sdk";
+import { detectSetup, isManifest, isProjectFile } from "../../../../packages/project-setup/detect-setup.ts";
 import { rest } from "../gateway/rest.ts";
 import { readWorkspaceFile } from "../gateway/workspace-files.ts";
 import { type PreviewPlace, placeOfInput, placeOfQuery, previewQuery } from "../page/preview-place.ts";
@@ -19,10 +20,11 @@ import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { NewTabButton, PreviewFrame } from "./preview-frame.tsx";
-import { startCommand } from "./start-command.ts";
 
 /** Number of entries of the workspace's folder that are searched for a package. */
 const MAX_SEARCHED_ENTRIES = 200;
+/** Folders that show that the dependencies of a package are installed. */
+const INSTALLED = ["node_modules", ".venv", "vendor"];
 
 /** The application that listens in a session. The query of its route may have `port` and `page`; otherwise it shows the first port. */
 export function PreviewTab({ session, view, route }: TabProps): JSX.Element {
@@ -38,7 +40,12 @@ export function PreviewTab({ session, view, route }: TabProps): JSX.Element {
     setReloads(reloads + 1);
   };
   const offer = processes !== null && (
-    <StartOffer sessionId={sessionId} processes={processes} revision={`${view.activeTurn?.id} ${session.source?.state} ${reloads}`} />
+    <StartOffer
+      sessionId={sessionId}
+      repositoryId={session.source?.repositoryId}
+      processes={processes}
+      revision={`${view.activeTurn?.id} ${session.source?.state} ${reloads}`}
+    />
   );
   return (
     <section class="preview" aria-label="Preview">
@@ -127,14 +134,15 @@ function Address({ place, ports, onGo }: AddressProps): JSX.Element {
 
 interface StartOfferProps {
   readonly sessionId: string;
+  readonly repositoryId: string | undefined;
   readonly processes: readonly SessionProcess[];
   /** Changes when the files may have changed. */
   readonly revision: string;
 }
 
 /** The ways to start the application of a session, and the state of the command that was chosen. */
-function StartOffer({ sessionId, processes, revision }: StartOfferProps): JSX.Element {
-  const { value: command } = useLoaded(() => findCommand(sessionId), [revision]);
+function StartOffer({ sessionId, repositoryId, processes, revision }: StartOfferProps): JSX.Element {
+  const { value: command } = useLoaded(() => findCommand(sessionId, repositoryId), [revision]);
   const { run, isBusy, problem } = useAction();
   // After an installation the offered command is only the end of the one that runs.
   const last = processes.findLast((process) => command !== null && process.command?.endsWith(command));
@@ -177,9 +185,16 @@ function StartOffer({ sessionId, processes, revision }: StartOfferProps): JSX.El
   );
 }
 
-async function findCommand(sessionId: string): Promise<string | null> {
+/** Returns the run command of the repository, or else the one that the files at the top of the workspace suggest. */
+async function findCommand(sessionId: string, repositoryId: string | undefined): Promise<string | null> {
+  // The repository may have been removed.
+  const repository = repositoryId === undefined ? null : await rest.repositories.read({ repositoryId }).catch(() => null);
+  if (repository?.body.runCommand !== undefined) return repository.body.runCommand;
   const names = (await rest.sessionFiles.list({ sessionId, limit: MAX_SEARCHED_ENTRIES })).body.items.map(({ path }) => path);
-  return names.includes("package.json") ? startCommand(await (await readWorkspaceFile(sessionId, "package.json")).text(), names) : null;
+  const read = async (name: string) => [name, isManifest(name) ? await (await readWorkspaceFile(sessionId, name)).text() : ""] as const;
+  const { setupCommand, runCommand } = detectSetup(new Map(await Promise.all(names.filter(isProjectFile).map(read)))).commands;
+  if (runCommand === undefined) return null;
+  return setupCommand === undefined || INSTALLED.some((name) => names.includes(name)) ? runCommand : `${setupCommand} && ${runCommand}`;
 }
 
 function exitNote(command = "", code: number | null = null): string {

@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import { useRef, useState } from "preact/hooks";
 import type { Folder, NewRepository, Repository } from "#sdk";
-import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
@@ -9,7 +8,6 @@ import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice, TextField } from "../ui/fields.tsx";
 import { Field, Form } from "../ui/form.tsx";
-import { LinesField, nonEmptyLines } from "../ui/lines-field.tsx";
 import { Link } from "../ui/link.tsx";
 import { requested } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
@@ -20,11 +18,6 @@ const FIELD_NAMES = {
   folder: "The folder",
   url: "The URL",
   name: "The name",
-  setupCommand: "The set-up command",
-  testCommand: "The test command",
-  testPaths: "The list of test files",
-  testTimeLimitMs: "The time limit in milliseconds",
-  copyFiles: "The list of ignored files",
 };
 
 const KIND_NAMES: Readonly<Record<string, string>> = {
@@ -44,37 +37,25 @@ interface RegistrationDialogProps {
 
 const VERBATIM = { autoComplete: "off", autoCapitalize: "none", spellcheck: false } as const;
 
-/** Registers a folder or a URL as a repository, or changes its location and what its new clones get. */
+/** Registers a folder or a URL as a repository, or changes its location and name. */
 export function RegistrationDialog({ repository, onDone, onClose }: RegistrationDialogProps): JSX.Element {
   const [kind, setKind] = useState<string>(repository?.kind ?? "folder");
   const [credential, setCredential] = useState(repository?.credential ?? "");
   const isFolder = kind === "folder";
-  const submit = async ({ name = "", location = "", setup = "", patterns = "", ...form }: Readonly<Record<string, string>>) => {
-    const setupCommand = setup.trim();
-    const copyFiles = patterns.split(/\r?\n/).filter((line) => line.trim() !== "");
-    const testCommand = form["testCommand"]?.trim() || null;
-    const testPaths = nonEmptyLines(form["testPaths"] ?? "");
-    const testTimeLimitMs = form["testSeconds"] ? Math.round(Number(form["testSeconds"]) * 1000) : null;
+  const submit = async ({ name = "", location = "" }: Readonly<Record<string, string>>) => {
     const { body } = await requested(
       () => {
         if (repository === undefined) {
           const about = { ...(name === "" ? {} : { name }), ...(isFolder || credential === "" ? {} : { credential }) };
-          const preparation = { ...(setupCommand === "" ? {} : { setupCommand }), ...(copyFiles.length === 0 ? {} : { copyFiles }) };
-          const tests = {
-            ...(testCommand && { testCommand }),
-            ...(testPaths.length > 0 && { testPaths }),
-            ...(testTimeLimitMs !== null && { testTimeLimitMs }),
-          };
           return rest.repositories.create({
-            body: { kind: kind as NewRepository["kind"], location: location.trim(), ...about, ...preparation, ...tests },
+            body: { kind: kind as NewRepository["kind"], location: location.trim(), ...about },
           });
         }
         // Naming a credential takes a further permission, even if it is the same one.
         const access = credential === (repository.credential ?? "") ? {} : { credential: credential || null };
-        const preparation = { setupCommand: setupCommand || null, copyFiles, testCommand, testPaths, testTimeLimitMs };
         // Sending an unchanged location would undo a move by somebody else.
         const place = location === repository.location ? {} : { location: location.trim() };
-        return rest.repositories.update({ repositoryId: repository.id, body: { name, ...place, ...access, ...preparation } });
+        return rest.repositories.update({ repositoryId: repository.id, body: { name, ...place, ...access } });
       },
       { ...FIELD_NAMES, location: isFolder ? FIELD_NAMES.folder : FIELD_NAMES.url },
     );
@@ -102,51 +83,14 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
           </>
         )}
         {!isFolder && may("credential:manage") && <CredentialField value={credential} onChange={setCredential} />}
-        <label class="field">
-          Set-up command (optional)
-          <textarea class="input mono" name="setup" rows={2} defaultValue={repository?.setupCommand} {...VERBATIM} />
-          <span class="soft">Runs in each new clone before its first turn, for example npm ci.</span>
-        </label>
-        <LinesField
-          label="Test command (optional)"
-          hint="Tests the attempts of a comparison against each other, for example npm test."
-          name="testCommand"
-          lines={repository?.testCommand?.split("\n")}
+        <Field
+          label={repository === undefined ? "Name (optional)" : "Name"}
+          name="name"
+          maxLength={SCALARS.RepositoryTitle.maxLength}
+          required={repository !== undefined}
+          defaultValue={repository?.name}
+          autoComplete="off"
         />
-        <details class="more-options" open={repository !== undefined}>
-          <summary>More options</summary>
-          <Field
-            label={repository === undefined ? "Name (optional)" : "Name"}
-            name="name"
-            maxLength={SCALARS.RepositoryTitle.maxLength}
-            required={repository !== undefined}
-            defaultValue={repository?.name}
-            autoComplete="off"
-          />
-          {isFolder && (
-            <label class="field">
-              Ignored files to copy (optional)
-              <textarea class="input mono" name="patterns" rows={2} defaultValue={repository?.copyFiles?.join("\n")} {...VERBATIM} />
-              <span class="soft">One pattern per line, as in .gitignore, for example .env. Agents can read these files.</span>
-            </label>
-          )}
-          <LinesField
-            label="Test files (optional)"
-            hint="One pattern per line, as in .gitignore. Without any, common layouts are recognized."
-            name="testPaths"
-            lines={repository?.testPaths}
-          />
-          <Field
-            label="Time limit of a test run in seconds (optional)"
-            name="testSeconds"
-            type="number"
-            min={1}
-            max={LIMITS.testTimeLimit / 1000}
-            step="any"
-            required={false}
-            defaultValue={repository?.testTimeLimitMs === undefined ? "" : String(repository.testTimeLimitMs / 1000)}
-          />
-        </details>
       </Form>
     </Dialog>
   );

@@ -13,9 +13,12 @@ import { useDialog } from "../ui/use-dialog.ts";
 import { useRepositories } from "../ui/use-lists.ts";
 import { MirrorState, useMirroring } from "./mirror-state.tsx";
 import { RegistrationDialog } from "./registration-dialog.tsx";
+import { SetupDialog } from "./setup-card.tsx";
 import { chooseRepository } from "./source-choice.ts";
 
-type Task = { readonly name: "edit"; readonly repository?: Repository } | { readonly name: "remove"; readonly repository: Repository };
+type Task =
+  | { readonly name: "edit"; readonly repository?: Repository }
+  | { readonly name: "setup" | "remove"; readonly repository: Repository };
 
 /** The registered repositories of the tenant. */
 export function RepositoriesPage(): JSX.Element {
@@ -46,6 +49,7 @@ export function RepositoriesPage(): JSX.Element {
         {(repository) => <Row key={repository.id} repository={repository} onTask={show} />}
       </ListSection>
       {task?.name === "edit" && <RegistrationDialog repository={task.repository} onDone={done} onClose={close} />}
+      {task?.name === "setup" && <SetupDialog repository={task.repository} onDone={done} onClose={close} />}
       {task?.name === "remove" && (
         <ConfirmDialog
           title={`Remove ${task.repository.name}?`}
@@ -92,6 +96,9 @@ function Row({ repository, onTask }: { repository: Repository; onTask: (task: Ta
         )}
         {may("integration:manage") && (
           <>
+            <Button size="small" aria-label={`Set-up of ${name}`} onClick={() => onTask({ name: "setup", repository })}>
+              Set-up
+            </Button>
             <Button size="small" aria-label={`Edit ${name}`} onClick={() => onTask({ name: "edit", repository })}>
               Edit
             </Button>

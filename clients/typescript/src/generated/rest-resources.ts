@@ -251,6 +251,8 @@ import type {
   SessionPullRequest,
   Settings,
   SettingsPatch,
+  SetupFile,
+  SetupProposal,
   SignInProvider,
   SignInProviderName,
   SignInProviderPage,
@@ -799,6 +801,16 @@ export interface FoldersListParams {
   readonly cursor?: Cursor;
   /** Absolute path of the folder whose folders are listed. Without it, the tenant's roots are listed: none if it may register no folders. */
   readonly path?: string;
+}
+
+export interface RepositorySetupsProposeParams {
+  readonly repositoryId: RepositoryId;
+  /** Branch or tag to read. By default the working files of a folder, or the default branch of a URL. */
+  readonly ref?: GitReference;
+}
+
+export interface RepositorySetupsStoreParams {
+  readonly repositoryId: RepositoryId;
 }
 
 export interface SessionChangesListParams {
@@ -3255,6 +3267,35 @@ export class FoldersRest {
    */
   list(input: FoldersListParams = {}, options?: RequestOptions): RestPages<FolderPage, Folder> {
     return this.#rest.pages<FolderPage, Folder>({"method":"GET","path":"/api/v1/folders","body":"json","query":["limit","cursor","path"]}, input, options);
+  }
+}
+
+export class RepositorySetupsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Proposes the set-up of a repository from its files. Nothing runs, and nothing is saved. To accept it, update the repository with the
+   * settings that the person has seen. Fails with `NOT_FOUND` if the branch or tag does not exist, and for a URL with `INVALID_STATE` until
+   * it is mirrored.
+   *
+   * Requires `integration:manage`. `GET /api/v1/repositories/{repositoryId}/setup`.
+   */
+  propose(input: RepositorySetupsProposeParams, options?: RequestOptions): Promise<Answer<SetupProposal>> {
+    return this.#rest.request<SetupProposal>({"method":"GET","path":"/api/v1/repositories/{repositoryId}/setup","body":"json","query":["ref"]}, input, options);
+  }
+
+  /**
+   * Returns the saved settings as `diminuendo.json`, and writes that file into a folder. It is not committed. Fails with `CONFLICT` if the
+   * present file is invalid, or has settings that nobody has reviewed.
+   *
+   * Requires `integration:manage`. `POST /api/v1/repositories/{repositoryId}/setup/file`.
+   */
+  store(input: RepositorySetupsStoreParams, options?: RequestOptions): Promise<Answer<SetupFile>> {
+    return this.#rest.request<SetupFile>({"method":"POST","path":"/api/v1/repositories/{repositoryId}/setup/file","body":"json"}, input, options);
   }
 }
 
@@ -5845,6 +5886,7 @@ export class RestResources {
   readonly sessionProcesses: SessionProcessesRest;
   readonly repositories: RepositoriesRest;
   readonly folders: FoldersRest;
+  readonly repositorySetups: RepositorySetupsRest;
   readonly sessionChanges: SessionChangesRest;
   readonly sessionCommits: SessionCommitsRest;
   readonly sessionPullRequests: SessionPullRequestsRest;
@@ -5913,6 +5955,7 @@ export class RestResources {
     this.sessionProcesses = new SessionProcessesRest(rest);
     this.repositories = new RepositoriesRest(rest);
     this.folders = new FoldersRest(rest);
+    this.repositorySetups = new RepositorySetupsRest(rest);
     this.sessionChanges = new SessionChangesRest(rest);
     this.sessionCommits = new SessionCommitsRest(rest);
     this.sessionPullRequests = new SessionPullRequestsRest(rest);

@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { appendFile, chmod, mkdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import type { SetupProposal } from "../../../../generated/gateway/types.ts";
 import { testWith } from "../../../../scripts/test/needs.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { OUTSIDE } from "../../../sessions/git/git.ts";
@@ -265,3 +266,25 @@ test.each([true, false])(
     }
   },
 );
+
+test("a session uses only reviewed settings and says so, and scripts of other tools get their variables", async () => {
+  const { gateway, open, shell } = await startClones();
+  const script = 'cat "$CONDUCTOR_ROOT_PATH/.env" .git/root-files/.env > ran; echo " $CONDUCTOR_DEFAULT_BRANCH $PASEO_PORT" >> ran';
+  const fileOf = (setup: string) => ({ "conductor.json": JSON.stringify({ scripts: { setup } }) });
+  const folder = await createRepository({ ".gitignore": ".env\n", ".env": "key", ...fileOf(script) });
+  const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder });
+  const path = `/api/v1/repositories/${repositoryId}`;
+  const start = async (ref = "main") => {
+    const { id, source } = await open({ source: { repositoryId, ref } });
+    return [source?.message, await shell(id, "cat ran .env 2>/dev/null; echo .")];
+  };
+  expect(await start()).toEqual([expect.stringContaining("conductor.json was left out, because nobody has reviewed"), "."]);
+  const { settings, hash } = (await (await gateway.request("GET", `${path}/setup`)).json()) as SetupProposal;
+  await gateway.request("PATCH", path, { body: { ...settings, reviewedSetup: hash } });
+  await git(folder, "checkout", "-qb", "other");
+  await commitFiles(folder, fileOf("echo unseen > ran"));
+  await git(folder, "checkout", "-q", "main");
+  const ran = expect.stringMatching(/^keykey main \d{5}\nkey\.$/);
+  expect(await start()).toEqual([undefined, ran]);
+  expect(await start("other")).toEqual([expect.stringContaining("The saved settings apply."), ran]);
+});

@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { existsSync, type Stats } from "node:fs";
 import { join } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { excludeFiles } from "../../../files/workspace/git-exclusions.ts";
@@ -13,6 +13,7 @@ import { abbreviatedPaths, splitRecords } from "./git-data.ts";
  * link within the folder is copied as the file that it leads to.
  *
  * @param always paths to copy first if the folder has them, whether or not it ignores them
+ * @param standIn folder of the clone that gets a second copy
  * @returns sentences about what was not copied
  */
 export async function copyFiles(
@@ -21,6 +22,7 @@ export async function copyFiles(
   clone: string,
   signal: AbortSignal,
   always: readonly string[] = [],
+  standIn?: string,
 ): Promise<string[]> {
   const present = always.filter((path) => existsSync(join(folder, path)));
   const paths = [...new Set([...present, ...(await ignoredFiles(folder, patterns, signal))])];
@@ -29,11 +31,12 @@ export async function copyFiles(
   let bytes = 0;
   for (const path of paths) {
     signal.throwIfAborted();
-    if ((await statWorkspaceEntry(clone, path)) !== null) continue;
+    const targets = await missingIn(clone, standIn === undefined ? [path] : [path, `${standIn}/${path}`]);
+    if (targets.length === 0) continue;
     const facts = await withEntry(folder, path, {}, async (entry) => entry.facts).catch(nullIfOutside);
     if (!facts?.isFile()) unreadable.push(path);
     else if (copied.length >= LIMITS.copiedFiles || bytes + facts.size > LIMITS.copiedBytes) excess.push(path);
-    else if (await copyFile(folder, path, facts, clone)) {
+    else if (await copyFile(folder, path, facts, clone, targets)) {
       copied.push(path);
       bytes += facts.size;
     } else unreadable.push(path);
@@ -58,8 +61,14 @@ async function ignoredFiles(folder: string, patterns: readonly string[], signal:
   return paths;
 }
 
-async function copyFile(folder: string, path: string, { size, mode }: { size: number; mode: number }, clone: string): Promise<boolean> {
+async function missingIn(clone: string, paths: readonly string[]): Promise<string[]> {
+  const entries = await Promise.all(paths.map((path) => statWorkspaceEntry(clone, path)));
+  return paths.filter((_, index) => entries[index] === null);
+}
+
+async function copyFile(folder: string, path: string, { size, mode }: Stats, clone: string, targets: string[]): Promise<boolean> {
   const content = await readInside(folder, path, size).catch(() => null);
   if (content === null) return false;
-  return (await writeWorkspaceFile(clone, path, content, mode & PERMISSIONS).catch(nullIfOutside)) !== null;
+  const write = (target: string) => writeWorkspaceFile(clone, target, content, mode & PERMISSIONS).catch(nullIfOutside);
+  return !(await Promise.all(targets.map(write))).includes(null);
 }

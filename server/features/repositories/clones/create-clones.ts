@@ -6,21 +6,28 @@ import { readOnlyGit } from "../remotes/proxy/push-guard.ts";
 import { CloneQueue } from "./clone-queue.ts";
 import { SessionClones, type SessionClonesOptions } from "./session-clones.ts";
 import { SetupCommands } from "./setup-commands.ts";
-import type { StartPointOptions } from "./start-point.ts";
-import { WorkspaceFiller } from "./workspace-filler.ts";
+import { WorkspaceFiller, type WorkspaceFillerOptions } from "./workspace-filler.ts";
 
 /** Creates the service for the clones of sessions, and the hooks that its module has to call. */
 export function createClones(
   { storage, gateways, config, logger }: ModuleContext,
   { directory, owners, launchSettings, catalogues, git }: SessionParts,
-  given: Pick<SessionClonesOptions, "remotes" | "mirrors" | "gitAccess" | "github"> & Pick<StartPointOptions, "pullRequests">,
+  given: Pick<SessionClonesOptions, "remotes" | "mirrors" | "gitAccess" | "github"> & Pick<WorkspaceFillerOptions, "store" | "pullRequests">,
 ) {
   const [{ layout }, isDevelopment] = [storage, config.devMode];
   const filler = new WorkspaceFiller({ ...given, storage, sandboxes: git.sandboxes, isDevelopment });
   const queue = new CloneQueue({ filler, directory, git, layout, logger });
   const setups = new SetupCommands({ layout, directory, catalogue: catalogues.operator, isDevelopment, logger });
   const continueOnOwner = owners.define("session.clone", ({ record }, { tenantId }): void => clones.continueClone(tenantId, record));
-  const clones = new SessionClones({ ...given, storage, queue, setups, logger, ...(gateways.isCluster && { continueOnOwner }) });
+  const clones = new SessionClones({
+    ...given,
+    storage,
+    queue,
+    setups,
+    logger,
+    isDevelopment,
+    ...(gateways.isCluster && { continueOnOwner }),
+  });
   // Another gateway would begin a second clone in the same folder.
   directory.keepWhile((sessionId) => queue.has(sessionId));
   gateways.onGone(() => {

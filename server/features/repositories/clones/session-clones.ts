@@ -20,6 +20,7 @@ import type { GitAccess } from "../remotes/git-access.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
 import type { RemoteAccess } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
+import { hasToolScripts, scriptVariables } from "../setup/clone-setup.ts";
 import { type CloneQueue, needsClone } from "./clone-queue.ts";
 import type { SetupCommands } from "./setup-commands.ts";
 import { findSource } from "./source-finder.ts";
@@ -32,6 +33,8 @@ export interface SessionClonesOptions extends Pick<ModuleContext, "storage" | "l
   readonly queue: CloneQueue;
   readonly setups: SetupCommands;
   readonly github: Pick<GithubIntegration, "ask">;
+  /** Whether the folders of repositories belong to the person who creates sessions. */
+  readonly isDevelopment: boolean;
   /** Calls `continueClone` on the gateway that owns a session. Absent if the gateway is alone. */
   readonly continueOnOwner?: (session: SessionKey) => Promise<unknown>;
 }
@@ -113,8 +116,9 @@ export class SessionClones implements SessionRepositories {
   readonly complete: LaunchSettingsSource = async (starting, earlier) => {
     const home = await this.#homeWithMirror(starting, earlier);
     if ((starting.session.source ?? starting.session.repository) === null) return {};
-    if (starting.isTerminal) return { home };
-    const report = await this.#options.setups.run(starting, { ...earlier, home });
+    const environment = await this.#scriptVariables(starting, earlier);
+    if (starting.isTerminal) return { home, ...(environment && { environment }) };
+    const report = await this.#options.setups.run(starting, { ...earlier, home, environment: { ...earlier.environment, ...environment } });
     return { home, instructions: starting.session.source?.includeUncommitted ? `${INCLUDED_FILES}\n\n${report}`.trim() : report };
   };
 
@@ -122,6 +126,15 @@ export class SessionClones implements SessionRepositories {
   async close(): Promise<void> {
     const { queue, setups } = this.#options;
     await Promise.all([queue.close(), ...setups.running.map((sessionId) => setups.end(sessionId))]);
+  }
+
+  /** Returns the variables for the scripts of Conductor and Paseo; null if the repository has none. */
+  async #scriptVariables({ tenantId, session, workspace }: StartingSession, { isolation }: AgentLaunchSettings) {
+    const { remotes, mirrors, isDevelopment } = this.#options;
+    if (!(await hasToolScripts(workspace))) return null;
+    const remote = await remotes.ofSession(tenantId, session).catch(() => null);
+    const folder = isDevelopment && isolation === undefined && remote?.kind === "folder" ? remote.location : null;
+    return scriptVariables(session, workspace, { folder, defaultBranch: remote && (await mirrors.defaultBranch(remote)) });
   }
 
   async #homeWithMirror(

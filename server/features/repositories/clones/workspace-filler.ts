@@ -18,6 +18,8 @@ import type { GitAccess } from "../remotes/git-access.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
 import type { Remote, RemoteAccess } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
+import type { RepositoryStore } from "../remotes/repository-store.ts";
+import { prepareSetup } from "../setup/clone-setup.ts";
 import type { CloneTarget } from "./clone.ts";
 import { cloneMirror, moveClone } from "./clone.ts";
 import { borrowObjects, borrows, isUnconfigured, refsOf, writeConfig, writeRefs } from "./clone-config.ts";
@@ -31,6 +33,7 @@ import { addSubmodules } from "./submodules.ts";
 import { readUncommitted } from "./uncommitted.ts";
 
 export interface WorkspaceFillerOptions extends Pick<ModuleContext, "storage">, StartPointOptions {
+  readonly store: Pick<RepositoryStore, "read">;
   readonly remotes: Pick<Remotes, "ofSession">;
   readonly mirrors: Pick<Mirrors, "refresh" | "fetch" | "defaultBranch">;
   readonly gitAccess: Pick<GitAccess, "forSession" | "forGateway">;
@@ -81,6 +84,7 @@ export class WorkspaceFiller {
       notes.push(error.message);
       return null;
     });
+    const saved = remote?.id ? await this.#options.store.read(tenantId, remote.id) : null;
     let start: StartPoint = { ref: base.ref, notes: [] };
     if (remote !== null && !isRestored) {
       await mirrors.refresh(remote, { signal, onProgress: (percent) => onProgress(Math.floor(percent * MIRROR_SHARE)) });
@@ -131,7 +135,11 @@ export class WorkspaceFiller {
           if (folder !== null && !isRestored && this.#options.isDevelopment) await copyIgnoreRules(folder, root);
           if (!isRestored) await prependExclusions(root, [Buffer.from(LOCAL_SETTINGS.map((path) => `**/${path}\n`).join(""))]);
           notes.push(...hidden.removeFrom([...(await addLargeFiles(place)), ...(await addSubmodules(place, author))]));
-          if (folder !== null) notes.push(...(await copyFiles(folder, remote?.copyFiles ?? [], root, limited, localSettings)));
+          const setup = remote && (await prepareSetup(root, folder, saved));
+          // First, because the message of a clone is short.
+          notes.unshift(...(setup?.notes ?? []));
+          if (folder !== null)
+            notes.push(...(await copyFiles(folder, remote?.copyFiles ?? [], root, limited, localSettings, setup?.standIn)));
           if (folder !== null) await copyHooksPath(folder, root);
           if (folder !== null && !isRestored && !remote?.setupCommand) notes.push(...(await missingHooks(folder, root)));
         });

@@ -6,32 +6,49 @@ import type { Remote } from "./remote.ts";
 /** Time after which a listing is given up, in ms. */
 const TIMEOUT_MS = 30_000;
 
+/** Returns the paths of the files in a branch or tag. Otherwise like `committedTree`. */
+export async function committedPaths(remote: Remote, ref: string | undefined): Promise<string[]> {
+  const tree = await committedTree(remote, ref);
+  return tree === null ? [] : listRecords(tree.git, ["ls-tree", "-r", "-z", "--name-only", tree.commit]);
+}
+
 /**
- * Returns the paths of the files in a branch or tag, by default in HEAD. A folder is read itself, so that its mirror need not be current.
+ * Finds a branch or tag, by default HEAD; null if there is no commit yet. A folder is read itself, so that its mirror need not be current.
  *
  * @throws GatewayError NOT_FOUND
  */
-export async function committedPaths({ kind, location, mirror, name, isOwn }: Remote, ref: string | undefined): Promise<string[]> {
+export async function committedTree(
+  { kind, location, mirror, name, isOwn }: Remote,
+  ref: string | undefined,
+): Promise<{ git: Git; commit: string } | null> {
   const git = kind === "folder" ? folderGit(location) : Git.outside(mirror);
   for (const fullName of ref === undefined
     ? ["HEAD"]
     : ["heads", "tags", ...(isOwn ? ["remotes"] : [])].map((refs) => `refs/${refs}/${ref}`)) {
     const { exitCode, output } = await git.run(["show-ref", "--verify", "--hash", fullName]);
-    if (exitCode === 0) return records(git, ["ls-tree", "-r", "-z", "--name-only", output.toString().trim()]);
+    if (exitCode === 0) return { git, commit: output.toString().trim() };
   }
-  // The repository has no commit yet.
-  if (ref === undefined) return [];
+  if (ref === undefined) return null;
   throw new GatewayError("NOT_FOUND", `${name} has no branch or tag ${ref}.`);
 }
 
 /** Returns the paths of the working files of a folder, except ignored ones. */
 export async function workingPaths({ location }: Remote): Promise<string[]> {
-  const tagged = await records(folderGit(location), ["ls-files", "-z", "-t", "--cached", "--deleted", "--others", "--exclude-standard"]);
+  const tagged = await listRecords(folderGit(location), [
+    "ls-files",
+    "-z",
+    "-t",
+    "--cached",
+    "--deleted",
+    "--others",
+    "--exclude-standard",
+  ]);
   const deleted = new Set(tagged.filter((record) => record.startsWith("R ")).map((record) => record.slice(2)));
   return tagged.map((record) => record.slice(2)).filter((path) => !deleted.has(path));
 }
 
-async function records(git: Git, args: readonly string[]): Promise<string[]> {
+/** Returns the records of a command with `-z`. @throws GitError */
+export async function listRecords(git: Git, args: readonly string[]): Promise<string[]> {
   const signal = AbortSignal.timeout(TIMEOUT_MS);
   const output = await git.bytes(args, { signal }).catch((error: unknown) => {
     throw signal.aborted ? new GitError("Listing the files of the repository has taken too long.") : error;

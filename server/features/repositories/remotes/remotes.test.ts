@@ -32,6 +32,7 @@ const repository = (id: string): RepositoryFields => ({
     setupCommand: null,
     copyFiles: null,
   },
+  ...{ runCommand: null, reviewedSetups: null },
   ...{ testCommand: null, testPaths: null, testTimeLimitMs: null, createdBy: "ada", createdAt: 1, version: 1 },
 });
 

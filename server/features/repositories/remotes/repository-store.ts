@@ -12,10 +12,13 @@ export interface RepositorySettings {
   readonly credential: string | null;
   readonly setupCommand: string | null;
   readonly copyFiles: readonly string[] | null;
+  readonly runCommand: string | null;
   readonly testCommand: string | null;
   /** Null for the default patterns; never empty. */
   readonly testPaths: readonly string[] | null;
   readonly testTimeLimitMs: number | null;
+  /** Hashes of the set-up files that people have accepted or dismissed, newest first; null before the first review. */
+  readonly reviewedSetups: readonly string[] | null;
 }
 
 export interface RepositoryFields extends RepositorySettings, Pick<Remote, "kind"> {
@@ -37,9 +40,11 @@ const SETTINGS: Columns<RepositorySettings> = {
   credential: "credential",
   setupCommand: "setup_command",
   copyFiles: json("copy_files"),
+  runCommand: "run_command",
   testCommand: "test_command",
   testPaths: json("test_paths"),
   testTimeLimitMs: "test_time_limit_ms",
+  reviewedSetups: json("reviewed_setups"),
 };
 
 const FIELDS: Columns<RepositoryFields> = {
@@ -52,6 +57,14 @@ const FIELDS: Columns<RepositoryFields> = {
 };
 
 const COLUMNS: Columns<StoredRepository> = { ...FIELDS, number: "number" };
+
+/** Number of reviews that are remembered, so that a session on an older branch does not report its file. */
+const MAX_REVIEWS = 20;
+
+/** Returns the reviews of a repository with a further one, if it is given. Pure. */
+export function withReview({ reviewedSetups }: RepositorySettings, hash: string | undefined): RepositorySettings["reviewedSetups"] {
+  return hash === undefined ? reviewedSetups : [...new Set([hash, ...(reviewedSetups ?? [])])].slice(0, MAX_REVIEWS);
+}
 
 /** Reads and writes the registered repositories of a tenant. */
 export class RepositoryStore {
@@ -122,6 +135,7 @@ function repositoryEntry(
 }
 
 function auditedState(repository: RepositoryFields) {
-  const { name, kind, location, credential, setupCommand, copyFiles, testCommand, testPaths, testTimeLimitMs } = repository;
-  return { name, kind, location, credential, setupCommand, copyFiles, testCommand, testPaths, testTimeLimitMs };
+  const { name, kind, location, credential, setupCommand, copyFiles, runCommand, testCommand, testPaths, testTimeLimitMs } = repository;
+  const reviewedSetup = repository.reviewedSetups?.[0] ?? null;
+  return { name, kind, location, credential, setupCommand, copyFiles, runCommand, testCommand, testPaths, testTimeLimitMs, reviewedSetup };
 }

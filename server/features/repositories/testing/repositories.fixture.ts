@@ -15,5 +15,6 @@ export default {
     "Repositories.create": async () => ({ body: { kind: "folder", location: await createRepository() } }),
     "Repositories.list": () => ({}),
     Repositories: mirrored,
+    RepositorySetups: mirrored,
   },
 } satisfies Fixture;

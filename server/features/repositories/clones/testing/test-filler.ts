@@ -26,6 +26,7 @@ export async function startFiller(folder: string, given: { isMounted?: boolean; 
   const ofSession = vi.fn(async () => remoteOf(folder, remote));
   const filler = new WorkspaceFiller({
     storage: { layout, query: async () => [{ email: "ada@acme.example" }] },
+    store: { read: async () => null },
     remotes: { ofSession },
     mirrors: {
       refresh: async (_remote: Remote, { onProgress }: { onProgress: (percent: number) => void }) => onProgress(55),

@@ -287,6 +287,8 @@ from .types import (
     SettingValues,
     Settings,
     SetupCommand,
+    SetupFile,
+    SetupProposal,
     SignInProvider,
     SignInProviderName,
     SignInProviderPage,
@@ -2658,7 +2660,7 @@ class SyncSessionProcessesOperations:
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
           different request, or if the first request is still being processed.
-        - command: Command for the shell, on one line. By default the shell is interactive.
+        - command: Command for the shell. By default the shell is interactive.
         """
         request = Request(
             "POST",
@@ -2771,6 +2773,7 @@ class SyncRepositoriesOperations:
         credential: Optional[CredentialName] = None,
         setup_command: Optional[SetupCommand] = None,
         copy_files: Optional[CopyFiles] = None,
+        run_command: Optional[SetupCommand] = None,
         test_command: Optional[SetupCommand] = None,
         test_paths: Optional[TestPaths] = None,
         test_time_limit_ms: Optional[TestTimeLimit] = None,
@@ -2793,6 +2796,7 @@ class SyncRepositoriesOperations:
           `github` uses the tenant's integration if that is for the same server.
         - setup_command: Command that runs in each new clone before its first turn, such as `npm ci`.
         - copy_files: Ignored files of a folder that each new clone gets, such as `.env`.
+        - run_command: Command that starts the application for a preview, such as `npm run dev`.
         - test_command: Command that runs the tests and exits with 0 if they pass, such as `npm test`.
         - test_paths: Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`.
         - test_time_limit_ms: Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes.
@@ -2818,6 +2822,7 @@ class SyncRepositoriesOperations:
                     "credential": credential,
                     "setupCommand": setup_command,
                     "copyFiles": copy_files,
+                    "runCommand": run_command,
                     "testCommand": test_command,
                     "testPaths": test_paths,
                     "testTimeLimitMs": test_time_limit_ms,
@@ -2857,9 +2862,11 @@ class SyncRepositoriesOperations:
         credential: Union[Optional[CredentialName], Unset] = UNSET,
         setup_command: Union[Optional[SetupCommand], Unset] = UNSET,
         copy_files: Optional[CopyFiles] = None,
+        run_command: Union[Optional[SetupCommand], Unset] = UNSET,
         test_command: Union[Optional[SetupCommand], Unset] = UNSET,
         test_paths: Optional[TestPaths] = None,
         test_time_limit_ms: Union[Optional[TestTimeLimit], Unset] = UNSET,
+        reviewed_setup: Optional[ContentHash] = None,
     ) -> Versioned[Repository]:
         """Updates a repository. Omitted fields stay unchanged. Fails with `CONFLICT` if another repository has the new location, and with
         `INVALID_MESSAGE` for another `kind`.
@@ -2876,9 +2883,11 @@ class SyncRepositoriesOperations:
         - credential: New credential. The caller also needs `credential:manage`.
         - setup_command: New command for new clones.
         - copy_files: New list of ignored files for new clones. It may be empty.
+        - run_command: New command that starts the application.
         - test_command: New command that runs the tests.
         - test_paths: New patterns of test files. An empty list restores the default.
         - test_time_limit_ms: New time limit of a test run, in milliseconds.
+        - reviewed_setup: The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too.
         """
         request = Request(
             "PATCH",
@@ -2900,10 +2909,12 @@ class SyncRepositoriesOperations:
                     "location": location,
                     "copyFiles": copy_files,
                     "testPaths": test_paths,
+                    "reviewedSetup": reviewed_setup,
                 },
                 {
                     "credential": credential,
                     "setupCommand": setup_command,
+                    "runCommand": run_command,
                     "testCommand": test_command,
                     "testTimeLimitMs": test_time_limit_ms,
                 },
@@ -3102,6 +3113,65 @@ class SyncFoldersOperations:
             ),
         )
         return self._requester.pages(request)
+
+
+class SyncRepositorySetupsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def propose(
+        self,
+        *,
+        repository_id: RepositoryId,
+        ref: Optional[GitReference] = None,
+    ) -> SetupProposal:
+        """Proposes the set-up of a repository from its files. Nothing runs, and nothing is saved. To accept it, update the repository with the
+        settings that the person has seen. Fails with `NOT_FOUND` if the branch or tag does not exist, and for a URL with `INVALID_STATE` until
+        it is mirrored.
+
+        `GET /api/v1/repositories/{repositoryId}/setup`. Requires `integration:manage`.
+
+        Arguments:
+
+        - ref: Branch or tag to read. By default the working files of a folder, or the default branch of a URL.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/repositories/{repositoryId}/setup",
+            path_parameters={
+                "repositoryId": repository_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "ref": ref,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: SetupProposal = answer.body
+        return body
+
+    def store(
+        self,
+        *,
+        repository_id: RepositoryId,
+    ) -> SetupFile:
+        """Returns the saved settings as `diminuendo.json`, and writes that file into a folder. It is not committed. Fails with `CONFLICT` if the
+        present file is invalid, or has settings that nobody has reviewed.
+
+        `POST /api/v1/repositories/{repositoryId}/setup/file`. Requires `integration:manage`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/repositories/{repositoryId}/setup/file",
+            path_parameters={
+                "repositoryId": repository_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: SetupFile = answer.body
+        return body
 
 
 class SyncSessionChangesOperations:
@@ -12217,6 +12287,7 @@ class SyncGatewayOperations:
         self.session_processes = SyncSessionProcessesOperations(requester)
         self.repositories = SyncRepositoriesOperations(requester)
         self.folders = SyncFoldersOperations(requester)
+        self.repository_setups = SyncRepositorySetupsOperations(requester)
         self.session_changes = SyncSessionChangesOperations(requester)
         self.session_commits = SyncSessionCommitsOperations(requester)
         self.session_pull_requests = SyncSessionPullRequestsOperations(requester)

@@ -6252,6 +6252,8 @@ class NewRepository(TypedDict):
     """Command that runs in each new clone before its first turn, such as `npm ci`."""
     copyFiles: NotRequired[CopyFiles]
     """Ignored files of a folder that each new clone gets, such as `.env`."""
+    runCommand: NotRequired[SetupCommand]
+    """Command that starts the application for a preview, such as `npm run dev`."""
     testCommand: NotRequired[SetupCommand]
     """Command that runs the tests and exits with 0 if they pass, such as `npm test`."""
     testPaths: NotRequired[TestPaths]
@@ -6443,7 +6445,7 @@ class NewSessionProcess(TypedDict):
     """Request body for starting a process."""
 
     command: NotRequired[str]
-    """Command for the shell, on one line. By default the shell is interactive."""
+    """Command for the shell. By default the shell is interactive."""
     columns: NotRequired[TerminalColumns]
     rows: NotRequired[TerminalRows]
 
@@ -7039,6 +7041,8 @@ class Repository(TypedDict):
     """Command that runs in each new clone before its first turn, such as `npm ci`."""
     copyFiles: NotRequired[CopyFiles]
     """Ignored files of a folder that each new clone gets, such as `.env`."""
+    runCommand: NotRequired[SetupCommand]
+    """Command that starts the application for a preview, such as `npm run dev`."""
     testCommand: NotRequired[SetupCommand]
     """Command that runs the tests and exits with 0 if they pass, such as `npm test`."""
     testPaths: NotRequired[TestPaths]
@@ -7104,12 +7108,33 @@ class RepositoryPatch(TypedDict):
     """New command for new clones."""
     copyFiles: NotRequired[CopyFiles]
     """New list of ignored files for new clones. It may be empty."""
+    runCommand: NotRequired[Optional[SetupCommand]]
+    """New command that starts the application."""
     testCommand: NotRequired[Optional[SetupCommand]]
     """New command that runs the tests."""
     testPaths: NotRequired[TestPaths]
     """New patterns of test files. An empty list restores the default."""
     testTimeLimitMs: NotRequired[Optional[TestTimeLimit]]
     """New time limit of a test run, in milliseconds."""
+    reviewedSetup: NotRequired[ContentHash]
+    """The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too."""
+
+
+class RepositorySetup(TypedDict):
+    """Settings by which the clones of a repository are prepared, started and tested."""
+
+    setupCommand: NotRequired[SetupCommand]
+    """Command that runs in each new clone before its first turn, such as `npm ci`."""
+    copyFiles: NotRequired[CopyFiles]
+    """Ignored files of a folder that each new clone gets, such as `.env`."""
+    runCommand: NotRequired[SetupCommand]
+    """Command that starts the application for a preview, such as `npm run dev`."""
+    testCommand: NotRequired[SetupCommand]
+    """Command that runs the tests and exits with 0 if they pass, such as `npm test`."""
+    testPaths: NotRequired[TestPaths]
+    """Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`."""
+    testTimeLimitMs: NotRequired[TestTimeLimit]
+    """Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes."""
 
 
 class ResizeProcess(TypedDict):
@@ -7794,6 +7819,49 @@ class SettingsPatch(TypedDict):
 
     settings: dict[str, Any]
     """New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged."""
+
+
+class SetupChoice(TypedDict):
+    """A package of a monorepo, or one of several applications in a file."""
+
+    name: str
+    """Folder of the package, or name of the script."""
+    settings: RepositorySetup
+    """The whole proposal for this choice."""
+
+
+class SetupFile(TypedDict):
+    """The saved settings of a repository as a file."""
+
+    path: str
+    """Path within the repository."""
+    content: str
+    """Text of the file, a `RepositoryFile`."""
+    isWritten: bool
+    """False if the repository has no working files, or if its present file has comments or unknown fields, which would be lost."""
+
+
+class SetupProposal(TypedDict):
+    """Proposed settings of a repository. Nothing of them takes effect until a client saves it in the repository."""
+
+    settings: RepositorySetup
+    """The settings of `file`, else those that the lock files and scripts suggest. If a file of another tool lacks a setting, it is the saved
+    or the suggested one.
+    """
+    choices: list[SetupChoice]
+    """Alternatives to `settings`."""
+    file: NotRequired[str]
+    """The first of `diminuendo.json`, `.conductor/settings.toml`, `conductor.json`, `paseo.json` and `.worktreeinclude` that exists."""
+    problem: NotRequired[str]
+    """Reason why `file` is invalid, with the line and the column if they are known."""
+    notes: list[str]
+    """Sentences about the parts of the files that are not used."""
+    hash: ContentHash
+    """Identifies the settings in `file`. Send it as `reviewedSetup` when a person has accepted or dismissed the proposal."""
+    needsReview: bool
+    """Whether to ask a person: `file` differs from the saved settings and from the last review, or there is a suggestion for a repository
+    without settings that nobody has reviewed.
+    """
 
 
 SignInProviderName: TypeAlias = str

@@ -1,0 +1,85 @@
+import { createHash } from "node:crypto";
+import type { RepositorySetup, SetupProposal } from "#sdk";
+import { setupPatch, setupRows } from "../../../shared/repository-setup.ts";
+import { command } from "../../command.ts";
+import { CommandError, UsageError } from "../../errors.ts";
+import { findRepository } from "../../options/repository-options.ts";
+import { COMMON } from "../../options/shared-options.ts";
+
+const LABEL_WIDTH = 17;
+/** Number of hexadecimal digits of the code that accepts a proposal. */
+const CODE_LENGTH = 16;
+
+export const COMMANDS = [
+  command({
+    name: "repositories setup",
+    about: "show the proposed set-up of a repository, and accept or dismiss it",
+    details:
+      "The proposal comes from diminuendo.json, the files of Conductor or Paseo, or the lock files and scripts. " +
+      "It ends with a code for --accept, which fails if the proposal has changed since.",
+    example: "diminuendo repositories setup . --package apps/shop",
+    arguments: [{ name: "REPOSITORY" }],
+    options: {
+      ref: { type: "string", value: "BRANCH", about: "branch or tag to read (default: the working files, or the default branch)" },
+      package: { type: "string", value: "NAME", about: "package of a monorepo to run and test" },
+      accept: { type: "string", value: "CODE", about: "save the proposal that was shown with this code" },
+      dismiss: { type: "boolean", about: "keep the saved settings, and stop asking until the file changes" },
+      ...COMMON,
+    },
+    async run({ args: [given], options: { ref, package: name, accept, dismiss }, rest }) {
+      if (accept !== undefined && dismiss) throw new UsageError("Give either --accept or --dismiss, not both.");
+      const repositoryId = await findRepository(rest, given);
+      const { body: proposal } = await rest.repositorySetups.propose({ repositoryId, ...(ref !== undefined && { ref }) });
+      const settings = name === undefined ? proposal.settings : proposal.choices.find((choice) => choice.name === name)?.settings;
+      if (settings === undefined) throw new UsageError(`--package: the proposal has no package ${name}. Omit the option to list them.`);
+      const code = createHash("sha256")
+        .update(JSON.stringify([proposal.hash, settings]))
+        .digest("hex")
+        .slice(0, CODE_LENGTH);
+      if (accept === undefined && !dismiss) {
+        const text = describe(proposal, settings, (await rest.repositories.read({ repositoryId })).body);
+        return { json: { ...proposal, settings, code }, text, footer: `To save these settings, repeat the command with: --accept ${code}` };
+      }
+      if (!dismiss && accept !== code)
+        throw new CommandError("The code is not that of the current proposal. Read it again, without --accept.");
+      const body = { ...(!dismiss && setupPatch(settings)), reviewedSetup: proposal.hash };
+      const { body: json } = await rest.repositories.update({ repositoryId, body });
+      return { json, note: dismiss ? "Dismissed the proposal." : "Saved the settings for new sessions." };
+    },
+  }),
+  command({
+    name: "repositories store",
+    about: "write the saved set-up of a repository to diminuendo.json in its folder",
+    details: "For a URL, and if the present file has comments, it prints the content instead.",
+    example: "diminuendo repositories store .",
+    arguments: [{ name: "REPOSITORY" }],
+    options: COMMON,
+    async run({ args: [given], rest }) {
+      const { body } = await rest.repositorySetups.store({ repositoryId: await findRepository(rest, given) });
+      if (body.isWritten) return { json: body, note: `Wrote ${body.path}. Commit it, so that your team has it.` };
+      return { json: body, note: `Nothing was written. Commit this as ${body.path}:`, text: visible(body.content.trimEnd()) };
+    },
+  }),
+];
+
+function describe({ file, problem, notes, choices }: SetupProposal, settings: RepositorySetup, saved: RepositorySetup): string {
+  const row = (label: string, text: string) => label.padEnd(LABEL_WIDTH) + text.replaceAll("\n", `\n${" ".repeat(LABEL_WIDTH)}`);
+  const rows = setupRows(settings, saved).flatMap(({ label, value, before }) => [
+    row(label, value || "(none)"),
+    ...(before ? [row("  replaces", before)] : []),
+  ]);
+  const lines = [
+    row("File", file ?? "(none)"),
+    ...(problem === undefined ? [] : [row("Problem", problem)]),
+    ...rows,
+    ...(choices.length === 0 ? [] : [row("Packages", choices.map(({ name }) => name).join(", "))]),
+    ...notes.map((note) => row("Note", note)),
+  ];
+  return visible(lines.join("\n"));
+}
+
+/** Escapes the characters that a terminal would hide or obey, so that what is read is what runs. */
+function visible(text: string): string {
+  const escaped = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
+  return text.replace(/(?![\n\t])[\p{Cc}\p{Cf}\p{DI}\u2028\u2029]/gu, (character) => character.split("").map(escaped).join(""));
+}

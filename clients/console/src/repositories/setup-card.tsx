@@ -1,0 +1,191 @@
+import type { ComponentChildren, JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { Repository, RepositorySetup, SetupProposal } from "#sdk";
+import { SETUP_LABELS, setupPatch, setupRows } from "../../../shared/repository-setup.ts";
+import { visibleText } from "../content/visible-text.tsx";
+import { may } from "../gateway/client.ts";
+import { rest } from "../gateway/rest.ts";
+import { saveFile } from "../page/save-file.ts";
+import { Button } from "../ui/button.tsx";
+import { Dialog } from "../ui/dialog.tsx";
+import { Choice } from "../ui/fields.tsx";
+import { Problem, useAction } from "../ui/form.tsx";
+import { Icon } from "../ui/icon.tsx";
+import { requested } from "../ui/requested.ts";
+import { useLoaded } from "../ui/use-loaded.ts";
+import { SetupFields, setupInForm } from "./setup-fields.tsx";
+import { choice, chosen, reloadOffered } from "./source-choice.ts";
+
+/** Proposes the set-up of the repository that is chosen for a new task, if it is new or its file has changed. */
+export function RepositorySetupCard(): JSX.Element | null {
+  const [repository, { ref }] = [chosen.value, choice.value];
+  const isAsked = repository !== undefined && repository.state !== "failed" && may("integration:manage");
+  const { value } = useLoaded(async () => {
+    if (!isAsked || (repository.kind !== "folder" && repository.state !== "ready")) return null;
+    const { body } = await rest.repositorySetups.propose({ repositoryId: repository.id, ...(ref !== undefined && { ref }) });
+    return { id: repository.id, proposal: body };
+  }, [repository, ref, isAsked]);
+  if (repository === undefined || value?.id !== repository.id || !value.proposal.needsReview) return null;
+  return (
+    <section class="card repository-setup" aria-label={`Set-up of ${repository.name}`}>
+      <header>
+        <Icon name="tool" size={14} />
+        <h2 class="cut">Set up {repository.name}</h2>
+      </header>
+      {/* With the key, a click that has begun on one proposal cannot accept another. */}
+      <SetupForm key={JSON.stringify(value)} repository={repository} proposal={value.proposal} onDone={() => void reloadOffered()} />
+    </section>
+  );
+}
+
+interface SetupDialogProps {
+  readonly repository: Repository;
+  readonly onDone: () => void;
+  readonly onClose: () => void;
+}
+
+/** Edits the saved set-up of a repository, and leads to the proposal. */
+export function SetupDialog({ repository, onDone, onClose }: SetupDialogProps): JSX.Element {
+  const [shown, setShown] = useState<SetupProposal | null>(null);
+  const { value, problem } = useLoaded(() => rest.repositorySetups.propose({ repositoryId: repository.id }), []);
+  const proposal = value?.body;
+  return (
+    <Dialog title={`Set-up of ${repository.name}`} class="large repository-setup" isForm onClose={onClose}>
+      <SetupForm key={shown?.hash} repository={repository} proposal={shown} onDone={onDone}>
+        <p class="soft">
+          New sessions use these saved settings. {problem?.message}
+          {proposal !== undefined && comparisonText(proposal, repository)}
+        </p>
+        {proposal !== undefined && (
+          <Button size="small" onClick={() => setShown(proposal)}>
+            Show the proposal
+          </Button>
+        )}
+      </SetupForm>
+    </Dialog>
+  );
+}
+
+function comparisonText({ file, problem, settings }: SetupProposal, saved: Repository): string {
+  if (file === undefined) return "";
+  if (problem !== undefined) return `${file} is invalid.`;
+  return setupRows(settings, saved).some(({ before }) => before !== undefined) ? `${file} differs from them.` : `${file} has the same.`;
+}
+
+interface SetupFormProps {
+  readonly repository: Repository;
+  /** Null to edit the saved settings. */
+  readonly proposal: SetupProposal | null;
+  readonly onDone: () => void;
+  /** Introduction to the saved settings. */
+  readonly children?: ComponentChildren;
+}
+
+/** Saves exactly the settings that it shows. */
+function SetupForm({ repository, proposal, onDone, children }: SetupFormProps): JSX.Element {
+  const { id: repositoryId, kind } = repository;
+  const [isEditing, setEditing] = useState(proposal === null);
+  const [name, setName] = useState("");
+  const [stored, setStored] = useState<string | null>(null);
+  const { run, isBusy, problem } = useAction();
+  const settings = proposal?.choices.find((each) => each.name === name)?.settings ?? proposal?.settings ?? repository;
+  const save = (accepted?: RepositorySetup) => {
+    const body = { ...(accepted && setupPatch(accepted)), ...(proposal && { reviewedSetup: proposal.hash }) };
+    return requested(() => rest.repositories.update({ repositoryId, body }), SETUP_LABELS);
+  };
+  const submit = (event: SubmitEvent) => {
+    event.preventDefault();
+    const form = new FormData(event.currentTarget as HTMLFormElement);
+    run(async () => {
+      await save(isEditing ? setupInForm(form) : settings);
+      if (form.has("inFile")) setStored(await storeInFile(repositoryId));
+      else onDone();
+    });
+  };
+  if (stored !== null) {
+    return (
+      <div class="setup-body">
+        <p role="status">{stored}</p>
+        <Button onClick={onDone}>Done</Button>
+      </div>
+    );
+  }
+  const isInvalid = proposal?.problem !== undefined;
+  return (
+    <form class="setup-body" onSubmit={submit}>
+      {proposal === null ? children : <Origin proposal={proposal} />}
+      {proposal !== null && proposal.choices.length > 0 && (
+        <Choice
+          label="Package"
+          value={name}
+          choices={[["", "Whole repository"], ...proposal.choices.map((each) => [each.name, each.name] as const)]}
+          onChange={setName}
+        />
+      )}
+      {isEditing ? (
+        <SetupFields key={name} settings={settings} isFolder={kind === "folder"} />
+      ) : (
+        <Rows settings={settings} saved={repository} />
+      )}
+      {proposal?.notes.map((note) => (
+        <p key={note} class="soft">
+          {visibleText(note)}
+        </p>
+      ))}
+      {!isInvalid && (isEditing || proposal?.file !== "diminuendo.json") && (
+        <label class="check">
+          <input type="checkbox" name="inFile" />
+          {kind === "folder" ? "Also store in diminuendo.json, for my team" : "Also download as diminuendo.json, for my team"}
+        </label>
+      )}
+      <Problem message={problem} />
+      <div class="list-actions">
+        <Button type="submit" variant="primary" disabled={isBusy}>
+          {isEditing ? "Save" : "Accept"}
+        </Button>
+        {!isEditing && <Button onClick={() => setEditing(true)}>Edit</Button>}
+        {proposal !== null && (
+          <Button variant="quiet" disabled={isBusy} onClick={() => run(() => save().then(onDone))}>
+            Dismiss
+          </Button>
+        )}
+      </div>
+    </form>
+  );
+}
+
+function Origin({ proposal: { file, problem } }: { proposal: SetupProposal }): JSX.Element {
+  if (problem !== undefined) return <p class="bad">{visibleText(problem)}</p>;
+  const origin = file === "diminuendo.json" ? file : `${file === undefined ? "" : `${file}, `}the lock files and the scripts`;
+  return <p class="soft">From {origin}. New sessions use it once you accept it.</p>;
+}
+
+function Rows({ settings, saved }: { settings: RepositorySetup; saved: Repository }): JSX.Element {
+  const rows = setupRows(settings, saved);
+  if (rows.length === 0) return <p>There is nothing to propose.</p>;
+  return (
+    <dl>
+      {rows.map(({ label, value, before }) => (
+        <div key={label}>
+          <dt class="soft">{label}</dt>
+          <dd>
+            {value === "" ? "None" : <code>{visibleText(value)}</code>}
+            {before ? (
+              <span class="soft">
+                Replaces <code>{visibleText(before)}</code>
+              </span>
+            ) : null}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+/** Writes the file of a repository, or downloads it. Returns the next step for the person. */
+async function storeInFile(repositoryId: string): Promise<string> {
+  const { path, content, isWritten } = (await requested(() => rest.repositorySetups.store({ repositoryId }))).body;
+  if (isWritten) return `Saved, and written to ${path} in your folder. Commit it, so that your team has it.`;
+  saveFile(new Blob([content], { type: "application/json" }), path);
+  return `Saved, and downloaded as ${path}. Put its content at the top of the repository, and commit it.`;
+}

@@ -1,0 +1,81 @@
+import { createHash } from "node:crypto";
+import { join, resolve } from "node:path";
+import { statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
+import { nullIfOutside } from "../../../files/workspace/workspace-path.ts";
+import type { SessionRecord } from "../../../sessions/session-record.ts";
+import { readFiles, withLocalFiles } from "./repository-files.ts";
+import { type FileSetup, isUnreviewed, parseSetup, type SavedSetup, SETUP_FILES, setupOf, TOOL_FILES } from "./setup-file.ts";
+
+/**
+ * The folder of a clone that stands in for the user's folder where the scripts of Conductor and Paseo cannot reach that. It has the copied
+ * files, and exists only if the repository has such scripts.
+ */
+const STAND_IN = ".git/root-files";
+/** The ports of sessions: ranges of ten, below those that systems assign. */
+const PORTS = { first: 20_000, ranges: 1200, size: 10 };
+
+/** The consequences of the set-up files for a new clone. */
+export interface CloneSetup {
+  /** A sentence if the set-up of a file is left out. */
+  readonly notes: readonly string[];
+  /** Folder of the clone that also gets the copied files. */
+  readonly standIn: string | undefined;
+}
+
+/**
+ * Compares the files of a new clone with the saved settings, and prepares it for the scripts of other tools. Uses nothing of the files.
+ *
+ * @param folder the user's folder; null for a URL
+ * @param saved null if the repository is not registered
+ */
+export async function prepareSetup(clone: string, folder: string | null, saved: SavedSetup | null): Promise<CloneSetup> {
+  const files = await withLocalFiles(await readFiles(clone, SETUP_FILES), folder);
+  const file = await parseSetup(files);
+  const commands = [saved?.setupCommand, saved?.runCommand, saved?.testCommand].join();
+  const hasScripts = TOOL_FILES.some((path) => files.has(path)) || /conductor|paseo/i.test(commands);
+  if (hasScripts) await writeWorkspaceFile(clone, `${STAND_IN}/.keep`, "").catch(nullIfOutside);
+  return { notes: file === null ? [] : leftOutNotes(file, saved), standIn: hasScripts ? STAND_IN : undefined };
+}
+
+function leftOutNotes(file: FileSetup, saved: SavedSetup | null): string[] {
+  const leftOut = `The set-up in ${file.path} was left out`;
+  if (saved === null) return [`${leftOut}, because the repository is not registered.`];
+  const instead = Object.keys(setupOf(saved)).length > 0 ? " The saved settings apply." : "";
+  if (file.problem !== undefined) return [`${leftOut}. ${file.problem}${instead}`];
+  const remedy = "For new sessions, review it on the start page, or with: diminuendo repositories setup";
+  return isUnreviewed(file, saved) ? [`${leftOut}, because nobody has reviewed this version of it.${instead} ${remedy}.`] : [];
+}
+
+/** Whether the commands of a workspace get `scriptVariables`. */
+export async function hasToolScripts(workspace: string): Promise<boolean> {
+  return (await statWorkspaceEntry(workspace, STAND_IN).catch(() => null)) !== null;
+}
+
+/**
+ * Returns the variables that the scripts of Conductor and Paseo expect. Pure.
+ *
+ * @param folder the user's folder; null if the scripts cannot reach it
+ */
+export function scriptVariables(
+  { id, source }: Pick<SessionRecord, "id" | "source">,
+  workspace: string,
+  { folder, defaultBranch }: { readonly folder: string | null; readonly defaultBranch: string | null },
+): Record<string, string> {
+  const [own, root] = [resolve(workspace), folder ?? join(resolve(workspace), STAND_IN)];
+  // Derived from the ID, so that it is the same after a restart and on every gateway.
+  const port = String(PORTS.first + (createHash("sha256").update(id).digest().readUInt32BE() % PORTS.ranges) * PORTS.size);
+  return {
+    CONDUCTOR_ROOT_PATH: root,
+    CONDUCTOR_WORKSPACE_PATH: own,
+    CONDUCTOR_WORKSPACE_NAME: id,
+    CONDUCTOR_DEFAULT_BRANCH: defaultBranch ?? source?.ref ?? "",
+    CONDUCTOR_PORT: port,
+    CONDUCTOR_IS_LOCAL: "1",
+    PASEO_SOURCE_CHECKOUT_PATH: root,
+    PASEO_ROOT_PATH: root,
+    PASEO_WORKTREE_PATH: own,
+    PASEO_BRANCH_NAME: source?.branch ?? "",
+    PASEO_WORKTREE_PORT: port,
+    PASEO_PORT: port,
+  };
+}

@@ -1,0 +1,107 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { detectSetup, isManifest, isProjectFile } from "../../../../packages/project-setup/detect-setup.ts";
+import { encodingOf } from "../../../../packages/text-files/decode-text.ts";
+import { yieldIfBusy } from "../../../core/util/time-slice.ts";
+import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
+import { readInside } from "../../../files/workspace/workspace-path.ts";
+import { folderGit } from "../folders/folder-git.ts";
+import type { Remote } from "../remotes/remote.ts";
+import { committedTree, listRecords, workingPaths } from "../remotes/remote-paths.ts";
+import { type FileContents, MAX_FILE_BYTES, parseSetup, SETUP_FILES } from "./setup-file.ts";
+import { type Findings, isLocalFile } from "./setup-proposal.ts";
+
+/** Maximum number of project files that count, and of the manifests among them that are read. Those of outer folders come first. */
+const MAX_PROJECT_FILES = 1000;
+const MAX_MANIFESTS = 200;
+
+/** The files of a working tree or of a commit. */
+interface Files {
+  readonly paths: readonly string[];
+  readonly read: (paths: readonly string[]) => Promise<FileContents>;
+}
+
+/** Returns the path of the working files of a repository; null if it has none. */
+export function workingFolderOf({ kind, location }: Remote): string | null {
+  return kind === "folder" && existsSync(join(location, ".git")) ? location : null;
+}
+
+/**
+ * Reads the files that a proposal needs. Of ignored files, except for `SETUP_FILES`, only the names are read.
+ *
+ * @param ref by default the working files, or else the default branch
+ * @throws GitError; GatewayError NOT_FOUND
+ */
+export async function examine(remote: Remote, ref?: string): Promise<Findings> {
+  const folder = workingFolderOf(remote);
+  const files: Files =
+    folder !== null && ref === undefined
+      ? { paths: await workingPaths(remote), read: (paths) => readFiles(folder, paths) }
+      : await committedFiles(remote, ref);
+  const depthOf = (path: string) => path.split("/").length;
+  const found = await filtered(files.paths, isProjectFile);
+  const paths = found
+    .slice(0, MAX_PROJECT_FILES * 20)
+    .sort((one, other) => depthOf(one) - depthOf(other))
+    .slice(0, MAX_PROJECT_FILES);
+  const manifests = await files.read(paths.filter(isManifest).slice(0, MAX_MANIFESTS));
+  const textOf = (bytes?: Buffer | null) => (bytes ? new TextDecoder(encodingOf(bytes)).decode(bytes) : "");
+  // With `--directory`, git does not enter an ignored folder such as `node_modules`.
+  const listIgnored = ["ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory"];
+  return {
+    file: await parseSetup(await withLocalFiles(await files.read(SETUP_FILES), folder)),
+    detected: detectSetup(new Map(paths.map((path) => [path, textOf(manifests.get(path))]))),
+    localFiles: folder === null ? [] : await filtered(await listRecords(folderGit(folder), listIgnored), isLocalFile),
+  };
+}
+
+/** Adds those of `SETUP_FILES` that only the user's folder has, because they are ignored or not committed yet. */
+export async function withLocalFiles(files: FileContents, folder: string | null): Promise<FileContents> {
+  const missing = SETUP_FILES.filter((path) => !files.has(path));
+  return folder === null ? files : new Map([...files, ...(await readFiles(folder, missing))]);
+}
+
+/** Reads those of some files that a folder has. A link is not read, because it could lead to a secret. */
+export async function readFiles(folder: string, paths: readonly string[]): Promise<FileContents> {
+  const contents = new Map<string, Buffer | null>();
+  for (const path of paths) {
+    const facts = await statWorkspaceEntry(folder, path).catch(() => null);
+    if (facts !== null) contents.set(path, facts.isFile() ? await readInside(folder, path, MAX_FILE_BYTES).catch(() => null) : null);
+  }
+  return contents;
+}
+
+async function committedFiles(remote: Remote, ref: string | undefined): Promise<Files> {
+  const tree = await committedTree(remote, ref);
+  if (tree === null) return { paths: [], read: async () => new Map() };
+  const { git, commit } = tree;
+  const read = async (paths: readonly string[]) => {
+    const listed = paths.length === 0 ? [] : await listRecords(git, ["--literal-pathspecs", "ls-tree", "-z", "-l", commit, "--", ...paths]);
+    const entries = listed.map((record) => {
+      const [mode = "", , id, size] = record.split(/\s+/, 4);
+      const isReadable = mode.startsWith("100") && Number(size) <= MAX_FILE_BYTES;
+      return { path: record.slice(record.indexOf("\t") + 1), id, size: Number(size), isReadable };
+    });
+    const input = entries.flatMap(({ id, isReadable }) => (isReadable ? [`${id}\n`] : [])).join("");
+    const output = await git.bytes(["cat-file", "--batch"], { input });
+    const contents = new Map<string, Buffer | null>();
+    let next = 0;
+    for (const { path, size, isReadable } of entries) {
+      // A line feed follows the header and the content.
+      const start = output.indexOf("\n", next) + 1;
+      contents.set(path, isReadable ? output.subarray(start, start + size) : null);
+      if (isReadable) next = start + size + 1;
+    }
+    return contents;
+  };
+  return { paths: await listRecords(git, ["ls-tree", "-r", "-z", "--name-only", commit]), read };
+}
+
+async function filtered(paths: readonly string[], isWanted: (path: string) => boolean): Promise<string[]> {
+  const wanted: string[] = [];
+  for (const path of paths) {
+    await yieldIfBusy();
+    if (isWanted(path)) wanted.push(path);
+  }
+  return wanted;
+}

@@ -1,0 +1,121 @@
+using TypeSpec.Http;
+using TypeSpec.OpenAPI;
+using Protocol;
+
+namespace Diminuendo;
+
+/** Settings by which the clones of a repository are prepared, started and tested. */
+model RepositorySetup {
+  /** Command that runs in each new clone before its first turn, such as `npm ci`. */
+  setupCommand?: SetupCommand;
+
+  /** Ignored files of a folder that each new clone gets, such as `.env`. */
+  copyFiles?: CopyFiles;
+
+  /** Command that starts the application for a preview, such as `npm run dev`. */
+  runCommand?: SetupCommand;
+
+  ...RepositoryTests;
+}
+
+/** Content of `diminuendo.json` at the top of a repository. It takes effect only after somebody has accepted it. */
+@published
+model RepositoryFile {
+  /** Address of this schema, for editors. */
+  @maxLength(2000)
+  `$schema`?: string;
+
+  ...RepositorySetup;
+}
+
+/** A package of a monorepo, or one of several applications in a file. */
+model SetupChoice {
+  /** Folder of the package, or name of the script. */
+  name: string;
+
+  /** The whole proposal for this choice. */
+  settings: RepositorySetup;
+}
+
+/** Proposed settings of a repository. Nothing of them takes effect until a client saves it in the repository. */
+model SetupProposal {
+  /**
+   * The settings of `file`, else those that the lock files and scripts suggest. If a file of another tool lacks a setting, it is the saved
+   * or the suggested one.
+   */
+  settings: RepositorySetup;
+
+  /** Alternatives to `settings`. */
+  choices: SetupChoice[];
+
+  /** The first of `diminuendo.json`, `.conductor/settings.toml`, `conductor.json`, `paseo.json` and `.worktreeinclude` that exists. */
+  file?: string;
+
+  /** Reason why `file` is invalid, with the line and the column if they are known. */
+  problem?: string;
+
+  /** Sentences about the parts of the files that are not used. */
+  notes: string[];
+
+  /** Identifies the settings in `file`. Send it as `reviewedSetup` when a person has accepted or dismissed the proposal. */
+  hash: ContentHash;
+
+  /**
+   * Whether to ask a person: `file` differs from the saved settings and from the last review, or there is a suggestion for a repository
+   * without settings that nobody has reviewed.
+   */
+  needsReview: boolean;
+}
+
+/** The saved settings of a repository as a file. */
+model SetupFile {
+  /** Path within the repository. */
+  path: string;
+
+  /** Text of the file, a `RepositoryFile`. */
+  content: string;
+
+  /** False if the repository has no working files, or if its present file has comments or unknown fields, which would be lost. */
+  isWritten: boolean;
+}
+
+@route("/api/v1/repositories/{repositoryId}/setup")
+@tag("Repositories")
+interface RepositorySetups {
+  /**
+   * Proposes the set-up of a repository from its files. Nothing runs, and nothing is saved. To accept it, update the repository with the
+   * settings that the person has seen. Fails with `NOT_FOUND` if the branch or tag does not exist, and for a URL with `INVALID_STATE` until
+   * it is mirrored.
+   */
+  @summary("Proposes a set-up")
+  @get
+  @permission(Permission.integrationManage)
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.INVALID_STATE)
+  propose(
+    @path repositoryId: RepositoryId,
+
+    /** Branch or tag to read. By default the working files of a folder, or the default branch of a URL. */
+    @query ref?: GitReference,
+  ): SetupProposal | Problem;
+
+  /**
+   * Returns the saved settings as `diminuendo.json`, and writes that file into a folder. It is not committed. Fails with `CONFLICT` if the
+   * present file is invalid, or has settings that nobody has reviewed.
+   */
+  @summary("Stores the set-up in a file")
+  @post
+  @route("/file")
+  @permission(Permission.integrationManage)
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.INVALID_STATE, ErrorCode.CONFLICT)
+  store(@path repositoryId: RepositoryId): SetupFile | Problem;
+}
+
+/** Proposals for the set-up of repositories. */
+@requirements("rest-v3")
+enum RepositorySetupRules {
+  /**
+   * The settings in `diminuendo.json` are proposed with `needsReview`, and do not become those of the repository by themselves. After a
+   * review, they need another one when they change.
+   */
+  `REST-SETUP-1`,
+}
