@@ -94,7 +94,10 @@ interface RepositorySetups {
   propose(
     @path repositoryId: RepositoryId,
 
-    /** Branch or tag to read. By default the working files of a folder, or the default branch of a URL. */
+    /**
+     * Branch or tag to read, or at least 12 digits of a commit that the gateway has fetched, such as that of a pull request. By default the
+     * working files of a folder, or the default branch of a URL.
+     */
     @query ref?: GitReference,
   ): SetupProposal | Problem;
 

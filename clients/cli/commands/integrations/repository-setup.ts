@@ -20,7 +20,7 @@ export const COMMANDS = [
     example: "diminuendo repositories setup . --package apps/shop",
     arguments: [{ name: "REPOSITORY" }],
     options: {
-      ref: { type: "string", value: "BRANCH", about: "branch or tag to read (default: the working files, or the default branch)" },
+      ref: { type: "string", value: "REF", about: "branch, tag or commit to read (default: the working files, or the default branch)" },
       package: { type: "string", value: "NAME", about: "package of a monorepo to run and test" },
       accept: { type: "string", value: "CODE", about: "save the proposal that was shown with this code" },
       dismiss: { type: "boolean", about: "keep the saved settings, and stop asking until the file changes" },

@@ -12,7 +12,8 @@ import { WorkspaceFiller, type WorkspaceFillerOptions } from "./workspace-filler
 export function createClones(
   { storage, gateways, config, logger }: ModuleContext,
   { directory, owners, launchSettings, catalogues, git }: SessionParts,
-  given: Pick<SessionClonesOptions, "remotes" | "mirrors" | "gitAccess" | "github"> & Pick<WorkspaceFillerOptions, "store" | "pullRequests">,
+  given: Pick<SessionClonesOptions, "remotes" | "mirrors" | "gitAccess" | "github"> &
+    Pick<WorkspaceFillerOptions, "store" | "pullRequests">,
 ) {
   const [{ layout }, isDevelopment] = [storage, config.devMode];
   const filler = new WorkspaceFiller({ ...given, storage, sandboxes: git.sandboxes, isDevelopment });

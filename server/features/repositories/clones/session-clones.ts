@@ -17,6 +17,7 @@ import { sessionsUsingRepository } from "../../../sessions/session-store.ts";
 import { findRepository } from "../../integrations/github/find-repository.ts";
 import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
 import type { GitAccess } from "../remotes/git-access.ts";
+import { headOf } from "../remotes/mirror-git.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
 import type { RemoteAccess } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
@@ -134,7 +135,8 @@ export class SessionClones implements SessionRepositories {
     if (!(await hasToolScripts(workspace))) return null;
     const remote = await remotes.ofSession(tenantId, session).catch(() => null);
     const folder = isDevelopment && isolation === undefined && remote?.kind === "folder" ? remote.location : null;
-    return scriptVariables(session, workspace, { folder, defaultBranch: remote && (await mirrors.defaultBranch(remote)) });
+    const defaultBranch = remote && ((await headOf(remote.mirror, "origin")) ?? (await mirrors.defaultBranch(remote)));
+    return scriptVariables(session, workspace, { folder, defaultBranch });
   }
 
   async #homeWithMirror(

@@ -135,7 +135,7 @@ export class WorkspaceFiller {
           if (folder !== null && !isRestored && this.#options.isDevelopment) await copyIgnoreRules(folder, root);
           if (!isRestored) await prependExclusions(root, [Buffer.from(LOCAL_SETTINGS.map((path) => `**/${path}\n`).join(""))]);
           notes.push(...hidden.removeFrom([...(await addLargeFiles(place)), ...(await addSubmodules(place, author))]));
-          const setup = remote && (await prepareSetup(root, folder, saved));
+          const setup = remote && (await prepareSetup(root, folder, saved, commit));
           // First, because the message of a clone is short.
           notes.unshift(...(setup?.notes ?? []));
           if (folder !== null)

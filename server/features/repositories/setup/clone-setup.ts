@@ -27,23 +27,27 @@ export interface CloneSetup {
  *
  * @param folder the user's folder; null for a URL
  * @param saved null if the repository is not registered
+ * @param commit the start of the clone, if it is a pull request or a branch of a remote
  */
-export async function prepareSetup(clone: string, folder: string | null, saved: SavedSetup | null): Promise<CloneSetup> {
+export async function prepareSetup(clone: string, folder: string | null, saved: SavedSetup | null, commit?: string): Promise<CloneSetup> {
   const files = await withLocalFiles(await readFiles(clone, SETUP_FILES), folder);
   const file = await parseSetup(files);
   const commands = [saved?.setupCommand, saved?.runCommand, saved?.testCommand].join();
   const hasScripts = TOOL_FILES.some((path) => files.has(path)) || /conductor|paseo/i.test(commands);
   if (hasScripts) await writeWorkspaceFile(clone, `${STAND_IN}/.keep`, "").catch(nullIfOutside);
-  return { notes: file === null ? [] : leftOutNotes(file, saved), standIn: hasScripts ? STAND_IN : undefined };
+  return { notes: file === null ? [] : leftOutNotes(file, saved, commit), standIn: hasScripts ? STAND_IN : undefined };
 }
 
-function leftOutNotes(file: FileSetup, saved: SavedSetup | null): string[] {
+function leftOutNotes(file: FileSetup, saved: SavedSetup | null, commit: string | undefined): string[] {
   const leftOut = `The set-up in ${file.path} was left out`;
   if (saved === null) return [`${leftOut}, because the repository is not registered.`];
   const instead = Object.keys(setupOf(saved)).length > 0 ? " The saved settings apply." : "";
   if (file.problem !== undefined) return [`${leftOut}. ${file.problem}${instead}`];
-  const remedy = "For new sessions, review it on the start page, or with: diminuendo repositories setup";
-  return isUnreviewed(file, saved) ? [`${leftOut}, because nobody has reviewed this version of it.${instead} ${remedy}.`] : [];
+  const command = "diminuendo repositories setup REPOSITORY";
+  const place = commit === undefined ? `on the start page, or with ${command}` : `with ${command} --ref ${commit.slice(0, 12)}`;
+  return isUnreviewed(file, saved)
+    ? [`${leftOut}, because nobody has reviewed this version of it.${instead} For new sessions, review it ${place}.`]
+    : [];
 }
 
 /** Whether the commands of a workspace get `scriptVariables`. */

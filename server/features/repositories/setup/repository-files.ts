@@ -5,6 +5,7 @@ import { encodingOf } from "../../../../packages/text-files/decode-text.ts";
 import { yieldIfBusy } from "../../../core/util/time-slice.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { readInside } from "../../../files/workspace/workspace-path.ts";
+import { Git } from "../../../sessions/git/git.ts";
 import { folderGit } from "../folders/folder-git.ts";
 import type { Remote } from "../remotes/remote.ts";
 import { committedTree, listRecords, workingPaths } from "../remotes/remote-paths.ts";
@@ -72,7 +73,13 @@ export async function readFiles(folder: string, paths: readonly string[]): Promi
 }
 
 async function committedFiles(remote: Remote, ref: string | undefined): Promise<Files> {
-  const tree = await committedTree(remote, ref);
+  const tree = await committedTree(remote, ref).catch(async (error: unknown) => {
+    // Only the mirror has the commits of pull requests.
+    if (ref === undefined || !/^[0-9a-f]{12,40}$/.test(ref) || !existsSync(remote.mirror)) throw error;
+    const git = Git.outside(remote.mirror);
+    if ((await git.run(["cat-file", "-e", `${ref}^{commit}`])).exitCode !== 0) throw error;
+    return { git, commit: ref };
+  });
   if (tree === null) return { paths: [], read: async () => new Map() };
   const { git, commit } = tree;
   const read = async (paths: readonly string[]) => {

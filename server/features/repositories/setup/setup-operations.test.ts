@@ -8,7 +8,7 @@ import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 test("a file is proposed until it is reviewed, and is replaced only after that", async () => {
   const gateway = await useGateway();
   const folder = await createRepository({ ".gitignore": ".env\nnode_modules\n", "api/go.mod": "", Makefile: "dev:", "paseo.json": "{}" });
-  await git(folder, "tag", "old");
+  const old = await git(folder, "rev-parse", "--short=12", "HEAD");
   await commitFiles(folder, { "diminuendo.json": '{"setupCommand": "one"}', "api/.env": "", "new/.env": "", "node_modules/a/.env": "" });
   const file = join(folder, "diminuendo.json");
   const { id } = await registerRepository(gateway, { kind: "folder", location: folder });
@@ -29,7 +29,9 @@ test("a file is proposed until it is reviewed, and is replaced only after that",
   expect(await call("POST", "/setup/file")).toMatchObject({ isWritten: false, content: expect.stringContaining("run") });
   await rm(file);
   const suggested = { settings: { copyFiles: ["/api/.env", "/new/.env"], testCommand: "cd api && go test ./..." } };
-  expect(await call("GET", "/setup?ref=old")).toMatchObject({ file: "paseo.json", ...suggested });
+  await call("GET", "/branches");
+  expect(await call("GET", "/setup?ref=missing")).toMatchObject({ code: "NOT_FOUND" });
+  expect(await call("GET", `/setup?ref=${old}`)).toMatchObject({ file: "paseo.json", ...suggested });
   await symlink("api/.env", file);
   expect(await call("POST", "/setup/file")).toMatchObject({ code: "CONFLICT", detail: expect.stringContaining("regular file") });
 });
