@@ -889,7 +889,10 @@ export type FoldersListResult = { status: 200; body: FolderPage };
 
 export interface RepositorySetupsProposeInput {
   repositoryId: RepositoryId;
-  /** Branch or tag to read. By default the working files of a folder, or the default branch of a URL. */
+  /**
+   * Branch or tag to read, or at least 12 digits of a commit that the gateway has fetched, such as that of a pull request. By default the
+   * working files of a folder, or the default branch of a URL.
+   */
   ref?: GitReference;
 }
 

@@ -3134,7 +3134,8 @@ class RepositorySetupsOperations:
 
         Arguments:
 
-        - ref: Branch or tag to read. By default the working files of a folder, or the default branch of a URL.
+        - ref: Branch or tag to read, or at least 12 digits of a commit that the gateway has fetched, such as that of a pull request. By default the
+          working files of a folder, or the default branch of a URL.
         """
         request = Request(
             "GET",
