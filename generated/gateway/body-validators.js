@@ -10297,6 +10297,32 @@ validate_whole_NewCommit.errors = [{instancePath:instancePath+"/omitPersonal",sc
 return false;
 }
 var valid0 = _errs11 === errors;
+if(valid0){
+if(data.skipHooks !== undefined){
+const _errs13 = errors;
+if(typeof data.skipHooks !== "boolean"){
+validate_whole_NewCommit.errors = [{instancePath:instancePath+"/skipHooks",schemaPath:"#/properties/skipHooks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs13 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.skipSigning !== undefined){
+const _errs15 = errors;
+if(typeof data.skipSigning !== "boolean"){
+validate_whole_NewCommit.errors = [{instancePath:instancePath+"/skipSigning",schemaPath:"#/properties/skipSigning/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs15 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
 }
 }
 }
@@ -10590,6 +10616,32 @@ var valid0 = _errs7 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.skipHooks !== undefined){
+const _errs10 = errors;
+if(typeof data.skipHooks !== "boolean"){
+validate_whole_NewDelivery.errors = [{instancePath:instancePath+"/skipHooks",schemaPath:"#/properties/skipHooks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.skipSigning !== undefined){
+const _errs12 = errors;
+if(typeof data.skipSigning !== "boolean"){
+validate_whole_NewDelivery.errors = [{instancePath:instancePath+"/skipSigning",schemaPath:"#/properties/skipSigning/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }
@@ -12082,12 +12134,38 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.skipHooks !== undefined){
 const _errs7 = errors;
+if(typeof data.skipHooks !== "boolean"){
+validate_whole_NewPush.errors = [{instancePath:instancePath+"/skipHooks",schemaPath:"#/properties/skipHooks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.skipSigning !== undefined){
+const _errs9 = errors;
+if(typeof data.skipSigning !== "boolean"){
+validate_whole_NewPush.errors = [{instancePath:instancePath+"/skipSigning",schemaPath:"#/properties/skipSigning/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs11 = errors;
 if(typeof data.pushBack !== "boolean"){
 validate_whole_NewPush.errors = [{instancePath:instancePath+"/pushBack",schemaPath:"#/properties/pushBack/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs7 === errors;
+var valid0 = _errs11 === errors;
+}
+}
 }
 }
 }
@@ -14574,18 +14652,42 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.title !== undefined){
-let data2 = data.title;
+if(data.skipHooks !== undefined){
 const _errs7 = errors;
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data2 === "string"){
-if(data2.length > 256 && func_0044e423799d(data2) > 256){
+if(typeof data.skipHooks !== "boolean"){
+validate_whole_PullRequestProposal.errors = [{instancePath:instancePath+"/skipHooks",schemaPath:"#/properties/skipHooks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.skipSigning !== undefined){
+const _errs9 = errors;
+if(typeof data.skipSigning !== "boolean"){
+validate_whole_PullRequestProposal.errors = [{instancePath:instancePath+"/skipSigning",schemaPath:"#/properties/skipSigning/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.title !== undefined){
+let data4 = data.title;
+const _errs11 = errors;
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof data4 === "string"){
+if(data4.length > 256 && func_0044e423799d(data4) > 256){
 validate_whole_PullRequestProposal.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
 else {
-if(data2.length < 1){
+if(data4.length < 1){
 validate_whole_PullRequestProposal.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -14596,19 +14698,19 @@ validate_whole_PullRequestProposal.errors = [{instancePath:instancePath+"/title"
 return false;
 }
 }
-var valid0 = _errs7 === errors;
+var valid0 = _errs11 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.body !== undefined){
-let data3 = data.body;
-const _errs10 = errors;
-const _errs11 = errors;
-if(errors === _errs11){
-if(typeof data3 === "string"){
-if(data3.length > 65536 && func_0044e423799d(data3) > 65536){
+let data5 = data.body;
+const _errs14 = errors;
+const _errs15 = errors;
+if(errors === _errs15){
+if(typeof data5 === "string"){
+if(data5.length > 65536 && func_0044e423799d(data5) > 65536){
 validate_whole_PullRequestProposal.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
 return false;
 }
@@ -14618,29 +14720,29 @@ validate_whole_PullRequestProposal.errors = [{instancePath:instancePath+"/body",
 return false;
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = _errs14 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.base !== undefined){
-let data4 = data.base;
-const _errs13 = errors;
-const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data4 === "string"){
-if(!pattern_59327812f6a0.test(data4)){
+let data6 = data.base;
+const _errs17 = errors;
+const _errs18 = errors;
+if(errors === _errs18){
+if(typeof data6 === "string"){
+if(!pattern_59327812f6a0.test(data6)){
 validate_whole_PullRequestProposal.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
 return false;
 }
 else {
-if(data4.length > 250 && func_0044e423799d(data4) > 250){
+if(data6.length > 250 && func_0044e423799d(data6) > 250){
 validate_whole_PullRequestProposal.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data4.length < 1){
+if(data6.length < 1){
 validate_whole_PullRequestProposal.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -14652,22 +14754,24 @@ validate_whole_PullRequestProposal.errors = [{instancePath:instancePath+"/base",
 return false;
 }
 }
-var valid0 = _errs13 === errors;
+var valid0 = _errs17 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.draft !== undefined){
-const _errs16 = errors;
+const _errs20 = errors;
 if(typeof data.draft !== "boolean"){
 validate_whole_PullRequestProposal.errors = [{instancePath:instancePath+"/draft",schemaPath:"#/properties/draft/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs16 === errors;
+var valid0 = _errs20 === errors;
 }
 else {
 var valid0 = true;
+}
+}
 }
 }
 }
@@ -14910,17 +15014,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.setupCommand !== undefined){
-let data3 = data.setupCommand;
+if(data.ownLogin !== undefined){
+let data3 = data.ownLogin;
 const _errs13 = errors;
 const _errs14 = errors;
 let valid4 = false;
 const _errs15 = errors;
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data3 === "string"){
-if(data3.length > 4000 && func_0044e423799d(data3) > 4000){
-const err6 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
+if(typeof data3 !== "string"){
+const err6 = {instancePath:instancePath+"/ownLogin",schemaPath:"#/properties/ownLogin/anyOf/0/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err6];
 }
@@ -14929,9 +15030,12 @@ vErrors.push(err6);
 }
 errors++;
 }
-else {
-if(data3.length < 1){
-const err7 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
+var _valid1 = _errs15 === errors;
+valid4 = valid4 || _valid1;
+if(!valid4){
+const _errs17 = errors;
+if(data3 !== null){
+const err7 = {instancePath:instancePath+"/ownLogin",schemaPath:"#/properties/ownLogin/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err7];
 }
@@ -14940,43 +15044,16 @@ vErrors.push(err7);
 }
 errors++;
 }
+var _valid1 = _errs17 === errors;
+valid4 = valid4 || _valid1;
 }
-}
-else {
-const err8 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(!valid4){
+const err8 = {instancePath:instancePath+"/ownLogin",schemaPath:"#/properties/ownLogin/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err8];
 }
 else {
 vErrors.push(err8);
-}
-errors++;
-}
-}
-var _valid1 = _errs15 === errors;
-valid4 = valid4 || _valid1;
-if(!valid4){
-const _errs18 = errors;
-if(data3 !== null){
-const err9 = {instancePath:instancePath+"/setupCommand",schemaPath:"#/properties/setupCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
-if(vErrors === null){
-vErrors = [err9];
-}
-else {
-vErrors.push(err9);
-}
-errors++;
-}
-var _valid1 = _errs18 === errors;
-valid4 = valid4 || _valid1;
-}
-if(!valid4){
-const err10 = {instancePath:instancePath+"/setupCommand",schemaPath:"#/properties/setupCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
-if(vErrors === null){
-vErrors = [err10];
-}
-else {
-vErrors.push(err10);
 }
 errors++;
 validate_whole_RepositoryPatch.errors = vErrors;
@@ -14993,35 +15070,60 @@ vErrors = null;
 }
 }
 }
+if(errors === _errs13){
+if(typeof data3 === "string"){
+if(data3.length > 4096 && func_0044e423799d(data3) > 4096){
+validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/ownLogin",schemaPath:"#/properties/ownLogin/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+return false;
+}
+else {
+if(data3.length < 1){
+validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/ownLogin",schemaPath:"#/properties/ownLogin/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
 var valid0 = _errs13 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.copyFiles !== undefined){
+if(data.setupCommand !== undefined){
+let data4 = data.setupCommand;
+const _errs19 = errors;
 const _errs20 = errors;
-if(!(validate_type_CopyFiles(data.copyFiles, {instancePath:instancePath+"/copyFiles",parentData:data,parentDataProperty:"copyFiles",rootData}))){
-vErrors = vErrors === null ? validate_type_CopyFiles.errors : vErrors.concat(validate_type_CopyFiles.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs20 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.runCommand !== undefined){
-let data5 = data.runCommand;
+let valid5 = false;
 const _errs21 = errors;
 const _errs22 = errors;
-let valid6 = false;
-const _errs23 = errors;
-const _errs24 = errors;
-if(errors === _errs24){
-if(typeof data5 === "string"){
-if(data5.length > 4000 && func_0044e423799d(data5) > 4000){
-const err11 = {instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
+if(errors === _errs22){
+if(typeof data4 === "string"){
+if(data4.length > 4000 && func_0044e423799d(data4) > 4000){
+const err9 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
+if(vErrors === null){
+vErrors = [err9];
+}
+else {
+vErrors.push(err9);
+}
+errors++;
+}
+else {
+if(data4.length < 1){
+const err10 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
+if(vErrors === null){
+vErrors = [err10];
+}
+else {
+vErrors.push(err10);
+}
+errors++;
+}
+}
+}
+else {
+const err11 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err11];
 }
@@ -15030,9 +15132,13 @@ vErrors.push(err11);
 }
 errors++;
 }
-else {
-if(data5.length < 1){
-const err12 = {instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
+}
+var _valid2 = _errs21 === errors;
+valid5 = valid5 || _valid2;
+if(!valid5){
+const _errs24 = errors;
+if(data4 !== null){
+const err12 = {instancePath:instancePath+"/setupCommand",schemaPath:"#/properties/setupCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err12];
 }
@@ -15041,10 +15147,11 @@ vErrors.push(err12);
 }
 errors++;
 }
+var _valid2 = _errs24 === errors;
+valid5 = valid5 || _valid2;
 }
-}
-else {
-const err13 = {instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(!valid5){
+const err13 = {instancePath:instancePath+"/setupCommand",schemaPath:"#/properties/setupCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err13];
 }
@@ -15052,14 +15159,49 @@ else {
 vErrors.push(err13);
 }
 errors++;
+validate_whole_RepositoryPatch.errors = vErrors;
+return false;
+}
+else {
+errors = _errs20;
+if(vErrors !== null){
+if(_errs20){
+vErrors.length = _errs20;
+}
+else {
+vErrors = null;
 }
 }
-var _valid2 = _errs23 === errors;
-valid6 = valid6 || _valid2;
-if(!valid6){
+}
+var valid0 = _errs19 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.copyFiles !== undefined){
 const _errs26 = errors;
-if(data5 !== null){
-const err14 = {instancePath:instancePath+"/runCommand",schemaPath:"#/properties/runCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(!(validate_type_CopyFiles(data.copyFiles, {instancePath:instancePath+"/copyFiles",parentData:data,parentDataProperty:"copyFiles",rootData}))){
+vErrors = vErrors === null ? validate_type_CopyFiles.errors : vErrors.concat(validate_type_CopyFiles.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs26 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.runCommand !== undefined){
+let data6 = data.runCommand;
+const _errs27 = errors;
+const _errs28 = errors;
+let valid7 = false;
+const _errs29 = errors;
+const _errs30 = errors;
+if(errors === _errs30){
+if(typeof data6 === "string"){
+if(data6.length > 4000 && func_0044e423799d(data6) > 4000){
+const err14 = {instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
 if(vErrors === null){
 vErrors = [err14];
 }
@@ -15068,11 +15210,9 @@ vErrors.push(err14);
 }
 errors++;
 }
-var _valid2 = _errs26 === errors;
-valid6 = valid6 || _valid2;
-}
-if(!valid6){
-const err15 = {instancePath:instancePath+"/runCommand",schemaPath:"#/properties/runCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+else {
+if(data6.length < 1){
+const err15 = {instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err15];
 }
@@ -15080,37 +15220,11 @@ else {
 vErrors.push(err15);
 }
 errors++;
-validate_whole_RepositoryPatch.errors = vErrors;
-return false;
+}
+}
 }
 else {
-errors = _errs22;
-if(vErrors !== null){
-if(_errs22){
-vErrors.length = _errs22;
-}
-else {
-vErrors = null;
-}
-}
-}
-var valid0 = _errs21 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.testCommand !== undefined){
-let data6 = data.testCommand;
-const _errs28 = errors;
-const _errs29 = errors;
-let valid8 = false;
-const _errs30 = errors;
-const _errs31 = errors;
-if(errors === _errs31){
-if(typeof data6 === "string"){
-if(data6.length > 4000 && func_0044e423799d(data6) > 4000){
-const err16 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
+const err16 = {instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err16];
 }
@@ -15119,9 +15233,13 @@ vErrors.push(err16);
 }
 errors++;
 }
-else {
-if(data6.length < 1){
-const err17 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
+}
+var _valid3 = _errs29 === errors;
+valid7 = valid7 || _valid3;
+if(!valid7){
+const _errs32 = errors;
+if(data6 !== null){
+const err17 = {instancePath:instancePath+"/runCommand",schemaPath:"#/properties/runCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err17];
 }
@@ -15130,10 +15248,11 @@ vErrors.push(err17);
 }
 errors++;
 }
+var _valid3 = _errs32 === errors;
+valid7 = valid7 || _valid3;
 }
-}
-else {
-const err18 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(!valid7){
+const err18 = {instancePath:instancePath+"/runCommand",schemaPath:"#/properties/runCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err18];
 }
@@ -15141,14 +15260,37 @@ else {
 vErrors.push(err18);
 }
 errors++;
+validate_whole_RepositoryPatch.errors = vErrors;
+return false;
+}
+else {
+errors = _errs28;
+if(vErrors !== null){
+if(_errs28){
+vErrors.length = _errs28;
+}
+else {
+vErrors = null;
 }
 }
-var _valid3 = _errs30 === errors;
-valid8 = valid8 || _valid3;
-if(!valid8){
-const _errs33 = errors;
-if(data6 !== null){
-const err19 = {instancePath:instancePath+"/testCommand",schemaPath:"#/properties/testCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+}
+var valid0 = _errs27 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.testCommand !== undefined){
+let data7 = data.testCommand;
+const _errs34 = errors;
+const _errs35 = errors;
+let valid9 = false;
+const _errs36 = errors;
+const _errs37 = errors;
+if(errors === _errs37){
+if(typeof data7 === "string"){
+if(data7.length > 4000 && func_0044e423799d(data7) > 4000){
+const err19 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
 if(vErrors === null){
 vErrors = [err19];
 }
@@ -15157,11 +15299,9 @@ vErrors.push(err19);
 }
 errors++;
 }
-var _valid3 = _errs33 === errors;
-valid8 = valid8 || _valid3;
-}
-if(!valid8){
-const err20 = {instancePath:instancePath+"/testCommand",schemaPath:"#/properties/testCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+else {
+if(data7.length < 1){
+const err20 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err20];
 }
@@ -15169,47 +15309,11 @@ else {
 vErrors.push(err20);
 }
 errors++;
-validate_whole_RepositoryPatch.errors = vErrors;
-return false;
+}
+}
 }
 else {
-errors = _errs29;
-if(vErrors !== null){
-if(_errs29){
-vErrors.length = _errs29;
-}
-else {
-vErrors = null;
-}
-}
-}
-var valid0 = _errs28 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.testPaths !== undefined){
-const _errs35 = errors;
-if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
-vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs35 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.testTimeLimitMs !== undefined){
-let data8 = data.testTimeLimitMs;
-const _errs36 = errors;
-const _errs37 = errors;
-let valid10 = false;
-const _errs38 = errors;
-const _errs39 = errors;
-if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
-const err21 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+const err21 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err21];
 }
@@ -15218,10 +15322,13 @@ vErrors.push(err21);
 }
 errors++;
 }
-if(errors === _errs39){
-if((typeof data8 == "number") && (isFinite(data8))){
-if(data8 > 3600000 || isNaN(data8)){
-const err22 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"};
+}
+var _valid4 = _errs36 === errors;
+valid9 = valid9 || _valid4;
+if(!valid9){
+const _errs39 = errors;
+if(data7 !== null){
+const err22 = {instancePath:instancePath+"/testCommand",schemaPath:"#/properties/testCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err22];
 }
@@ -15230,9 +15337,11 @@ vErrors.push(err22);
 }
 errors++;
 }
-else {
-if(data8 < 1000 || isNaN(data8)){
-const err23 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"};
+var _valid4 = _errs39 === errors;
+valid9 = valid9 || _valid4;
+}
+if(!valid9){
+const err23 = {instancePath:instancePath+"/testCommand",schemaPath:"#/properties/testCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err23];
 }
@@ -15240,16 +15349,47 @@ else {
 vErrors.push(err23);
 }
 errors++;
+validate_whole_RepositoryPatch.errors = vErrors;
+return false;
+}
+else {
+errors = _errs35;
+if(vErrors !== null){
+if(_errs35){
+vErrors.length = _errs35;
+}
+else {
+vErrors = null;
 }
 }
 }
+var valid0 = _errs34 === errors;
 }
-var _valid4 = _errs38 === errors;
-valid10 = valid10 || _valid4;
-if(!valid10){
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.testPaths !== undefined){
 const _errs41 = errors;
-if(data8 !== null){
-const err24 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
+vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs41 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.testTimeLimitMs !== undefined){
+let data9 = data.testTimeLimitMs;
+const _errs42 = errors;
+const _errs43 = errors;
+let valid11 = false;
+const _errs44 = errors;
+const _errs45 = errors;
+if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
+const err24 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err24];
 }
@@ -15258,11 +15398,10 @@ vErrors.push(err24);
 }
 errors++;
 }
-var _valid4 = _errs41 === errors;
-valid10 = valid10 || _valid4;
-}
-if(!valid10){
-const err25 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(errors === _errs45){
+if((typeof data9 == "number") && (isFinite(data9))){
+if(data9 > 3600000 || isNaN(data9)){
+const err25 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"};
 if(vErrors === null){
 vErrors = [err25];
 }
@@ -15270,33 +15409,74 @@ else {
 vErrors.push(err25);
 }
 errors++;
+}
+else {
+if(data9 < 1000 || isNaN(data9)){
+const err26 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"};
+if(vErrors === null){
+vErrors = [err26];
+}
+else {
+vErrors.push(err26);
+}
+errors++;
+}
+}
+}
+}
+var _valid5 = _errs44 === errors;
+valid11 = valid11 || _valid5;
+if(!valid11){
+const _errs47 = errors;
+if(data9 !== null){
+const err27 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err27];
+}
+else {
+vErrors.push(err27);
+}
+errors++;
+}
+var _valid5 = _errs47 === errors;
+valid11 = valid11 || _valid5;
+}
+if(!valid11){
+const err28 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err28];
+}
+else {
+vErrors.push(err28);
+}
+errors++;
 validate_whole_RepositoryPatch.errors = vErrors;
 return false;
 }
 else {
-errors = _errs37;
+errors = _errs43;
 if(vErrors !== null){
-if(_errs37){
-vErrors.length = _errs37;
+if(_errs43){
+vErrors.length = _errs43;
 }
 else {
 vErrors = null;
 }
 }
 }
-var valid0 = _errs36 === errors;
+var valid0 = _errs42 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.reviewedSetup !== undefined){
-let data9 = data.reviewedSetup;
-const _errs43 = errors;
-const _errs44 = errors;
-if(errors === _errs44){
-if(typeof data9 === "string"){
-if(!pattern_48c63f0ee138.test(data9)){
+let data10 = data.reviewedSetup;
+const _errs49 = errors;
+const _errs50 = errors;
+if(errors === _errs50){
+if(typeof data10 === "string"){
+if(!pattern_48c63f0ee138.test(data10)){
 validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/reviewedSetup",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{64}$"},message:"must match pattern \""+"^[0-9a-f]{64}$"+"\""}];
 return false;
 }
@@ -15306,10 +15486,11 @@ validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/reviewedSe
 return false;
 }
 }
-var valid0 = _errs43 === errors;
+var valid0 = _errs49 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

@@ -771,6 +771,7 @@ export function serializeRepositoryPage(value: RepositoryPage): string {
 export function serializeRepository(value: Repository): string {
   let json = "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"kind\":" + (JSON.stringify(value.kind) ?? "null") + ",\"location\":" + JSON.stringify(value.location) + ",\"state\":\"" + value.state + "\",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"createdAt\":\"" + value.createdAt + "\"";
   if (value.credential !== undefined) json += ",\"credential\":" + JSON.stringify(value.credential);
+  if (value.ownLogin !== undefined) json += ",\"ownLogin\":" + JSON.stringify(value.ownLogin);
   if (value.setupCommand !== undefined) json += ",\"setupCommand\":" + JSON.stringify(value.setupCommand);
   if (value.copyFiles !== undefined) json += ",\"copyFiles\":" + (JSON.stringify(value.copyFiles) ?? "null");
   if (value.runCommand !== undefined) json += ",\"runCommand\":" + JSON.stringify(value.runCommand);
@@ -835,6 +836,7 @@ export function serializeDeliveryReceipt(value: DeliveryReceipt): string {
   if (value.branch !== undefined) json += ",\"branch\":" + JSON.stringify(value.branch);
   if (value.commit !== undefined) json += ",\"commit\":" + JSON.stringify(value.commit);
   if (value.unchanged !== undefined) json += ",\"unchanged\":" + value.unchanged;
+  if (value.warning !== undefined) json += ",\"warning\":" + JSON.stringify(value.warning);
   return json + "}";
 }
 

@@ -2344,6 +2344,8 @@ export interface DeliveryReceipt {
   commit?: GitObjectId;
   /** True if the folder already had the work, so that nothing has changed. Absent otherwise. */
   unchanged?: boolean;
+  /** Reason why the hook `post-merge` of the folder did not run, or has failed. The merge is complete. */
+  warning?: ErrorMessage;
 }
 
 /** A deterministic agent that is built into the gateway and needs no network. */
@@ -5281,6 +5283,10 @@ export interface NewCommit {
   paths?: WorkspacePath[];
   /** If true, all `personal` files stay uncommitted. Fails with `INVALID_MESSAGE` together with `paths`. */
   omitPersonal?: boolean;
+  /** If true, no hook runs. */
+  skipHooks?: boolean;
+  /** If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`. */
+  skipSigning?: boolean;
 }
 
 /** Request body for starting a comparison. */
@@ -5311,6 +5317,10 @@ export interface NewDelivery {
   how?: DeliveryKind;
   /** For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it. */
   replaces?: GitObjectId;
+  /** If true, no hook runs. */
+  skipHooks?: boolean;
+  /** If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`. */
+  skipSigning?: boolean;
 }
 
 /** Request body for creating or replacing a device. */
@@ -5472,6 +5482,10 @@ export interface NewPush {
   commit: GitObjectId;
   /** The commit of the branch at the server that may be replaced although `commit` does not contain it. */
   replaces?: GitObjectId;
+  /** If true, no hook runs. */
+  skipHooks?: boolean;
+  /** If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`. */
+  skipSigning?: boolean;
   /** If true, pushes to `source.head` instead of the session's own branch. Fails with `INVALID_MESSAGE` if the session has none. */
   pushBack?: boolean;
 }
@@ -6216,6 +6230,10 @@ export interface PullRequestProposal {
   commit: GitObjectId;
   /** The commit of the branch at the server that may be replaced although `commit` does not contain it. */
   replaces?: GitObjectId;
+  /** If true, no hook runs. */
+  skipHooks?: boolean;
+  /** If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`. */
+  skipSigning?: boolean;
   title: GithubTitle;
   /** Text in Markdown. Unchanged if it is omitted. */
   body?: GithubText;
@@ -6271,6 +6289,7 @@ export interface PushMessage {
 
 /** Result of a push. */
 export interface PushReceipt {
+  /** The commit of the request, or its signed copy. */
   commit: GitObjectId;
   /** Branch at the server that has the commit. */
   branch: string;
@@ -6501,6 +6520,8 @@ export interface Repository {
   location: string;
   /** Credential of the tenant with the token for the server. */
   credential?: CredentialName;
+  /** Web address of the folder's remote for which the gateway's user has agreed that pull requests use their own login. */
+  ownLogin?: string;
   /** Command that runs in each new clone before its first turn, such as `npm ci`. */
   setupCommand?: SetupCommand;
   /** Ignored files of a folder that each new clone gets, such as `.env`. */
@@ -6601,6 +6622,12 @@ export interface RepositoryPatch {
   location?: string;
   /** New credential. The caller also needs `credential:manage`. */
   credential?: CredentialName | null;
+  /**
+   * Web address of a remote of the folder, such as `https://github.com/acme/shop`. It agrees that pull requests there use the token that the
+   * gateway's user has in `gh`, `glab` or git's credential helper, until the remote or `location` changes. Null withdraws that. The caller
+   * also needs `credential:manage`. Fails with `FORBIDDEN` outside of development mode.
+   */
+  ownLogin?: string | null;
   /** New command for new clones. */
   setupCommand?: SetupCommand | null;
   /** New list of ignored files for new clones. It may be empty. */

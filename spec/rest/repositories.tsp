@@ -57,6 +57,9 @@ model Repository {
   /** Credential of the tenant with the token for the server. */
   credential?: CredentialName;
 
+  /** Web address of the folder's remote for which the gateway's user has agreed that pull requests use their own login. */
+  ownLogin?: string;
+
   ...RepositorySetup;
 
   /** `mirroring` until the mirror is complete. Sessions can be created before. If it has `failed`, the next session tries again. */
@@ -126,6 +129,15 @@ model RepositoryPatch {
 
   /** New credential. The caller also needs `credential:manage`. */
   credential?: CredentialName | null;
+
+  /**
+   * Web address of a remote of the folder, such as `https://github.com/acme/shop`. It agrees that pull requests there use the token that the
+   * gateway's user has in `gh`, `glab` or git's credential helper, until the remote or `location` changes. Null withdraws that. The caller
+   * also needs `credential:manage`. Fails with `FORBIDDEN` outside of development mode.
+   */
+  @minLength(1)
+  @maxLength(4096)
+  ownLogin?: string | null;
 
   /** New command for new clones. */
   setupCommand?: SetupCommand | null;

@@ -149,6 +149,15 @@ model FileDiff {
   newContent?: string;
 }
 
+/** Steps of the user's own git that a request leaves out. If one fails, a detail of the error has the path of its field. */
+model SkippedSteps {
+  /** If true, no hook runs. */
+  skipHooks?: boolean;
+
+  /** If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`. */
+  skipSigning?: boolean;
+}
+
 /** Request body for committing files of the workspace. */
 model NewCommit {
   /** Message of the commit. */
@@ -166,6 +175,8 @@ model NewCommit {
 
   /** If true, all `personal` files stay uncommitted. Fails with `INVALID_MESSAGE` together with `paths`. */
   omitPersonal?: boolean = false;
+
+  ...SkippedSteps;
 }
 
 /** Result of committing. */
@@ -192,6 +203,8 @@ model NewDelivery {
 
   /** For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it. */
   replaces?: GitObjectId;
+
+  ...SkippedSteps;
 }
 
 /** Result of a delivery. */
@@ -206,6 +219,9 @@ model DeliveryReceipt {
 
   /** True if the folder already had the work, so that nothing has changed. Absent otherwise. */
   unchanged?: boolean;
+
+  /** Reason why the hook `post-merge` of the folder did not run, or has failed. The merge is complete. */
+  warning?: ErrorMessage;
 }
 
 /** All endpoints fail with `INVALID_STATE` if the workspace is no git repository. */
@@ -296,7 +312,8 @@ interface SessionCommits {
   } | Problem;
 
   /**
-   * Brings a commit into the folder of the session's repository. No hook of the folder runs. Fails with `CONFLICT`, and changes nothing, if
+   * Brings a commit into the folder of the session's repository. In development mode, commits are signed as for a push, and a merge runs the
+   * user's hooks. Fails with `CONFLICT`, and changes nothing, if
    * work in the folder would be lost; each detail names a file, at most 100. Its path is `/body/how` if the cause is in the folder, and
    * `/body/commit` if the agent can remove it. A detail for `/body/replaces` names the commit by which the caller can confirm that a branch
    * is replaced. Fails with `INVALID_STATE` if the repository is no folder.

@@ -11,6 +11,8 @@ alias PushedCommit = {
 
   /** The commit of the branch at the server that may be replaced although `commit` does not contain it. */
   replaces?: GitObjectId;
+
+  ...SkippedSteps;
 };
 
 /** Request body for pushing a commit. */
@@ -23,6 +25,7 @@ model NewPush {
 
 /** Result of a push. */
 model PushReceipt {
+  /** The commit of the request, or its signed copy. */
   commit: GitObjectId;
 
   /** Branch at the server that has the commit. */
@@ -51,6 +54,9 @@ interface SessionPullRequests {
    * Pushes a commit to the session's branch at the repository's server. Fails with `CONFLICT` if the branch has commits that it does not
    * contain. The detail for `replaces` then names the commit by which the caller can confirm that they are replaced. Fails with
    * `NOT_FOUND` if the commit is not one of the session, and with `INVALID_STATE` if the server rejects it.
+   *
+   * For a folder whose user signs commits, the session's unsigned commits are first replaced by signed copies. Then the hook `pre-push` runs
+   * in the session's sandbox. If either fails, so does the request, with `INVALID_STATE`.
    */
   @summary("Pushes a commit")
   @post
@@ -80,7 +86,8 @@ interface SessionPullRequests {
 
   /**
    * Pushes a commit like `POST /api/v1/sessions/{sessionId}/push`. Then updates the session's open pull request, or creates one. Fails with
-   * `INVALID_STATE` if the repository has no pull requests, or if the base contains the commit.
+   * `INVALID_STATE` if the repository has no pull requests, or if the base contains the commit. If the gateway lacks a token for the
+   * remote of a folder, a detail for `/body/ownLogin` names the URL to set as `ownLogin` of the repository once the user has agreed.
    */
   @summary("Creates or updates the pull request")
   @put

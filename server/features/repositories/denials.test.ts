@@ -49,3 +49,15 @@ test("an automation proposes work only for a member, and none of a private sessi
     expect(await outcomeOf(() => run(name, "tenant", async () => memberWithout()))).toBe("passed");
   }
 });
+
+test("the login of the gateway's user needs development mode and credential:manage, and anybody who may edit can withdraw it", async () => {
+  const send = (devMode: boolean, membership: Member, ownLogin: string | null) => {
+    const store = { read: async () => ({ kind: "git", version: 1 }), update: pass };
+    return new RepositoriesOperations(stub({ store, devMode })).update(stub({ body: { ownLogin } }), stub({ membership }));
+  };
+  const url = "https://example.com/acme/shop";
+  expect(await outcomeOf(() => send(false, memberWithout(), url))).toMatch(/^FORBIDDEN.*development mode/);
+  expect(await outcomeOf(() => send(true, memberWithout("credential:manage"), url))).toMatch(/^FORBIDDEN/);
+  expect(await outcomeOf(() => send(true, memberWithout(), url))).toMatch(/^INVALID_MESSAGE/);
+  expect(await outcomeOf(() => send(false, memberWithout("credential:manage"), null))).toBe("passed");
+});

@@ -26,7 +26,7 @@ export const REPOSITORY_TABLES = {
 `,
 } as const;
 
-/** Columns for the command that starts an application, and for the reviews of set-up files. */
+/** Columns for the command that starts an application, the reviews of set-up files, and the use of the user's own login. */
 export const REPOSITORY_SETUP_COLUMNS = {
   database: "registry",
   version: 28,
@@ -34,5 +34,6 @@ export const REPOSITORY_SETUP_COLUMNS = {
   ALTER TABLE repositories ADD COLUMN run_command TEXT;
   -- As JSON.
   ALTER TABLE repositories ADD COLUMN reviewed_setups TEXT;
+  ALTER TABLE repositories ADD COLUMN own_login TEXT;
 `,
 } as const;

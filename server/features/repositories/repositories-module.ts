@@ -8,6 +8,7 @@ import { createClones } from "./clones/create-clones.ts";
 import type { WorkspaceFiller } from "./clones/workspace-filler.ts";
 import { baseRemotes } from "./deliveries/base-remotes.ts";
 import { CommitsOperations } from "./deliveries/commits-operations.ts";
+import { GitConventions } from "./deliveries/git-conventions.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { FoldersOperations } from "./folders/folders-operations.ts";
 import { pullRequestParts } from "./pull-requests/pull-requests-parts.ts";
@@ -40,8 +41,9 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     push,
   );
   const changes = createChanges(context, parts.git, baseRemotes(remotes, mirrors, config.devMode ? unpushedCommits : null));
-  const pullRequests = pullRequestParts(context, parts, { github: integrations.github, remotes, gitAccess, branches });
-  const commits = new CommitsOperations(context, parts, remotes);
+  const conventions = new GitConventions({ ...context, ...parts, remotes, isDevelopment: config.devMode });
+  const pullRequests = pullRequestParts(context, parts, { github: integrations.github, remotes, gitAccess, branches, conventions });
+  const commits = new CommitsOperations(context, parts, remotes, conventions);
   const registration = new Registration(folders, config.integrationNetworks);
 
   const clones = createClones(context, parts, {
@@ -52,6 +54,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     github: integrations.github,
     pullRequests: pullRequests.service,
   });
+  parts.launchSettings.add(conventions.provide);
 
   return {
     folders,
@@ -60,7 +63,16 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     registry: { store, registration },
     proposalParts: { owners: parts.owners, diffs: changes.diffs, commits, pullRequests: pullRequests.service },
     operations: {
-      repositories: new RepositoriesOperations({ store, registration, remotes, mirrors, removal, credentials, now }),
+      repositories: new RepositoriesOperations({
+        store,
+        registration,
+        remotes,
+        mirrors,
+        removal,
+        credentials,
+        now,
+        devMode: config.devMode,
+      }),
       repositorySetups: new SetupOperations({ config, store, remotes, mirrors }),
       folders: new FoldersOperations(folders),
       sessionChanges: changes.operations,

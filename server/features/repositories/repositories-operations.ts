@@ -19,12 +19,13 @@ import { GitError } from "../../sessions/git/git.ts";
 import type { Credentials } from "../credentials/credentials.ts";
 import { listUncommitted } from "./folders/folder-git.ts";
 import { folderServers } from "./folders/folder-servers.ts";
+import { ownLoginFor } from "./pull-requests/hosts/own-login.ts";
 import { checkSettings, defaultName, presentCloneSettings, type Registration, storedCloneSettings } from "./registration.ts";
 import { isSameRepository } from "./remotes/git-address.ts";
 import { branchesOf } from "./remotes/mirror-git.ts";
 import type { MirrorRemoval } from "./remotes/mirror-removal.ts";
 import type { MirrorStatus, Mirrors } from "./remotes/mirrors.ts";
-import type { Remote } from "./remotes/remote.ts";
+import type { OwnLogin, Remote } from "./remotes/remote.ts";
 import { committedPaths, workingPaths } from "./remotes/remote-paths.ts";
 import type { Remotes } from "./remotes/remotes.ts";
 import { type RepositoryFields, type RepositoryStore, withReview } from "./remotes/repository-store.ts";
@@ -36,6 +37,7 @@ export interface RepositoriesOptions extends Pick<ModuleContext, "now"> {
   readonly mirrors: Mirrors;
   readonly removal: Pick<MirrorRemoval, "removeUnused">;
   readonly credentials: Pick<Credentials, "find">;
+  readonly devMode: boolean;
 }
 
 /** Time for which a request waits for a folder or server before it answers with what is known, in ms. */
@@ -64,7 +66,13 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
     const { kind, credential = null } = body;
     const location = await registration.locationOf(tenantId, body);
     await this.#check(kind, body, call);
-    const settings = { name: body.name ?? defaultName(location), credential, ...storedCloneSettings(body), reviewedSetups: null };
+    const settings = {
+      name: body.name ?? defaultName(location),
+      credential,
+      ownLogin: null,
+      ...storedCloneSettings(body),
+      reviewedSetups: null,
+    };
     const repository = { id: randomUUID(), kind, location, ...settings, createdBy, createdAt: now(), version: 1 };
     const status = { state: "mirroring", progress: 0 } as const;
     const answer = created(`repositories/${repository.id}`, etagVersion(repository, status), toView(repository, status));
@@ -96,8 +104,10 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
       const isMoved = location !== old.location;
       // A credential that the repository keeps counts as named, because the new location receives it.
       await this.#check(old.kind, isMoved ? { ...body, credential } : body, call);
+      const kept = isMoved ? null : old.ownLogin;
+      const ownLogin = body.ownLogin === undefined ? kept : await this.#ownLogin(old.kind, location, body.ownLogin, call);
       const reviewedSetups = withReview(old, body.reviewedSetup);
-      const settings = { name, location, credential, ...storedCloneSettings({ ...old, ...body }), reviewedSetups };
+      const settings = { name, location, credential, ownLogin, ...storedCloneSettings({ ...old, ...body }), reviewedSetups };
       const repository = { ...old, ...settings, version: old.version + 1 };
       if (isMoved) expectUnregistered(repository, await store.all(tenantId));
       await store.update(tenantId, old, settings, call.actor);
@@ -174,6 +184,18 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
     throw new GatewayError("NOT_FOUND", `The credential ${credential} does not exist. Store it first.`, { details });
   }
 
+  /** @throws GatewayError FORBIDDEN, INVALID_MESSAGE */
+  async #ownLogin(kind: Remote["kind"], folder: string, url: string | null, { membership }: Call): Promise<OwnLogin | null> {
+    if (url === null) return null;
+    if (!this.#options.devMode) {
+      const details = [{ path: "/ownLogin", message: "must be omitted outside of development mode" }];
+      throw new GatewayError("FORBIDDEN", "The gateway uses the logins of its own user only in development mode.", { details });
+    }
+    requirePermission(membership, "credential:manage");
+    if (kind !== "folder") throw invalidField("/ownLogin", "must be omitted except for a folder");
+    return reportingGitErrors(() => ownLoginFor(folder, url));
+  }
+
   async #respondWith(repository: RepositoryFields, { membership }: Call) {
     const remote = this.#options.remotes.of(membership.tenantId, repository);
     const status = await (remote.kind === "folder" ? this.#statusOfFolder(remote) : this.#statusOf(remote));
@@ -234,13 +256,14 @@ function etagVersion({ version }: RepositoryFields, status: MirrorStatus): strin
 }
 
 function toView(repository: RepositoryFields, status: MirrorStatus): Repository {
-  const { id, name, kind, location, credential, createdBy, createdAt } = repository;
+  const { id, name, kind, location, credential, ownLogin, createdBy, createdAt } = repository;
   return {
     id,
     name,
     kind,
     location,
     ...(credential !== null && { credential }),
+    ...(ownLogin && { ownLogin: ownLogin.location }),
     ...presentCloneSettings(repository),
     ...status,
     createdBy,

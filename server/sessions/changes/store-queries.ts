@@ -14,6 +14,8 @@ const MERGER = Object.fromEntries(
     Object.entries({ NAME: "Diminuendo", EMAIL: "", DATE: "@0 +0000" }).map(([name, value]) => [`GIT_${role}_${name}`, value]),
   ),
 );
+/** Prefix of the refs by which a store keeps the signed copy of a commit, under the ID of the original. */
+export const SIGNED_REFS = "refs/signed/";
 
 /** Returns the object that each revision names; null for one that does not exist. */
 export async function resolveRevisions(git: Git, revisions: readonly string[], signal?: AbortSignal): Promise<(string | null)[]> {
@@ -53,7 +55,7 @@ export async function isAncestor(git: Git, ancestor: string, commit: string): Pr
   return (await mergeBase(git, ancestor, commit)) === ancestor;
 }
 
-/** Whether a commit was HEAD in a checkpoint of the store, or is an ancestor of such a commit. False for the checkpoints themselves. */
+/** Whether a commit was HEAD in a checkpoint of the store, is a signed copy, or is an ancestor of these. False for checkpoints. */
 export async function isSessionCommit({ git }: CheckpointStore, commit: string): Promise<boolean> {
   const [found] = await resolveRevisions(git, [`${commit}^{commit}`]);
   if (found !== commit) return false;
@@ -62,7 +64,7 @@ export async function isSessionCommit({ git }: CheckpointStore, commit: string):
   const heads = new Set(checkpoints.split("\n").flatMap((parents) => parents.split(" ").slice(1, 2)));
   if (heads.has(commit)) return true;
   const input = [commit, ...[...heads].map((head) => `^${head}`), ""].join("\n");
-  return (await git.text(["rev-list", "--max-count=1", "--stdin"], { input })) === "";
+  return (await git.text(["rev-list", "--max-count=1", "--stdin", "--not", `--glob=${SIGNED_REFS}*`], { input })) === "";
 }
 
 /** Returns the newest commits that `head` contains and neither `base` nor `others` do. */

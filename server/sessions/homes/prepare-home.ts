@@ -76,6 +76,11 @@ interface HomeRecord {
   readonly hasOutsideCopies: boolean;
 }
 
+/** Whether the agent of a session had a sandbox when it last started. */
+export async function wasIsolated(layout: Layout, sessionId: string): Promise<boolean> {
+  return (await readHomeRecord(layout, sessionId))?.links.startsWith("[true,") === true;
+}
+
 /** Returns null if the session has no private home. */
 export async function readHomeRecord(layout: Layout, sessionId: string): Promise<HomeRecord | null> {
   const text = await readFile(layout.homeRecord(sessionId), "utf8").catch(nullIfMissing);

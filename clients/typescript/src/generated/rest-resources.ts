@@ -3356,7 +3356,8 @@ export class SessionCommitsRest {
   }
 
   /**
-   * Brings a commit into the folder of the session's repository. No hook of the folder runs. Fails with `CONFLICT`, and changes nothing, if
+   * Brings a commit into the folder of the session's repository. In development mode, commits are signed as for a push, and a merge runs the
+   * user's hooks. Fails with `CONFLICT`, and changes nothing, if
    * work in the folder would be lost; each detail names a file, at most 100. Its path is `/body/how` if the cause is in the folder, and
    * `/body/commit` if the agent can remove it. A detail for `/body/replaces` names the commit by which the caller can confirm that a branch
    * is replaced. Fails with `INVALID_STATE` if the repository is no folder.
@@ -3380,6 +3381,9 @@ export class SessionPullRequestsRest {
    * contain. The detail for `replaces` then names the commit by which the caller can confirm that they are replaced. Fails with
    * `NOT_FOUND` if the commit is not one of the session, and with `INVALID_STATE` if the server rejects it.
    *
+   * For a folder whose user signs commits, the session's unsigned commits are first replaced by signed copies. Then the hook `pre-push` runs
+   * in the session's sandbox. If either fails, so does the request, with `INVALID_STATE`.
+   *
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/push`.
    */
   push(input: SessionPullRequestsPushParams, options?: RequestOptions): Promise<Answer<PushReceipt>> {
@@ -3397,7 +3401,8 @@ export class SessionPullRequestsRest {
 
   /**
    * Pushes a commit like `POST /api/v1/sessions/{sessionId}/push`. Then updates the session's open pull request, or creates one. Fails with
-   * `INVALID_STATE` if the repository has no pull requests, or if the base contains the commit.
+   * `INVALID_STATE` if the repository has no pull requests, or if the base contains the commit. If the gateway lacks a token for the
+   * remote of a folder, a detail for `/body/ownLogin` names the URL to set as `ownLogin` of the repository once the user has agreed.
    *
    * Requires `session:write`. `PUT /api/v1/sessions/{sessionId}/pull-request`.
    */

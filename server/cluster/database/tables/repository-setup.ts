@@ -1,6 +1,6 @@
 import { inByteOrder, tenantView } from "./scopes.ts";
 
-/** Columns for the command that starts an application, and for the reviews of set-up files. */
+/** Columns for the command that starts an application, the reviews of set-up files, and the use of the user's own login. */
 export const REPOSITORY_SETUP_COLUMNS = inByteOrder(`
-  ALTER TABLE registry_repositories ADD run_command text, ADD reviewed_setups text;
+  ALTER TABLE registry_repositories ADD run_command text, ADD reviewed_setups text, ADD own_login text;
   ${tenantView("repositories")}`);

@@ -39,7 +39,13 @@ export const repositories: ArchivePart<"repositories"> = {
         return null;
       }
       if (present.length >= LIMITS.repositories) throw new TransferError(`The tenant has ${LIMITS.repositories} repositories already.`);
-      const settings = { name: item.name ?? defaultName(location), credential: null, ...storedCloneSettings(item), reviewedSetups: null };
+      const settings = {
+        name: item.name ?? defaultName(location),
+        credential: null,
+        ownLogin: null,
+        ...storedCloneSettings(item),
+        reviewedSetups: null,
+      };
       checkSettings(kind, settings);
       const author = { createdBy: authorOf(item.createdBy), createdAt: timeIn(item.createdAt, context) };
       const repository = { id, kind, location, ...settings, ...author, version: 1 };

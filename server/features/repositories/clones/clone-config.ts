@@ -6,7 +6,7 @@ import { readInside } from "../../../files/workspace/workspace-path.ts";
 import { ALTERNATES, alternatesLine } from "../../../sessions/git/checkpoint-store.ts";
 import { Git } from "../../../sessions/git/git.ts";
 import { mirroredRef, NAMESPACES } from "../../../sessions/git/session-base.ts";
-import type { Author } from "../folders/user-git.ts";
+import type { Author, Setting } from "../folders/user-git.ts";
 import { headOf } from "../remotes/mirror-git.ts";
 import type { RemoteAccess } from "../remotes/remote.ts";
 
@@ -30,6 +30,9 @@ export interface CloneSettings extends CloneRemotes {
 /** Hashes by the full names of refs. */
 export type Refs = ReadonlyMap<string, string>;
 
+/** Folder of a clone with the settings and files that it has from the user's git. Only the gateway writes it. */
+export const CONVENTIONS = ".git/conventions";
+const INCLUDE = "[include]\n\tpath = conventions/config\n";
 const HEADS = "refs/heads/";
 
 /** Returns the branches and tags of a mirror, with those of its folder's remotes. @throws GitError */
@@ -121,6 +124,20 @@ export async function addSections(root: string, sections: Readonly<Record<string
     ...Object.entries(values).map(([key, value]) => `\t${key} = ${/^[\w@%+*:./-]+$/.test(value) ? value : quoted(value)}\n`),
   ]);
   await writeWorkspaceFile(root, ".git/config", (await readConfig(root)) + lines.join(""));
+}
+
+/** Replaces the settings that a clone has from the user's git. Its own settings take precedence. */
+export async function writeConventions(root: string, settings: readonly Pick<Setting, "key" | "value">[]): Promise<void> {
+  const lines = settings.map(({ key, value }) => {
+    const [section = "", ...rest] = key.split(".");
+    const name = rest.pop();
+    // Aliases can have several lines.
+    const text = value.replace(/["\\]/g, "\\$&").replaceAll("\n", "\\n");
+    return `[${section}${rest.length === 0 ? "" : ` ${quoted(rest.join("."))}`}]\n\t${name} = "${text}"\n`;
+  });
+  await writeWorkspaceFile(root, `${CONVENTIONS}/config`, lines.join(""));
+  const config = await readConfig(root);
+  if (config !== "" && !config.includes(INCLUDE)) await writeWorkspaceFile(root, ".git/config", INCLUDE + config);
 }
 
 /** Returns the configuration of a repository as text. */

@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { appendFile, chmod, mkdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
+import { appendFile, chmod, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { SetupProposal } from "../../../../generated/gateway/types.ts";
@@ -48,18 +48,6 @@ test("a session gets a branch and the uncommitted files, ignore rules and hooks 
   const script =
     "git fetch -q origin; git log -1 --format=%s origin/main; git branch --show-current; git show ':a b'; git config user.name";
   expect(await shell(id, script)).toBe(`Newer\n${branch}\nstaged\nGrace "G" Hopper`);
-});
-
-test.each([".git/hooks", ".husky/_"])("a session reports that it lacks the untracked hooks in %s", async (hooks) => {
-  const { gateway, open } = await startClones();
-  const folder = await createRepository({ ".husky/pre-commit": "exit 1\n" });
-  if (hooks !== ".git/hooks") await git(folder, "config", "core.hooksPath", hooks);
-  await mkdir(join(folder, hooks), { recursive: true });
-  await writeFile(join(folder, hooks, "pre-commit"), "exit 1\n", { mode: 0o755 });
-  await writeFile(join(folder, hooks, "commit-msg"), "exit 1\n");
-  const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder });
-  const { source } = await open({ source: { repositoryId } });
-  expect(source?.message).toBe("Commits of this session skip the folder's untracked hooks: pre-commit. A set-up command can install them.");
 });
 
 test("a source that cannot be used is rejected, that of a project is the default, and a private submodule has a remedy", async () => {

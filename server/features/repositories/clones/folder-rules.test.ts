@@ -1,11 +1,11 @@
-import { readFile, stat } from "node:fs/promises";
+import { readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { createRepository } from "../../../test/fixtures/git-repository.ts";
 import { sh } from "../deliveries/testing/test-review.ts";
 import { readConfig } from "./clone-config.ts";
 import { copyFiles } from "./copy-files.ts";
-import { copyHooksPath, copyIgnoreRules, missingHooks } from "./folder-rules.ts";
+import { carriedSettings, copyConventions, copyHooksPath, copyIgnoreRules, missingHooks } from "./folder-rules.ts";
 import { useLimits } from "./testing/clone-records.ts";
 
 test("ignored files are copied with their modes up to the limits, and those of the clone are kept", async () => {
@@ -44,4 +44,58 @@ test("a clone ignores what the user's usual file names, unless that is too large
   useLimits({ fileBytes: "usual\n".length });
   await copyIgnoreRules(folder, join(folder, "../clone"));
   expect(await readFile(join(folder, "../clone/.git/info/exclude"), "utf8")).toBe("usual\n");
+});
+
+/** Returns a folder with a clone, and a function that gives the clone the conventions and runs a script in it. */
+async function cloned(files: Record<string, string>, script: string) {
+  const folder = await createRepository(files);
+  const root = join(folder, "../clone");
+  await sh(folder, `git clone -q --template= . ../clone; mkdir -p .git/hooks; touch ../global; ${script}`);
+  vi.stubEnv("GIT_CONFIG_GLOBAL", join(folder, "../global"));
+  const run = async (isIsolated: boolean, commands: string) => {
+    const notes = await copyConventions(folder, { root, workspace: root, isIsolated, signal: new AbortController().signal });
+    return [...notes, await sh(root, `exec 2>&1; ${commands}`)].join("\n");
+  };
+  return { folder, run };
+}
+
+test("a clone gets the settings of conditional includes, the template and attributes, and signs only without a sandbox", async () => {
+  const { folder, run } = await cloned({ a: "" }, "echo Template > ../template; echo 'a mine' > ../attributes");
+  await writeFile(join(folder, "../global"), `[includeIf "gitdir:${folder}/"]\npath = work\n`);
+  const files = `[commit]\ngpgSign\ntemplate = ../template\n[core]\nattributesFile = ../attributes\n`;
+  await writeFile(join(folder, "../work"), `${files}[alias]\nhi = "!echo \\"a;b\\"\\necho c"\n`);
+  const script = "git hi; cat $(git config commit.template); git check-attr mine a; git config commit.gpgSign";
+  expect(await run(false, script)).toBe("a;b\nc\nTemplate\na: mine: set\ntrue");
+  expect(await run(true, `${script}; git config alias.hi '!echo own'`)).toBe("a;b\nc\nTemplate\na: mine: set\nfalse");
+  await sh(folder, "echo secret > ../key; ln -s ../key link; git config commit.template link");
+  expect(await run(true, "git hi; git config commit.template || grep -c include .git/config")).toBe("own\n1");
+});
+
+test("no clone gets logins or the folder's own state, and a sandbox only gets settings that are known to be harmless", () => {
+  const never = ["http.extraheader", "credential.helper", "url.a.insteadof", "github.token", "core.worktree", "remote.origin.url"];
+  const [always, outside] = [
+    ["alias.co", "rebase.autosquash"],
+    ["user.signingkey", "gpg.ssh.program", "tag.gpgsign", "jira.project"],
+  ];
+  const settings = [...never, ...always, ...outside].map((key) => ({ key, value: "", file: "" }));
+  const keys = (isIsolated: boolean) => carriedSettings(settings, isIsolated).map(({ key }) => key);
+  expect([keys(true), keys(false)]).toEqual([always, [...always, ...outside]]);
+});
+
+test("a clone gets untracked, linked and global hooks, but no file that a working file links to", async () => {
+  const { folder, run } = await cloned(
+    { "tools/check": "echo tracked" },
+    `mkdir -p .husky/_ ../hooks; echo 'echo own' > .git/hooks/pre-commit; ln -s ../../tools/check .git/hooks/pre-push
+    echo 'echo husky' > .husky/_/pre-commit; echo secret > ../key; ln -s ../../../key .husky/_/key; touch lefthook-local.yml
+    echo 'echo global' > ../hooks/pre-commit; chmod +x .git/hooks/pre-commit`,
+  );
+  const hook = "sh $(git rev-parse --git-path hooks/pre-commit)";
+  const first =
+    "echo 'echo changed' > tools/check; sh .git/hooks/pre-push; .git/hooks/pre-commit; echo 'echo set-up' > .git/hooks/pre-commit";
+  expect(await run(true, first)).toBe("changed\nown");
+  expect(await run(true, `${hook}; ls *.yml`)).toBe("set-up\nlefthook-local.yml");
+  await sh(folder, "git config core.hooksPath ../hooks");
+  expect(await run(true, `${hook}; git config core.hooksPath`)).toMatch(/^global\n.*clone\/.git\/conventions\/hooks$/);
+  await sh(folder, "git config core.hooksPath .husky/_");
+  expect(await run(true, `${hook}; git status -s`)).toMatch(/unreadable: .husky\/_\/key.\nhusky\n M tools\/check$/);
 });

@@ -3,13 +3,63 @@ import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { prependExclusions } from "../../../files/workspace/git-exclusions.ts";
-import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
-import { folderHooksPath, userGit } from "../folders/user-git.ts";
-import { addSections, readConfig } from "./clone-config.ts";
+import { statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
+import { nullIfOutside, readInside } from "../../../files/workspace/workspace-path.ts";
+import { folderHooksPath, folderSettings, type Setting, userGit, workingPath } from "../folders/user-git.ts";
+import { addSections, CONVENTIONS, readConfig, writeConventions } from "./clone-config.ts";
+import { type ConventionsTarget, copyHooks } from "./folder-hooks.ts";
 import { textOrNull } from "./git-data.ts";
 
 /** Hooks that can reject a commit. */
 const COMMIT_HOOKS = ["pre-commit", "commit-msg"];
+/** Settings that every clone gets. They hold no login, and need no file or program of the user's home. */
+const PORTABLE = [
+  /^(alias|author|committer|pretty|trailer|hooks|secrets|gitflow|gerrit)\./,
+  /^(am|apply|blame|commit|diff|format|grep|log|merge|pull|rebase|rerere|stash|status|tag)\.(?!.*(sign|file|external|tool))[^.]+$/,
+  /^core\.(abbrev|commentchar|commentstring|quotepath|whitespace)$/,
+];
+/** Settings that no other clone gets either: they describe the folder's own repository, its files or its servers, or may be secret. */
+const LOCAL = [
+  /^(branch|core|extensions|feature|filter|gc|hook|i18n|include|includeif|index|lfs|maintenance|safe|submodule|worktree)\./,
+  /^(credential|fetch|http|https|imap|protocol|push|receive|remote|remotes|sendemail|transfer|uploadpack|url)\./,
+  /(token|pass|secret|auth|api-?key)[^.]*$/,
+];
+
+/**
+ * Gives a clone the settings, hooks, commit template and attributes that the user's git has in a folder. Can be repeated. The folder's
+ * settings can name any file, so call it only for a folder of the gateway's own user.
+ *
+ * @returns sentences about what the clone lacks
+ */
+export async function copyConventions(folder: string, target: ConventionsTarget): Promise<string[]> {
+  const { root, workspace, isIsolated } = target;
+  const git = userGit(folder, []);
+  const [found, { hooksPath, notes }, template, attributes, ownAttributes] = await Promise.all([
+    folderSettings(folder),
+    copyHooks(folder, target),
+    textOrNull(git, ["config", "--type=path", "--get", "commit.template"]),
+    textOrNull(git, ["config", "--type=path", "--get", "core.attributesFile"]),
+    textOrNull(git, ["rev-parse", "--git-path", "info/attributes"]),
+  ]);
+  const settings = [{ key: "commit.gpgsign", value: "false" }, ...carriedSettings(found, isIsolated)];
+  if (hooksPath !== null) settings.push({ key: "core.hooksPath", value: hooksPath });
+  for (const [key, file] of Object.entries({ "commit.template": template, "core.attributesFile": attributes ?? usualFile("attributes") })) {
+    const content = await readRules(folder, file);
+    if (content.length === 0) continue;
+    await writeWorkspaceFile(root, `${CONVENTIONS}/${key}`, content);
+    settings.push({ key, value: join(workspace, CONVENTIONS, key) });
+  }
+  const own = (await statWorkspaceEntry(root, ".git/info/attributes")) === null ? await readRules(folder, ownAttributes) : "";
+  if (own.length > 0) await writeWorkspaceFile(root, ".git/info/attributes", own);
+  await writeConventions(root, settings);
+  return notes;
+}
+
+/** Returns the settings of a folder that its clone gets. In a sandbox, git does not sign. Pure. */
+export function carriedSettings(settings: readonly Setting[], isIsolated: boolean): Pick<Setting, "key" | "value">[] {
+  const isCarried = (key: string) => PORTABLE.some((one) => one.test(key)) || (!isIsolated && !LOCAL.some((one) => one.test(key)));
+  return settings.filter(({ key }) => key !== "commit.template" && isCarried(key));
+}
 
 /** Lets a clone run the hooks that its folder runs, if they are among its files and it names no others. */
 export async function copyHooksPath(folder: string, clone: string): Promise<void> {
@@ -39,14 +89,19 @@ export async function copyIgnoreRules(folder: string, clone: string): Promise<vo
     textOrNull(git, ["config", "--type=path", "--get", "core.excludesFile"]),
     textOrNull(git, ["rev-parse", "--git-path", "info/exclude"]),
   ]);
-  const usual = join(process.env["XDG_CONFIG_HOME"] || join(homedir(), ".config"), "git", "ignore");
   // Later rules take precedence.
-  const files = [global ?? usual, ...(own === null ? [] : [own])];
-  await prependExclusions(clone, await Promise.all(files.map((file) => readRules(resolve(folder, file)))));
+  await prependExclusions(clone, await Promise.all([global ?? usualFile("ignore"), own].map((file) => readRules(folder, file))));
 }
 
-/** Like git, skips a file that cannot be read. */
-async function readRules(file: string): Promise<Buffer> {
+function usualFile(name: string): string {
+  return join(process.env["XDG_CONFIG_HOME"] || join(homedir(), ".config"), "git", name);
+}
+
+/** Like git, skips a file that cannot be read. Follows no link out of the working files, because an agent may have written it. */
+async function readRules(folder: string, given: string | null): Promise<Buffer> {
+  if (given === null) return Buffer.alloc(0);
+  const [file, inside] = [resolve(folder, given), workingPath(folder, given)];
+  if (inside !== null) return (await readInside(folder, inside, LIMITS.fileBytes).catch(nullIfOutside)) ?? Buffer.alloc(0);
   const facts = await stat(file).catch(() => null);
   return (facts?.isFile() && facts.size <= LIMITS.fileBytes ? await readFile(file).catch(() => null) : null) ?? Buffer.alloc(0);
 }

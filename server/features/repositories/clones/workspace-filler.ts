@@ -24,7 +24,7 @@ import type { CloneTarget } from "./clone.ts";
 import { cloneMirror, moveClone } from "./clone.ts";
 import { borrowObjects, borrows, isUnconfigured, refsOf, writeConfig, writeRefs } from "./clone-config.ts";
 import { copyFiles } from "./copy-files.ts";
-import { copyHooksPath, copyIgnoreRules, missingHooks } from "./folder-rules.ts";
+import { copyConventions, copyHooksPath, copyIgnoreRules, missingHooks } from "./folder-rules.ts";
 import { addLargeFiles } from "./large-files.ts";
 import { planSetup } from "./setup-commands.ts";
 import { UNKNOWN_REF } from "./source-finder.ts";
@@ -110,7 +110,7 @@ export class WorkspaceFiller {
     const inSandbox = (gitProxy: RemoteAccess["gitProxy"] | undefined, work: (place: GitPlace) => Promise<CleanCheckout | undefined>) =>
       isNew && gitProxy === undefined ? sandboxes.reuse(tenantId, session, work) : sandboxes.use(tenantId, session, { gitProxy }, work);
     const fillWith = ({ environment = {}, secrets = [], gitProxy }: Partial<RemoteAccess>) =>
-      inSandbox(gitProxy, async ({ sandbox, workspace, scratch, mirror }) => {
+      inSandbox(gitProxy, async ({ sandbox, workspace, scratch, mirror, isIsolated }) => {
         const root = isRestored ? workspace : join(scratch, "clone");
         const hidden = new SecretValues(secrets);
         await limitedDownload(limits, root, async (limited) => {
@@ -140,8 +140,12 @@ export class WorkspaceFiller {
           notes.unshift(...(setup?.notes ?? []));
           if (folder !== null)
             notes.push(...(await copyFiles(folder, remote?.copyFiles ?? [], root, limited, localSettings, setup?.standIn)));
-          if (folder !== null) await copyHooksPath(folder, root);
-          if (folder !== null && !isRestored && !remote?.setupCommand) notes.push(...(await missingHooks(folder, root)));
+          if (folder === null) return;
+          if (this.#options.isDevelopment) notes.push(...(await copyConventions(folder, { root, workspace, isIsolated, signal: limited })));
+          else {
+            await copyHooksPath(folder, root);
+            if (!isRestored && !remote?.setupCommand) notes.push(...(await missingHooks(folder, root)));
+          }
         });
         if (isRestored) return undefined;
         // Nothing may change the folder between its check and its move.

@@ -13,6 +13,7 @@ import type { Author } from "../folders/user-git.ts";
 import { deliverApply } from "./deliver-apply.ts";
 import { deliverBranch } from "./deliver-branch.ts";
 import { deliverMerge } from "./deliver-merge.ts";
+import type { SessionConventions } from "./git-conventions.ts";
 import { type Staging, withStaging } from "./staging.ts";
 
 /** The folder that gets the work of a session. */
@@ -22,6 +23,8 @@ export interface Destination {
   readonly branch: string;
   /** Author of a merge commit. */
   readonly author: Author;
+  /** Null unless the folder is that of the gateway's own user. */
+  readonly conventions: SessionConventions | null;
 }
 
 /** Number of earlier deliveries by `apply` that the files of a folder are compared with. */
@@ -43,8 +46,10 @@ export class CommitDelivery {
   }
 
   /** Appends `commit.delivered`. @throws GatewayError NOT_FOUND, CONFLICT, INVALID_STATE; GitError */
-  async deliver({ commit, how = "branch", replaces }: NewDelivery, destination: Destination, call: SessionCall): Promise<DeliveryReceipt> {
-    const { folder, branch, author } = destination;
+  async deliver(request: NewDelivery, destination: Destination, call: SessionCall): Promise<DeliveryReceipt> {
+    const { how = "branch", replaces } = request;
+    let { commit } = request;
+    const { folder, branch, author, conventions } = destination;
     const { session } = call;
     const { tenantId, userId } = call.membership;
     const store = await this.#checkpoints.storeOf(tenantId, session.record);
@@ -53,7 +58,7 @@ export class CommitDelivery {
       if (how !== "apply") throw new GatewayError("INVALID_STATE", "A checkpoint can only be applied. Commit the files first.");
     }
     const run = async (staging: Staging): Promise<Omit<DeliveryReceipt, "how"> & { isChanged: boolean }> => {
-      if (how === "merge") return deliverMerge(staging, branch, commit);
+      if (how === "merge") return deliverMerge(staging, branch, commit, conventions);
       if (how === "apply")
         return { isChanged: await deliverApply(staging, { bases: await this.#basesOf(session, store), target: commit }) };
       return { branch, commit, isChanged: await deliverBranch(staging, branch, commit, replaces) };
@@ -61,8 +66,10 @@ export class CommitDelivery {
     const { layout } = this.#storage;
     const [workspace, scratch] = [resolve(layout.workspace(session.record.id)), resolve(layout.session(session.record.id), "delivery")];
     return this.#queue.run(folder, async () => {
+      commit = (await conventions?.signWork(commit)) ?? commit;
       const { isChanged, ...place } = await withStaging({ folder, workspace, scratch, store: store.path, author }, run);
-      const receipt = { how, ...place, ...(isChanged ? {} : { unchanged: true }) };
+      const warning = how === "merge" && isChanged ? await conventions?.finishMerge() : undefined;
+      const receipt = { how, ...place, ...(isChanged ? {} : { unchanged: true }), ...(warning !== undefined && { warning }) };
       if (session.deletion !== null) return receipt;
       session.append([
         { type: "commit.delivered", commit, how, ...(receipt.branch === undefined ? {} : { branch: receipt.branch }), userId },

@@ -15,7 +15,7 @@ const COMMIT = "1".repeat(40);
 function startOperations(folder: string, { devMode = true, email = "ada@acme.example" } = {}, fields: Partial<SessionRecord> = {}) {
   const ofSession = vi.fn(async () => remoteOf(folder));
   const context = { storage: {}, config: { devMode }, gateways: { queue: vi.fn() } } as never;
-  const operations = new CommitsOperations(context, { git: {} } as never, { ofSession });
+  const operations = new CommitsOperations(context, { git: {} } as never, { ofSession }, { of: async () => null });
   const session = {
     record: recordOf("a", fields),
     scope: { admit: vi.fn() },
@@ -78,7 +78,12 @@ test("the author is the caller, except in development mode for a folder that has
   await hosted.deliver();
   expect(hosted.session.log.whenPersisted).toHaveBeenCalledTimes(2);
   await startOperations(folder).deliver();
-  expect(deliver.mock.lastCall?.[1]).toEqual({ folder, branch: "work", author: { name: "Grace", email: "grace@example.com" } });
+  expect(deliver.mock.lastCall?.[1]).toEqual({
+    folder,
+    branch: "work",
+    author: { name: "Grace", email: "grace@example.com" },
+    conventions: null,
+  });
 });
 
 test("a review refreshes the mirror at once, and finds hooks only in a folder or a project", async () => {

@@ -11,19 +11,23 @@ import { type Author, folderAuthor } from "../folders/user-git.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import { CommitDelivery } from "./commit-delivery.ts";
 import { Committer } from "./committer.ts";
+import type { GitConventions } from "./git-conventions.ts";
 
 /** REST operations that commit the files of a session, and bring its work into a folder. */
 export class CommitsOperations implements rest.SessionCommitsOperations<SessionCall> {
   readonly #committer: Committer;
   readonly #delivery: CommitDelivery;
   readonly #remotes: Pick<Remotes, "ofSession">;
+  readonly #conventions: Pick<GitConventions, "of">;
   readonly #devMode: boolean;
 
   constructor(
     { storage, config, gateways }: Pick<ModuleContext, "storage" | "config" | "gateways">,
     parts: SessionParts,
     remotes: Pick<Remotes, "ofSession">,
+    conventions: Pick<GitConventions, "of">,
   ) {
+    this.#conventions = conventions;
     this.#committer = new Committer(parts, new CheckpointHistory(storage));
     this.#delivery = new CommitDelivery(storage, parts.git.checkpoints, gateways.queue("deliveries"));
     this.#remotes = remotes;
@@ -40,7 +44,10 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
     await session.betweenTurns(false, async () => {
       // A session can commit although its folder is gone.
       const folder = projectFolder(session.record) ?? (await this.#folderOf(call).catch(() => null));
-      receipt = await reportingGitErrors(async () => this.#committer.commit(body, await this.#authorOf(call, folder), call));
+      receipt = await reportingGitErrors(async () => {
+        const conventions = await this.#conventions.of(call.membership.tenantId, session, body);
+        return this.#committer.commit(body, await this.#authorOf(call, folder), call, conventions);
+      });
     });
     await session.log.whenPersisted();
     return { status: 200, body: receipt } as const;
@@ -57,9 +64,10 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
     }
     expectCloned(session);
     session.log.assertNotStalled();
-    const receipt = await reportingGitErrors(async () =>
-      this.#delivery.deliver(body, { folder, branch: source.branch, author: await this.#authorOf(call, folder) }, call),
-    );
+    const receipt = await reportingGitErrors(async () => {
+      const conventions = body.how === "apply" ? null : await this.#conventions.of(call.membership.tenantId, session, body);
+      return this.#delivery.deliver(body, { folder, branch: source.branch, author: await this.#authorOf(call, folder), conventions }, call);
+    });
     await session.log.whenPersisted();
     return { status: 200, body: receipt } as const;
   }

@@ -15,6 +15,7 @@ import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import { abbreviatedPaths } from "../clones/git-data.ts";
 import type { Author } from "../folders/user-git.ts";
+import type { SessionConventions } from "./git-conventions.ts";
 import { overlayTree } from "./trees.ts";
 import { commitInWorkspace, type PlannedCommit } from "./workspace-commit.ts";
 
@@ -38,11 +39,13 @@ export class Committer {
   }
 
   /** Call it between turns. Appends `commit.created`. @throws GatewayError CONFLICT, INVALID_STATE; GitError */
-  async commit({ message, tree, paths, omitPersonal }: NewCommit, author: Author, call: SessionCall): Promise<CommitReceipt> {
+  async commit(request: NewCommit, author: Author, call: SessionCall, conventions: SessionConventions | null): Promise<CommitReceipt> {
+    const { message, tree, paths, omitPersonal, skipHooks } = request;
     const { checkpoints, sandboxes } = this.#parts.git;
     const { session } = call;
     const { tenantId, userId } = call.membership;
     expectCloned(session);
+    conventions?.checkHooks();
     const before = await checkpoints.take(tenantId, session);
     if (before === null) throw noRepository();
     if (before.tree !== tree) throw new GatewayError("CONFLICT", "The files have changed since they were reviewed. Review them again.");
@@ -50,21 +53,22 @@ export class Committer {
     const { agentType } = session.record;
     const catalogue = await this.#parts.catalogues.of(tenantId, agentType);
     // Without isolation, a hook would let an agent that may only write files run commands with the gateway's rights.
-    const runsHooks = this.#parts.sandboxPolicy.isolationOf(agentType) !== undefined || catalogue.runsCommands(agentType);
+    const runsHooks = !skipHooks && (this.#parts.sandboxPolicy.isolationOf(agentType) !== undefined || catalogue.runsCommands(agentType));
     const { uncommitted: personal } = await findPersonalFiles(this.#history, session, { store, checkpoint: before, since: before.head });
     const omitted = paths === undefined ? [...personal.keys()].filter((path) => omitPersonal || personal.get(path) === "settings") : [];
     const trees = await planTrees(store, before, { paths, omitted: new Set(omitted), personal });
-    const plan = { ...trees, store: store.git, head: before.head, message, author, runsHooks };
+    const plan = { ...trees, store: store.git, head: before.head, message, author, runsHooks, isOfUser: conventions !== null };
     const committing = sandboxes.use(tenantId, session.record, {}, (place) => commitInWorkspace(place, plan));
     const [outcome] = await Promise.allSettled([committing]);
     // Hooks may have changed files, also if they have rejected the commit.
     if (runsHooks) await session.filesPlaced("");
     // The receipt comes from the store, because hooks control what git in the workspace reports.
-    const commit = (await checkpoints.take(tenantId, session))?.head ?? null;
+    const created = (await checkpoints.take(tenantId, session))?.head ?? null;
     const isRefused = outcome.status === "rejected" && outcome.reason instanceof GatewayError && outcome.reason.code === "CONFLICT";
-    if (commit === null || commit === before.head || isRefused) {
+    if (created === null || created === before.head || isRefused) {
       throw outcome.status === "rejected" ? outcome.reason : new GatewayError("INVALID_STATE", "A hook has undone the commit.");
     }
+    const commit = (await conventions?.signCommit(created, before, author.email)) ?? created;
     const [committed, [summary]] = await Promise.all([treeOf(store.git, commit), commitsBetween(store.git, before.head, commit)]);
     const receipt = {
       commit,

@@ -7,6 +7,7 @@ import { EMPTY_TREE } from "../../../sessions/git/checkpoint.ts";
 import { configVariables, decodePath, splitBytes } from "../../../sessions/git/git.ts";
 import { NO_PROGRAMS } from "../folders/user-git.ts";
 import { FolderFiles } from "./folder-files.ts";
+import type { SessionConventions } from "./git-conventions.ts";
 import { copyLfsContent } from "./lfs-objects.ts";
 import { expectNoNewFilters } from "./new-filters.ts";
 import { addObjects, filesConflict, newObjects, type Staging } from "./staging.ts";
@@ -35,11 +36,16 @@ const OPERATIONS = {
  * @param source name of the session's branch, for the message
  * @throws GatewayError CONFLICT, INVALID_STATE
  */
-export async function deliverMerge(staging: Staging, source: string, commit: string): Promise<Merged> {
+export async function deliverMerge(
+  staging: Staging,
+  source: string,
+  commit: string,
+  conventions: SessionConventions | null,
+): Promise<Merged> {
   const { git, bare } = staging;
   const branch = await currentBranch(staging);
   const [head = null] = await resolveRevisions(git, ["HEAD"]);
-  const merged = head === null ? commit : await merge(staging, { branch, head, source, commit });
+  const merged = head === null ? commit : await merge(staging, { branch, head, source, commit }, conventions);
   if (merged === head) return { branch, commit: merged, isChanged: false };
   const before = head ?? EMPTY_TREE;
   const changes = await changedPaths(bare, before, merged);
@@ -71,7 +77,11 @@ async function currentBranch({ git, gitDir }: Staging): Promise<string> {
 }
 
 /** Returns a commit that contains both. */
-async function merge({ bare }: Staging, sides: { branch: string; head: string; source: string; commit: string }): Promise<string> {
+async function merge(
+  { bare, scratch }: Staging,
+  sides: { branch: string; head: string; source: string; commit: string },
+  conventions: SessionConventions | null,
+): Promise<string> {
   const { branch, head, source, commit } = sides;
   const base = await mergeBase(bare, head, commit);
   if (base === head) return commit;
@@ -88,7 +98,10 @@ async function merge({ bare }: Staging, sides: { branch: string; head: string; s
       `Ask the agent to fetch and merge ${branch} of the folder.`,
     );
   }
-  return bare.text(["commit-tree", "-p", head, "-p", commit, tree], { input: `Merge branch '${source}' into ${branch}\n` });
+  const message = `Merge branch '${source}' into ${branch}\n`;
+  const input = (await conventions?.checkMerge(message)) ?? message;
+  const merged = await bare.text(["commit-tree", "-p", head, "-p", commit, tree], { input });
+  return (await conventions?.signMerge(scratch, merged)) ?? merged;
 }
 
 /** Git would reject most of these, too, but not name them reliably, and overwrites ignored files on a branch without commits. */

@@ -30,7 +30,7 @@ async function startWork(folder: string, uncommitted = "true") {
   /** Returns the commit that the folder has got. */
   const deliver = (how: "merge" | "apply") =>
     withStaging(options, async (staging) => {
-      if (how === "merge") return (await deliverMerge(staging, "work", await work("git rev-parse HEAD"))).commit;
+      if (how === "merge") return (await deliverMerge(staging, "work", await work("git rev-parse HEAD"), null)).commit;
       const target = await work(SNAPSHOT);
       await deliverApply(staging, { bases, target });
       bases.unshift(target);
@@ -149,7 +149,7 @@ test("a merge waits for unfinished operations, needs a common commit, and does n
   ).split("\n");
   await sh(folder, "echo mine > b; git config merge.autoStash true");
   await withStaging(options, async (staging) => {
-    const merge = (given: string) => deliverMerge(staging, "work", given);
+    const merge = (given: string) => deliverMerge(staging, "work", given, null);
     const operations = {
       MERGE_HEAD: "merge",
       CHERRY_PICK_HEAD: "cherry-pick",
@@ -187,7 +187,7 @@ test("a branch of a shallow worktree moves forward, but not back or while it is 
       await expect(set(second)).rejects.toThrow("is checked out");
       await writeFile(join(rebase, "head-name"), "refs/heads/work-too\n");
     }
-    await expect(deliverMerge(staging, "work", second)).rejects.toThrow("A rebase is in progress");
+    await expect(deliverMerge(staging, "work", second, null)).rejects.toThrow("A rebase is in progress");
     expect(await set(second)).toBe(true);
     await expect(set(first, first)).rejects.toThrow("would be lost");
   });
@@ -208,7 +208,7 @@ test("the content of LFS files goes to the folder's storage, and is required onl
   await withStaging(options, async (staging) => {
     await copyLfsContent(staging, [blob], true);
     await sh(folder, "git config filter.lfs.clean cat; git config lfs.storage other");
-    await expect(deliverMerge(staging, "work", commit)).rejects.toThrow(`LFS object ${hash.slice(0, 12)} is missing`);
+    await expect(deliverMerge(staging, "work", commit, null)).rejects.toThrow(`LFS object ${hash.slice(0, 12)} is missing`);
     const bases = [await work("git rev-parse HEAD~")];
     await expect(deliverApply(staging, { bases, target: commit })).rejects.toThrow("is missing");
     await deliverBranch(staging, "without", commit, undefined);
@@ -249,7 +249,11 @@ test("apply knows the files of the last ten deliveries, needs the first checkpoi
       membership: {},
       keptAnswer: (kept: object) => kept,
     };
-    return commitDelivery.deliver({ commit, how: "apply" }, { folder, branch: "work", author: options.author }, call as never);
+    return commitDelivery.deliver(
+      { commit, how: "apply" },
+      { folder, branch: "work", author: options.author, conventions: null },
+      call as never,
+    );
   };
   await expect(apply("1")).rejects.toMatchObject({ code: "CONFLICT" });
   await apply("2");

@@ -16,7 +16,7 @@ async function startCommit() {
   const author = { name: "Grace", email: "grace@example.com" };
   const plan = { store: Git.outside(workspace), message: " Work \n\n", author, head, headTree, tree, index: tree };
   const commit = (fields: Partial<PlannedCommit> = {}) =>
-    commitInWorkspace(place, { ...plan, isPartial: false, omitsWork: false, runsHooks: false, ...fields });
+    commitInWorkspace(place, { ...plan, isPartial: false, omitsWork: false, runsHooks: false, isOfUser: false, ...fields });
   return { workspace, head, headTree, commit };
 }
 
@@ -43,7 +43,7 @@ test("a rejected commit shows the last fifty lines of its hooks without colours,
   const hook = `#!/bin/sh\nprintf '  \\033[1;31m%s\\033[0m\\n' ${numbers.join(" ")} ''\nexit 1\n`;
   await writeFile(join(workspace, ".git/hooks/pre-commit"), hook, { mode: 0o755 });
   const { data } = (await commit({ runsHooks: true }).catch((error: unknown) => error)) as GatewayError;
-  expect(data.details?.map(({ message }) => message)).toEqual([...numbers.slice(-48), "Report"]);
+  expect(data.details?.map(({ message }) => message)).toEqual([...numbers.slice(-48), "Report", "must be true to continue without hooks"]);
   vi.spyOn(AbortSignal, "timeout").mockReturnValueOnce(AbortSignal.abort());
   await expect(commit()).rejects.toMatchObject({ code: "INVALID_STATE", message: "The commit and its hooks took longer than 5 minutes." });
 });
@@ -64,7 +64,7 @@ test("a new HEAD counts as the commit unless another one was checked out, and ho
     );
     const session = { record: {}, filesPlaced, append: vi.fn(), log: { keepAnswer } };
     const call = { session, membership: {}, keptAnswer: (kept: object) => kept };
-    return committer.commit({ message: "Work", tree: headTree }, { name: "Ada", email: "ada" }, call as never);
+    return committer.commit({ message: "Work", tree: headTree }, { name: "Ada", email: "ada" }, call as never, null);
   };
   const body = await commit("INVALID_STATE");
   expect([body, keepAnswer.mock.calls, filesPlaced.mock.calls]).toEqual([{ commit: head, tree: headTree }, [[{ status: 200, body }]], []]);

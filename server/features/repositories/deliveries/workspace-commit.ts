@@ -1,13 +1,13 @@
 import { join } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { safeMessage } from "../../../core/security/error-message.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { resolveRevisions } from "../../../sessions/changes/store-queries.ts";
 import { copyObjects } from "../../../sessions/git/copy-objects.ts";
 import { configVariables, Git } from "../../../sessions/git/git.ts";
 import type { GitPlace } from "../../../sessions/git/git-sandboxes.ts";
-import { type Author, authorVariables, NO_PROGRAMS } from "../folders/user-git.ts";
+import { type Author, asUser, authorVariables, NO_PROGRAMS } from "../folders/user-git.ts";
+import { HookOutput } from "./hook-output.ts";
 
 /** A commit whose trees are in the session's store. */
 export interface PlannedCommit {
@@ -26,12 +26,16 @@ export interface PlannedCommit {
   readonly omitsWork: boolean;
   /** If false, no program runs that the workspace names. */
   readonly runsHooks: boolean;
+  /** See `hookGit`. */
+  readonly isOfUser: boolean;
 }
 
-/** Number of last lines of the hooks' output that an error contains. */
-const SHOWN_LINES = 50;
-// biome-ignore lint/suspicious/noControlCharactersInRegex: colours of a terminal
-const COLOURS = /\x1b\[[0-9;?]*[A-Za-z]/g;
+/** Returns git for commands that run hooks. @param isOfUser whether, without a sandbox, they get the environment of the gateway's user */
+export function hookGit({ sandbox, workspace, isIsolated }: GitPlace, isOfUser: boolean): Git {
+  // Hook managers download their tools with git.
+  const variables = { ...configVariables([["maintenance.auto", "false"]]), GIT_ALLOW_PROTOCOL: "file:http:https" };
+  return new Git(isOfUser && !isIsolated ? asUser(sandbox) : sandbox, workspace, variables);
+}
 
 /**
  * Commits a tree of the store in a workspace. The commit has its own index, so the workspace's index is unchanged if it fails.
@@ -39,13 +43,13 @@ const COLOURS = /\x1b\[[0-9;?]*[A-Za-z]/g;
  * @throws GatewayError CONFLICT, INVALID_STATE
  * @throws GitError
  */
-export async function commitInWorkspace({ sandbox, workspace, scratch, reports = [] }: GitPlace, plan: PlannedCommit): Promise<void> {
+export async function commitInWorkspace(place: GitPlace, plan: PlannedCommit): Promise<void> {
+  const { sandbox, workspace, scratch, reports } = place;
   const { store, head, headTree, tree, index } = plan;
   const signal = AbortSignal.timeout(LIMITS.commitTimeout);
-  const git = new Git(sandbox, workspace, authorVariables(plan.author));
-  const plain = git.with({ ...configVariables(NO_PROGRAMS), GIT_ALLOW_PROTOCOL: "none" });
-  const output: string[] = [];
-  const lastLines = () => [...output, ...reports].slice(-SHOWN_LINES);
+  const author = authorVariables(plan.author);
+  const plain = new Git(sandbox, workspace, { ...author, ...configVariables(NO_PROGRAMS), GIT_ALLOW_PROTOCOL: "none" });
+  const output = new HookOutput(reports);
   try {
     const merged = await checkState(plain, workspace, plan, signal);
     const receive = (input: AsyncIterable<Uint8Array>) => plain.bytes(["unpack-objects", "-q"], { input, signal });
@@ -62,24 +66,19 @@ export async function commitInWorkspace({ sandbox, workspace, scratch, reports =
     }
     const indexed = { GIT_INDEX_FILE: join(scratch, "index") };
     await plain.bytes(["read-tree", tree], { environment: indexed, signal });
-    const onLine = (line: string) => {
-      if (output.push(line) > SHOWN_LINES) output.shift();
-      return true;
-    };
-    // Hook managers download their tools with git.
-    const environment = { ...indexed, ...configVariables([["maintenance.auto", "false"]]), GIT_ALLOW_PROTOCOL: "file:http:https" };
+    const git = hookGit(place, plan.isOfUser).with({ ...author, ...indexed });
     const args = ["commit", "--quiet", "--no-gpg-sign", "--cleanup=whitespace", "--file=-"];
-    const exit = await git.run(args, { environment, input: plan.message, signal, onLine }).catch((error: unknown) => {
+    const exit = await git.run(args, { input: plan.message, signal, onLine: output.add }).catch((error: unknown) => {
       if (!signal.aborted) throw error;
       return null;
     });
     // Also if `post-commit` was stopped.
     await updateIndex(plain, plan);
     signal.throwIfAborted();
-    if (exit?.exitCode !== 0) throw rejection("The commit was rejected, usually by a hook of the repository.", lastLines());
+    if (exit?.exitCode !== 0) throw output.rejection("The commit was rejected, usually by a hook of the repository.");
   } catch (error) {
     if (!signal.aborted) throw error;
-    throw rejection(`The commit and its hooks took longer than ${LIMITS.commitTimeout / 60_000} minutes.`, lastLines());
+    throw output.rejection(`The commit and its hooks took longer than ${LIMITS.commitTimeout / 60_000} minutes.`);
   }
 }
 
@@ -115,10 +114,4 @@ async function updateIndex(git: Git, { head, headTree, isPartial }: PlannedCommi
     input,
     signal,
   });
-}
-
-function rejection(summary: string, output: readonly string[]): GatewayError {
-  const lines = output.map((line) => line.replace(COLOURS, "").trim()).filter((line) => line !== "");
-  const details = lines.map((line) => ({ path: "", message: safeMessage(line) }));
-  return new GatewayError("INVALID_STATE", summary, details.length === 0 ? {} : { details });
 }

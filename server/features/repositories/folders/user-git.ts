@@ -1,6 +1,9 @@
 import { isAbsolute, relative, resolve, sep } from "node:path";
+import { userEnvironment } from "../../../agents/process/process-environment.ts";
 import type { Command } from "../../../agents/process/process-group.ts";
-import { configVariables, Git, NO_HOOKS, OUTSIDE } from "../../../sessions/git/git.ts";
+import type { Sandbox } from "../../../agents/process/sandbox.ts";
+import { VARIABLES } from "../../../core/config/variable-definitions.ts";
+import { configVariables, Git, type GitCall, NO_HOOKS, OUTSIDE } from "../../../sessions/git/git.ts";
 
 /** Name and address for a commit. */
 export interface Author {
@@ -8,8 +11,16 @@ export interface Author {
   readonly email: string;
 }
 
+/** A setting of git. The section and the name in its key are in lower case. */
+export interface Setting {
+  readonly key: string;
+  readonly value: string;
+  /** Path of the file that has it. */
+  readonly file: string;
+}
+
 /** Variables by which `Git` hides the settings of the machine and its user. */
-const USER_SETTINGS = ["GIT_CONFIG_GLOBAL", "GIT_CONFIG_NOSYSTEM", "GIT_ATTR_NOSYSTEM", "XDG_CONFIG_HOME"];
+const USER_SETTINGS = ["GIT_CONFIG_GLOBAL", "GIT_CONFIG_SYSTEM", "GIT_CONFIG_NOSYSTEM", "GIT_ATTR_NOSYSTEM", "XDG_CONFIG_HOME"];
 
 /** Settings under which git starts no program but the user's own filters, and does nothing but what it was asked for. */
 export const NO_PROGRAMS = [
@@ -39,24 +50,67 @@ export function userGit(folder: string, settings: readonly (readonly string[])[]
   return new Git({ start }, folder, { ...place, ...configVariables(settings) });
 }
 
+/** Starts git with the user's own settings and environment, for their hooks, keys and logins. Only for development mode. */
+export function asUser(sandbox: Pick<Sandbox, "start">): Pick<Sandbox, "start"> {
+  const user = userEnvironment(process.env);
+  // A prompt in the terminal that has started the gateway would wait forever.
+  const isInherited = (name: string) => (user !== null || !(name in VARIABLES)) && !/^(GPG_TTY|GIT_(DIR|WORK_TREE|INDEX_FILE))$/.test(name);
+  return {
+    start(command) {
+      const inherited = Object.entries(user ?? process.env).filter(([name]) => isInherited(name));
+      const given = Object.entries(command.env).filter(([name]) => ![...USER_SETTINGS, "LC_ALL", "GIT_ALLOW_PROTOCOL"].includes(name));
+      return sandbox.start({ ...command, env: Object.fromEntries([...inherited, ...given]) as Command["env"] });
+    },
+  };
+}
+
+/** Runs a script of the shell with the environment that git gives to its own programs. */
+export function runScript(git: Git, script: string, args: readonly string[], call: GitCall): ReturnType<Git["run"]> {
+  return git.run(["-c", `alias.diminuendo-script=!run() { ${script}; }; run`, "diminuendo-script", ...args], call);
+}
+
+/** Returns the settings that the user's git has in a folder, with those of its conditional includes. Later ones take precedence. */
+export async function folderSettings(folder: string): Promise<Setting[]> {
+  const listed = await userGit(folder, []).text(["config", "--list", "-z", "--show-origin"]);
+  return [...listed.matchAll(/(?:file:)?([^\0]*)\0([^\n\0]*)(?:\n([^\0]*))?\0/gy)].map(([, file = "", key = "", value = "true"]) => ({
+    key,
+    value,
+    file,
+  }));
+}
+
+/** Returns the value that counts. Pure. */
+export function settingValue(settings: readonly Setting[], key: string): string | undefined {
+  return settings.findLast((setting) => setting.key === key)?.value;
+}
+
+/** Whether git signs each commit. Pure. */
+export function signsCommits(settings: readonly Setting[]): boolean {
+  return !/^(false|no|off|0|)$/i.test(settingValue(settings, "commit.gpgsign") ?? "");
+}
+
 /** Returns the identity that the user's git has in a folder; null if it is incomplete. */
 export async function folderAuthor(folder: string): Promise<Author | null> {
-  const [name, email] = await Promise.all([setting(folder, ["user.name"]), setting(folder, ["user.email"])]);
+  const settings = await folderSettings(folder);
+  const [name = "", email = ""] = ["name", "email"].map(
+    (part) => settingValue(settings, `author.${part}`) || settingValue(settings, `user.${part}`),
+  );
   return name === "" || email === "" ? null : { name, email };
 }
 
 /** Returns `core.hooksPath` of a folder, relative to it; null unless it names one of its subfolders. */
 export async function folderHooksPath(folder: string): Promise<string | null> {
-  const path = relative(folder, resolve(folder, await setting(folder, ["--type=path", "core.hooksPath"])));
-  return path === "" || isAbsolute(path) || path.split(sep)[0] === ".." ? null : path.split(sep).join("/");
+  const { output } = await userGit(folder, []).run(["config", "--get", "--type=path", "core.hooksPath"]);
+  return workingPath(folder, output.toString().trim());
+}
+
+/** Returns a path relative to a folder; null unless it is among its working files. Follows no link. Pure. */
+export function workingPath(folder: string, given: string): string | null {
+  const path = relative(folder, resolve(folder, given));
+  return isAbsolute(path) || ["", "..", ".git"].includes(path.split(sep)[0] ?? "") ? null : path.split(sep).join("/");
 }
 
 /** Returns the variables that make somebody the author and committer. Pure. */
 export function authorVariables({ name, email }: Author): Record<string, string> {
   return { GIT_AUTHOR_NAME: name, GIT_AUTHOR_EMAIL: email, GIT_COMMITTER_NAME: name, GIT_COMMITTER_EMAIL: email };
-}
-
-async function setting(folder: string, args: readonly string[]): Promise<string> {
-  const { output } = await userGit(folder, []).run(["config", "--get", ...args]);
-  return output.toString().trim();
 }

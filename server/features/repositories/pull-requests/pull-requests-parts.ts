@@ -1,6 +1,7 @@
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
+import type { GitConventions } from "../deliveries/git-conventions.ts";
 import type { GitAccess } from "../remotes/git-access.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import type { SessionBranches } from "../remotes/session-branches.ts";
@@ -16,13 +17,14 @@ interface Needs {
   readonly remotes: Remotes;
   readonly gitAccess: GitAccess;
   readonly branches: SessionBranches;
+  readonly conventions: GitConventions;
 }
 
 /** Creates the operations and the job for pushes and pull requests. */
 export function pullRequestParts(
   { storage, config, now, logger }: ModuleContext,
   { git, directory, owners, records }: SessionParts,
-  { github, remotes, gitAccess, branches }: Needs,
+  { github, remotes, gitAccess, branches, conventions }: Needs,
 ) {
   const hosts = new CodeHosts({ github, remotes, gitAccess, networks: config.integrationNetworks });
   const pusher = new Pusher({
@@ -32,6 +34,7 @@ export function pullRequestParts(
     gitAccess,
     github,
     branches,
+    conventions,
     logger,
   });
   const pullRequests = new PullRequests({ storage, git, remotes, hosts, pusher, devMode: config.devMode, now });

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { ChangedFilePage, Job, NewRepository, Session, SessionPullRequest } from "../../../../generated/gateway/types.ts";
@@ -14,7 +15,7 @@ import {
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { fingerprint } from "../clones/testing/test-clones.ts";
-import { sh, startReview } from "../deliveries/testing/test-review.ts";
+import { sh, signingProgram, startReview } from "../deliveries/testing/test-review.ts";
 import { watchDelay } from "./pull-request-watch.ts";
 import { MockHost, type TestHost } from "./testing/mock-hosts.ts";
 import { startGitea } from "./testing/real-gitea.ts";
@@ -40,6 +41,7 @@ async function begin(host: TestHost | null, other?: NewRepository) {
     call,
     client,
     path,
+    repositoryId: repository?.id,
     branch: session.source?.branch ?? "",
     /** Runs a command that commits, and returns the commit. */
     commit: async (command: string) => {
@@ -183,7 +185,42 @@ test(
     expect(await call("POST", `${path}/push`, { commit: one })).toEqual({ commit: one, branch });
     expect(await client.next("commit.delivered")).toMatchObject({ commit: one, how: "push", branch });
     expect([await git(remote, "rev-parse", branch), await git(folder, "for-each-ref")]).toEqual([one, refs]);
-    expect(await propose({ commit: one })).toMatchObject({ code: "INVALID_STATE", detail: expect.stringContaining("no token") });
+    expect(await propose({ commit: one })).toMatchObject({ code: "INVALID_STATE", detail: expect.stringContaining("not at a server") });
+  },
+  TIME_LIMIT_MS,
+);
+
+test(
+  "a folder's pull request uses the user's login only while they agree, and their signing and hooks",
+  async () => {
+    const host = await MockHost.start("gitlab");
+    const folder = await cloneOf(host);
+    const [asked, ownLogin] = [join(folder, ".git/asked"), host.location.replace(/\.git$/, "")];
+    await sh(
+      folder,
+      `git remote set-url origin ${host.location}; git config user.name Ada; git config user.email ada@example.com; mkdir -p .git/hooks
+      git config credential.helper '!touch ${asked}; echo username=ada; echo password=${host.token} #'
+      git config commit.gpgSign true; git config gpg.program ${await signingProgram()}
+      printf '#!/bin/sh\\nread ref commit rest; git log -1 --format=%%s $commit; exit 1' > .git/hooks/pre-push; chmod +x .git/hooks/pre-push`,
+    );
+    const { call, path, repositoryId, branch, commit, propose } = await begin(null, { kind: "folder", location: folder });
+    const one = await commit(`${add("one")} --no-gpg-sign`);
+    await sh(folder, `rm -f ${asked}`);
+    const question = { code: "INVALID_STATE", details: [{ path: "/body/ownLogin", message: `must be ${ownLogin}` }] };
+    expect(await propose({ commit: one })).toMatchObject(question);
+    expect([existsSync(asked), host.answered]).toEqual([false, []]);
+
+    expect(await call("PATCH", `/repositories/${repositoryId}`, { ownLogin })).toMatchObject({ ownLogin });
+    expect(await propose({ commit: one })).toMatchObject({ details: [{ message: "one" }, { path: "/body/skipHooks" }] });
+    const { commit: signed } = await propose({ commit: one, skipHooks: true });
+    expect(await git(host.pushUrl, "cat-file", "commit", branch)).toContain("\ngpgsig ");
+    expect([await git(host.pushUrl, "rev-parse", branch), await commit("true")]).toEqual([signed, signed]);
+
+    await git(folder, "remote", "set-url", "origin", `${ownLogin}-moved`);
+    expect(await call("GET", `${path}/pull-request`)).toMatchObject({ details: [{ path: "/body/ownLogin" }] });
+    await git(folder, "remote", "set-url", "origin", host.location);
+    await call("PATCH", `/repositories/${repositoryId}`, { ownLogin: null });
+    expect(await propose({ commit: signed })).toMatchObject(question);
   },
   TIME_LIMIT_MS,
 );

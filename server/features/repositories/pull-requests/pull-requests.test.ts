@@ -49,7 +49,7 @@ function prepared(fields: object = {}, open: HostedPullRequest[] = [], root = "/
     update: vi.fn<CodeHost["update"]>(async (current, given) => ({ ...current, ...given })),
     checks: async () => [],
   } satisfies CodeHost;
-  const push = vi.fn(async (_request: PushRequest): Promise<Pushed> => ({ branch: "own", previous: OLD }));
+  const push = vi.fn(async ({ commit }: PushRequest): Promise<Pushed> => ({ commit, branch: "own", previous: OLD }));
   const world = { now: 0, remote: { tenantId: "acme", kind: "gitea" } as object | null };
   const storage = { layout: new Layout(root), transact: async (_database: unknown, given: Statement[]) => statements.push(...given) };
   const service = new PullRequests({
@@ -86,7 +86,7 @@ test("a push is reported, and gives its commit only to the open pull request of 
   const { service, session, call, push, events, effects } = prepared({ pullRequest: KNOWN });
   push.mockImplementationOnce(async () => {
     expect([service.isBusy("id"), service.isBusy("other")]).toEqual([true, false]);
-    return { branch: "own", previous: OLD };
+    return { commit: NEW, branch: "own", previous: OLD };
   });
   expect(await service.push({ commit: NEW, replaces: OLD }, stub(call))).toEqual({ commit: NEW, branch: "own" });
   expect(push.mock.lastCall?.[0]).toMatchObject({ commit: NEW, replaces: OLD, preferred: null, signal: call.http.closed });
@@ -108,7 +108,7 @@ test("a session that is deleted during its push gets no event", async () => {
   const { service, session, call, push, effects } = prepared();
   push.mockImplementationOnce(async () => {
     session.deletion = {};
-    return { branch: "own", previous: OLD };
+    return { commit: NEW, branch: "own", previous: OLD };
   });
   await expect(service.push({ commit: NEW }, stub(call))).rejects.toMatchObject({ code: "SESSION_NOT_FOUND" });
   expect(effects()).toEqual([]);

@@ -19,8 +19,9 @@ import type { Remotes } from "../remotes/remotes.ts";
 import { ownBranchOf } from "../remotes/session-branches.ts";
 import type { CodeHost, HostedPullRequest, PullRequestFields } from "./hosts/code-host.ts";
 import type { CodeHosts } from "./hosts/code-hosts.ts";
+import { agreementNeeded, webAddress } from "./hosts/own-login.ts";
 import { watch } from "./pull-request-watch.ts";
-import { expandedUrl, folderRemoteUrl } from "./push/folder-remote.ts";
+import { folderRemoteUrl } from "./push/folder-remote.ts";
 import type { Pusher, PushRequest } from "./push/pusher.ts";
 
 /** Time after a push in which a host may still report the previous commit, in ms. */
@@ -62,17 +63,16 @@ export class PullRequests {
     return this.#alone(session, async () => {
       const remote = await this.#writableRemote(call);
       const back = request.pushBack && { to: await sourceBranch(remote, session.record) };
-      const branch = await this.#push(request, remote, call, { preferred: await this.#preferredBranch(session.record), ...back });
-      return { commit: request.commit, branch };
+      return this.#push(request, remote, call, { preferred: await this.#preferredBranch(session.record), ...back });
     }).finally(() => session.log.whenPersisted());
   }
 
-  /** Pushes for the programs of a folder's session. Git has rejected a push that would lose commits, unless it is forced. */
+  /** Pushes for the programs of a folder's session. Git has run the hook, and rejected an unforced push that loses commits. */
   pushForProgram(session: SessionRuntime, { remote, server, update, signal }: ProgramPush): Promise<void> {
     const [{ commit, previous }, to] = [update, { url: server.pushUrl, branch: ownBranchOf(session.record) }];
     return this.#alone(session, async () => {
       await this.#options.pusher
-        .push({ commit, replaces: previous, session, remote, preferred: null, to, signal })
+        .push({ commit, replaces: previous, session, remote, preferred: null, to, skipHooks: true, isOfProgram: true, signal })
         .catch((error: unknown) => {
           const isUnknown = error instanceof GatewayError && error.code === "NOT_FOUND";
           throw isUnknown ? new GatewayError("NOT_FOUND", "Only HEAD and its ancestors can be pushed. Check the commit out first.") : error;
@@ -83,11 +83,8 @@ export class PullRequests {
 
   /** Returns the base of any pull request of a repository; null if its host cannot be asked. @param server the remote of a folder that has it */
   async baseOf(remote: Remote, server: FolderServer | undefined, number: number): Promise<string | null> {
-    const { hosts } = this.#options;
     try {
-      const host = await (server === undefined
-        ? hosts.of(remote)
-        : hosts.ofRemote(remote.tenantId, await expandedUrl(remote.location, server.url)));
+      const host = await (server === undefined ? this.#options.hosts.of(remote) : this.#hostAt(remote, server.fetchUrl));
       return (await host.read(number)).base;
     } catch (error) {
       if (error instanceof GatewayError) return null;
@@ -110,7 +107,7 @@ export class PullRequests {
       const ref = (record.source ?? record.repository)?.ref ?? "";
       const base = proposal.base ?? (known?.state === "open" && checkedOut === undefined ? known.base : ref);
       const preferred = checkedOut === undefined ? await this.#preferredBranch(record) : checkedOut.branch;
-      const head = await this.#push(proposal, remote, call, { preferred, base });
+      const { commit, branch: head } = await this.#push(proposal, remote, call, { preferred, base });
 
       const open = await host.openFor(head);
       const others = checkedOut !== undefined && proposal.base !== undefined ? [] : open;
@@ -122,7 +119,7 @@ export class PullRequests {
         draft: proposal.draft ?? current?.draft ?? false,
       };
       const hosted = current === undefined ? await host.create(head, fields) : await updated(host, current, fields);
-      const pullRequest = await withChecks(host, hosted, proposal.commit, known);
+      const pullRequest = await withChecks(host, hosted, commit, known);
       await this.#store(membership.tenantId, session, pullRequest);
       await this.#watch(membership.tenantId, record, false);
       return { pullRequest, hosted, isNew: current === undefined };
@@ -158,24 +155,28 @@ export class PullRequests {
     });
   }
 
-  /** Pushes, and reports that. Returns the branch. */
-  async #push({ commit, replaces }: NewPush, remote: Remote, call: SessionCall, target: Pick<PushRequest, "preferred" | "base" | "to">) {
+  /** Pushes, and reports that. */
+  async #push(
+    given: NewPush,
+    remote: Remote,
+    call: SessionCall,
+    target: Pick<PushRequest, "preferred" | "base" | "to">,
+  ): Promise<PushReceipt> {
     const { pusher, now } = this.#options;
     const { session, membership } = call;
     const signal = call.isAutomatic ? new AbortController().signal : call.http.closed;
-    const request = { commit, ...(replaces !== undefined && { replaces }), ...target, session, remote, signal };
-    const { branch, previous } = await pusher.push(request);
+    const { commit, branch, previous } = await pusher.push({ ...given, ...target, session, remote, signal });
     if (session.deletion !== null) throw sessionNotFound(session.record.id);
     const isProposal = target.base !== undefined;
     if (previous !== commit || !isProposal) {
       session.append([{ type: "commit.delivered", commit, how: "push", branch, userId: membership.userId }]);
     }
     const known = session.record.pullRequest;
-    if (known?.state !== "open" || known.head !== branch || previous === commit) return branch;
+    if (known?.state !== "open" || known.head !== branch || previous === commit) return { commit, branch };
     if (previous !== undefined) this.#replaced.set(session.record.id, { commit: previous, until: now() + LAG_MS });
     if (!isProposal) await this.#store(remote.tenantId, session, { ...known, commit, checks: [] });
     await this.#watch(remote.tenantId, session.record, true);
-    return branch;
+    return { commit, branch };
   }
 
   /** Returns the branch that a session with `repository` would like to push to. */
@@ -217,13 +218,21 @@ export class PullRequests {
   }
 
   async #hostOf(remote: Remote, { source }: SessionRecord): Promise<CodeHost> {
-    const { hosts } = this.#options;
-    if (remote.kind !== "folder") return hosts.of(remote);
-    const folder = remote.location;
-    return hosts.ofRemote(
-      remote.tenantId,
-      await reportingGitErrors(async () => expandedUrl(folder, await folderRemoteUrl(folder, source?.ref ?? ""))),
-    );
+    if (remote.kind !== "folder") return this.#options.hosts.of(remote);
+    return this.#hostAt(remote, await reportingGitErrors(() => folderRemoteUrl(remote.location, source?.ref ?? "")));
+  }
+
+  /** Returns the host of a folder's remote. @param url as it is configured */
+  async #hostAt({ tenantId, location: folder, ownLogin }: Remote, url: string): Promise<CodeHost> {
+    const { hosts, devMode } = this.#options;
+    if (!devMode) throw new GatewayError("INVALID_STATE", "The gateway uses the remote of a folder only in development mode.");
+    const address = await reportingGitErrors(() => webAddress(folder, url));
+    if (address === null) throw new GatewayError("INVALID_STATE", "The folder's remote is not at a server. Push without a pull request.");
+    if (ownLogin?.remote === address) return hosts.ofOwnLogin(tenantId, folder, ownLogin.location, url);
+    // A registered server shows the port and the root that an SSH address lacks.
+    const host = (/^https?:/i.test(url) ? null : await hosts.ofRemote(tenantId, url)) ?? (await hosts.ofRemote(tenantId, address));
+    if (host === null) throw agreementNeeded(address);
+    return host;
   }
 }
 

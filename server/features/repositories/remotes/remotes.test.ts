@@ -29,6 +29,7 @@ const repository = (id: string): RepositoryFields => ({
     kind: "github",
     location: `https://git.example/acme/${id}.git`,
     credential: null,
+    ownLogin: null,
     setupCommand: null,
     copyFiles: null,
   },

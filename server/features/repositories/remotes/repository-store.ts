@@ -3,13 +3,14 @@ import { type Columns, fromRows, json, toSql } from "../../../core/storage/colum
 import { type Actor, type EntryDraft, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
-import type { Remote } from "./remote.ts";
+import type { OwnLogin, Remote } from "./remote.ts";
 
 /** Fields of a repository that people can change. */
 export interface RepositorySettings {
   readonly name: string;
   readonly location: Remote["location"];
   readonly credential: string | null;
+  readonly ownLogin: OwnLogin | null;
   readonly setupCommand: string | null;
   readonly copyFiles: readonly string[] | null;
   readonly runCommand: string | null;
@@ -38,6 +39,7 @@ const SETTINGS: Columns<RepositorySettings> = {
   name: "name",
   location: "location",
   credential: "credential",
+  ownLogin: json("own_login"),
   setupCommand: "setup_command",
   copyFiles: json("copy_files"),
   runCommand: "run_command",
@@ -137,5 +139,19 @@ function repositoryEntry(
 function auditedState(repository: RepositoryFields) {
   const { name, kind, location, credential, setupCommand, copyFiles, runCommand, testCommand, testPaths, testTimeLimitMs } = repository;
   const reviewedSetup = repository.reviewedSetups?.[0] ?? null;
-  return { name, kind, location, credential, setupCommand, copyFiles, runCommand, testCommand, testPaths, testTimeLimitMs, reviewedSetup };
+  const ownLogin = repository.ownLogin && { ownLogin: repository.ownLogin.location };
+  return {
+    name,
+    kind,
+    location,
+    credential,
+    setupCommand,
+    copyFiles,
+    runCommand,
+    testCommand,
+    testPaths,
+    testTimeLimitMs,
+    reviewedSetup,
+    ...ownLogin,
+  };
 }

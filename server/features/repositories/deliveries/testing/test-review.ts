@@ -1,8 +1,11 @@
 import { execFile } from "node:child_process";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect } from "vitest";
 import type { ChangedFilePage, ProblemDetails, SourceReference } from "../../../../../generated/gateway/types.ts";
 import { registerRepository } from "../../../../test/fixtures/git-repository.ts";
+import { temporaryFolder } from "../../../../test/fixtures/temporary-folder.ts";
 import { startClones } from "../../clones/testing/test-clones.ts";
 import { authorVariables } from "../../folders/user-git.ts";
 
@@ -11,6 +14,15 @@ const USER = { ...authorVariables({ name: "Ada", email: "ada@example.com" }), GI
 /** Runs a script in a folder, and returns its output without white space at the end. */
 export async function sh(cwd: string, script: string): Promise<string> {
   return (await promisify(execFile)("sh", ["-ec", script], { cwd, env: { ...process.env, ...USER } })).stdout.trimEnd();
+}
+
+/** Returns the path of a stand-in for gpg, whose signatures all differ. */
+export async function signingProgram(): Promise<string> {
+  const path = join(await temporaryFolder(), "sign");
+  const script = String.raw`while read -r line; do :; done; printf '\n[GNUPG:] SIG_CREATED \n' >&2
+    printf '%s\n' '-----BEGIN PGP SIGNATURE-----' $$ '-----END PGP SIGNATURE-----'`;
+  await writeFile(path, `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+  return path;
 }
 
 /** Starts a gateway with a session on a folder. */

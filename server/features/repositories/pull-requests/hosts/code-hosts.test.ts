@@ -132,7 +132,7 @@ test("a host gets the token of its own repository, and the integration serves on
     networks: ["127.0.0.1"],
   });
   const read = (given: Remote | string) =>
-    outcomeOf(async () => (await (typeof given === "string" ? hosts.ofRemote("acme", given) : hosts.of(given))).read(1));
+    outcomeOf(async () => (await (typeof given === "string" ? hosts.ofRemote("acme", given) : hosts.of(given)))?.read(1));
   const sent = async (given: Remote | string) => {
     await read(given);
     return server.arrived.splice(0).map(({ path, authorization }) => `${path} ${authorization}`);

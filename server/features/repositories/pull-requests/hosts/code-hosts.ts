@@ -1,5 +1,7 @@
 import { createHash } from "node:crypto";
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
+import { safeMessage } from "../../../../core/security/error-message.ts";
+import { restrictedFetch } from "../../../../core/security/restricted-fetch.ts";
 import { BoundedMap } from "../../../../core/util/bounded-map.ts";
 import { GithubClient } from "../../../integrations/github/github-client.ts";
 import type { GithubIntegration } from "../../../integrations/github/github-integration.ts";
@@ -8,10 +10,27 @@ import type { Remote } from "../../remotes/remote.ts";
 import type { CodeHost } from "./code-host.ts";
 import { type AskGithub, GithubHost } from "./github-host.ts";
 import { HostApi } from "./host-api.ts";
+import { readToken, type TokenSource } from "./own-login.ts";
 
 /** Number of clients and repositories whose ETags, rate limits and addresses are remembered. */
 const MAX_CACHED = 200;
 const KINDS: readonly string[] = ["github", "gitlab", "gitea"];
+/** Ways to a user's own login, in the order in which they are tried. */
+const LOGINS: readonly Login[] = [
+  { kind: "github", source: "gh" },
+  { kind: "gitlab", source: "glab" },
+  { kind: "gitea", source: "git" },
+  { kind: "gitlab", source: "git" },
+  { kind: "github", source: "git" },
+];
+const SERVICES: Readonly<Record<string, string>> = {
+  "github.com": "github",
+  "gitlab.com": "gitlab",
+  "gitea.com": "gitea",
+  "codeberg.org": "gitea",
+};
+/** A user's own server is often in a private network, which their git reaches too. */
+const ALL_NETWORKS = ["0.0.0.0/0", "::/0"];
 
 const SCP_LIKE = /^(?:[^@/]+@)?([^:/]+):(?!\/\/)(.+)$/;
 
@@ -27,12 +46,21 @@ export interface CodeHostsOptions {
 interface Access extends Pick<Remote, "tenantId" | "kind" | "location"> {
   /** A token, or `USER:PASSWORD`; null for the tenant's GitHub integration. */
   readonly secret: string | null;
+  /** Set if the token is that of the gateway's user. */
+  readonly isOwnLogin?: true;
+}
+
+/** A kind of server, and a program that may have a token for it. */
+interface Login extends Pick<Remote, "kind"> {
+  readonly source: TokenSource;
 }
 
 /** Finds the host of a repository. Its methods throw a `GatewayError`. */
 export class CodeHosts {
   readonly #options: CodeHostsOptions;
   readonly #hosts = new BoundedMap<string, CodeHost>(MAX_CACHED);
+  /** The login that each repository has last accepted. */
+  readonly #accepted = new BoundedMap<string, Login>(MAX_CACHED);
 
   constructor(options: CodeHostsOptions) {
     this.#options = options;
@@ -57,17 +85,54 @@ export class CodeHosts {
     throw new GatewayError("INTEGRATION_NOT_CONNECTED", `Pull requests need a token. ${advice}`);
   }
 
-  /** Returns the host of a folder's remote, if that is at the tenant's GitHub or at the server of a registered repository. */
-  async ofRemote(tenantId: string, remote: string): Promise<CodeHost> {
+  /** Returns the host of a folder's remote, if that is at the tenant's GitHub or at the server of a registered repository; else null. */
+  async ofRemote(tenantId: string, remote: string): Promise<CodeHost | null> {
     const registered = (await this.#options.remotes.list(tenantId)).filter((each) => KINDS.includes(each.kind) && each.credential !== null);
     const integration = await this.#integration(tenantId);
     const same = serverOfRemote(remote, registered);
     const isRegistered = registered.some((each) => each === same);
     const atGithub = isRegistered || integration === null ? null : serverOfRemote(remote, [integration]);
     if (atGithub !== null) return this.#open(atGithub);
-    if (same !== null) return this.of(same);
-    const advice = "Connect GitHub, or register the remote's URL as a repository of the kind github, gitlab or gitea with a credential.";
-    throw new GatewayError("INVALID_STATE", `The gateway has no token for pull requests at the folder's remote. ${advice}`);
+    return same === null ? null : this.of(same);
+  }
+
+  /**
+   * Returns the host of a folder's remote with the first token of the gateway's user that it accepts, which also shows its kind. Asks for
+   * the token at each call. Call it only after the user has agreed.
+   *
+   * @param remote see `readToken`
+   */
+  async ofOwnLogin(tenantId: string, folder: string, location: string, remote: string): Promise<CodeHost> {
+    const { host: name, origin } = new URL(location);
+    const [accepted, service] = [this.#accepted.use(location), SERVICES[name]];
+    const logins = LOGINS.filter(({ kind }) => (service ?? kind) === kind).toSorted(
+      (a, b) => Number(b === accepted) - Number(a === accepted),
+    );
+    const tokens = new Map<TokenSource, string | null>();
+    let failure: GatewayError | undefined;
+    for (const login of logins) {
+      const { kind, source } = login;
+      if (!tokens.has(source)) tokens.set(source, await readToken(source, folder, location, remote));
+      const secret = tokens.get(source) ?? null;
+      // `glab` can have one token for all hosts.
+      if (secret === null || (source === "glab" && service === undefined && login !== accepted && !(await isGitlab(origin)))) continue;
+      try {
+        const host = await this.#open({ tenantId, kind, location, secret, isOwnLogin: true });
+        await host.openFor("diminuendo");
+        this.#accepted.set(location, login);
+        return host;
+      } catch (error) {
+        if (!(error instanceof GatewayError) || (login === accepted && error.code === "INTEGRATION_UNAVAILABLE")) throw error;
+        if (failure === undefined || failure.code === "NOT_FOUND") failure = error;
+      }
+    }
+    const advice = `Log in with gh auth login or glab auth login, or store a token for ${name} in git's credential helper.`;
+    if (failure === undefined) throw new GatewayError("INTEGRATION_NOT_CONNECTED", `You have no login for pull requests. ${advice}`);
+    if (failure.code === "INTEGRATION_UNAVAILABLE") throw failure;
+    throw new GatewayError(
+      "INTEGRATION_REFUSED",
+      safeMessage(`${name} rejects your login, or it has no access to the repository. ${advice}`),
+    );
   }
 
   /** Returns the tenant's GitHub, with a placeholder for the repository; null if it is not connected. */
@@ -82,17 +147,18 @@ export class CodeHosts {
   }
 
   async #open(access: Access): Promise<CodeHost> {
-    const { tenantId, kind, location, secret } = access;
+    const { tenantId, kind, location, secret, isOwnLogin } = access;
     const key = createHash("sha256")
-      .update(JSON.stringify([tenantId, kind, location, secret]))
+      .update(JSON.stringify([tenantId, kind, location, secret, isOwnLogin]))
       .digest("hex");
     const host = this.#hosts.use(key) ?? (await this.#create(access));
     this.#hosts.set(key, host);
     return host;
   }
 
-  async #create({ tenantId, kind, location, secret }: Access): Promise<CodeHost> {
-    const { github, networks } = this.#options;
+  async #create({ tenantId, kind, location, secret, isOwnLogin }: Access): Promise<CodeHost> {
+    const { github } = this.#options;
+    const networks = isOwnLogin ? ALL_NETWORKS : this.#options.networks;
     const { root, path } = splitLocation(location);
     if (secret === null) {
       const repository = repositoryAt(location);
@@ -119,6 +185,12 @@ export class CodeHosts {
     const authorization = token === secret ? `token ${token}` : `Basic ${Buffer.from(secret).toString("base64")}`;
     return new GiteaHost(new HostApi({ service: "Gitea", authorization, networks }), root, path);
   }
+}
+
+/** Whether a server has the API of GitLab. Sends no token. */
+async function isGitlab(origin: string): Promise<boolean> {
+  const response = await restrictedFetch(ALL_NETWORKS)(`${origin}/api/v4/version`).catch(() => null);
+  return response?.status === 200 || response?.status === 401;
 }
 
 /** A server with pull requests that the tenant has a token for, named by one of its repositories. */

@@ -37,11 +37,6 @@ async function pushRemoteOf(folder: string, branch: string): Promise<{ name: str
   return name && url ? { name, url } : null;
 }
 
-/** Returns a URL after the user's `insteadOf` rules. */
-export function expandedUrl(folder: string, url: string): Promise<string> {
-  return gitWithUserLogins(folder).text(["ls-remote", "--get-url", "--", url]);
-}
-
 /** Returns the way to a folder's remote. Git runs in the folder for its configuration. A push to a URL writes no ref there. */
 export async function folderRemote(folder: string, url: string, store: string): Promise<PushRemote> {
   const variables = await transportVariables(folder);

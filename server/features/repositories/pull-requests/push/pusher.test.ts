@@ -35,6 +35,7 @@ async function prepared() {
     gitAccess: { forGateway: (_remote, work) => work({ url, environment: { GIT_ALLOW_PROTOCOL: "file" }, secrets: [] }) },
     sandboxes: { use: (_tenantId, _session, _given, work) => work(stub({ sandbox: OUTSIDE, workspace })) },
     github: stub({ ask: async () => ({ default_branch: "main" }) }),
+    conventions: { of: async () => null },
     logger: createLogger("silent"),
   });
   const session = { record: { id: ID, source: null, repository: { owner: "acme", name: "shop", ref: "v1" } }, deletion: null };
@@ -54,14 +55,14 @@ async function prepared() {
 
 test("a push adds commits, and drops some only if it names the commit that the server has", async () => {
   const { second, third, push, atServer, tracked } = await prepared();
-  expect(await push({ commit: third, base: "main" })).toEqual({ branch: OWN, previous: undefined });
+  expect(await push({ commit: third, base: "main" })).toMatchObject({ branch: OWN, previous: undefined });
   const conflict = { code: "CONFLICT", data: { details: [{ path: "/replaces", message: `must be ${third}` }] } };
   await expect(push({ commit: second })).rejects.toMatchObject(conflict);
   await expect(push({ commit: second, replaces: second })).rejects.toMatchObject(conflict);
   expect([await atServer(OWN), await tracked(OWN)]).toEqual([third, third]);
-  expect(await push({ commit: second, replaces: third })).toEqual({ branch: OWN, previous: third });
+  expect(await push({ commit: second, replaces: third })).toMatchObject({ branch: OWN, previous: third });
   expect([await atServer(OWN), await tracked(OWN)]).toEqual([second, second]);
-  expect(await push({ commit: third, replaces: "1".repeat(40) })).toEqual({ branch: OWN, previous: second });
+  expect(await push({ commit: third, replaces: "1".repeat(40) })).toMatchObject({ branch: OWN, previous: second });
 });
 
 test("nothing is pushed for an unknown commit, or for a base that is missing, the session's own or contains the commit", async () => {
@@ -84,12 +85,12 @@ test("nothing is pushed for an unknown commit, or for a base that is missing, th
 
 test("the preferred branch is created and updated, unless it is the base or the server rejects its name", async () => {
   const { first, second, third, url, branches, push, atServer } = await prepared();
-  expect(await push({ commit: second, preferred: "fix" })).toEqual({ branch: "fix", previous: undefined });
+  expect(await push({ commit: second, preferred: "fix" })).toMatchObject({ branch: "fix", previous: undefined });
   await sh(url, `git update-ref refs/heads/ahead $(git commit-tree -m theirs -p ${first} main^{tree})`);
-  expect(await push({ commit: third, preferred: "fix", base: "ahead" })).toEqual({ branch: "fix", previous: second });
-  expect(await push({ commit: second, preferred: "main/inner" })).toEqual({ branch: OWN, previous: undefined });
+  expect(await push({ commit: third, preferred: "fix", base: "ahead" })).toMatchObject({ branch: "fix", previous: second });
+  expect(await push({ commit: second, preferred: "main/inner" })).toMatchObject({ branch: OWN, previous: undefined });
   await branches.add(ID, ["ahead"]);
-  expect(await push({ commit: second, preferred: "ahead", base: "ahead" })).toEqual({ branch: OWN, previous: second });
+  expect(await push({ commit: second, preferred: "ahead", base: "ahead" })).toMatchObject({ branch: OWN, previous: second });
   expect([await atServer("fix"), await branches.has(ID, "main/inner"), await branches.has(ID, "fi")]).toEqual([third, false, false]);
 });
 

@@ -10,6 +10,7 @@ import type { Checkpoints } from "../../../../sessions/git/checkpoints.ts";
 import { configVariables, Git, GitError, NO_HOOKS } from "../../../../sessions/git/git.ts";
 import type { GitPlace, GitSandboxes } from "../../../../sessions/git/git-sandboxes.ts";
 import type { SessionRuntime } from "../../../../sessions/runtime/session-runtime.ts";
+import type { GitConventions, SessionConventions } from "../../deliveries/git-conventions.ts";
 import type { GitAccess } from "../../remotes/git-access.ts";
 import type { Remote } from "../../remotes/remote.ts";
 import { type BranchSources, mayPushTo, ownBranchOf } from "../../remotes/session-branches.ts";
@@ -26,21 +27,26 @@ export interface PusherOptions extends BranchSources, Pick<ModuleContext, "logge
   readonly checkpoints: Pick<Checkpoints, "storeOf" | "take">;
   readonly gitAccess: Pick<GitAccess, "forGateway">;
   readonly sandboxes: Pick<GitSandboxes, "use">;
+  readonly conventions: Pick<GitConventions, "of">;
 }
 
-export interface PushRequest extends Pick<NewPush, "commit" | "replaces"> {
+export interface PushRequest extends Omit<NewPush, "pushBack"> {
   readonly session: SessionRuntime;
   readonly remote: Remote;
   /** For a session with `repository`: the branch to use if the session may push to it. */
   readonly preferred: string | null;
   /** For a folder: the URL and the branch, in place of the remote that its settings choose and the session's own branch. */
   readonly to?: { readonly url: string; readonly branch: string };
+  /** Set if git in the session pushes. It would record the commit that it has sent, so a signed copy cannot take its place. */
+  readonly isOfProgram?: true;
   /** Branch that a pull request will be for. It must exist, and lack the commit. */
   readonly base?: string;
   readonly signal: AbortSignal;
 }
 
 export interface Pushed {
+  /** The commit of the request, or its signed copy. */
+  readonly commit: string;
   readonly branch: string;
   /** Commit of the branch before the push; undefined if it did not exist. */
   readonly previous: string | undefined;
@@ -51,6 +57,7 @@ interface Attempt extends PushRequest {
   readonly store: CheckpointStore;
   readonly access: PushRemote;
   readonly branches: ReadonlyMap<string, string>;
+  readonly conventions: SessionConventions | null;
 }
 
 /** Pushes commits from the stores of sessions. Run one push of a session at a time. */
@@ -67,9 +74,15 @@ export class Pusher {
     const signal = AbortSignal.any([request.signal, limit]);
     try {
       const store = await this.#storeWith({ ...request, signal });
-      const pushed = await this.#withRemote(request, store, async (access) =>
-        this.#push({ ...request, signal, store, access, branches: await remoteBranches(access, signal) }),
-      );
+      const pushed = await this.#withRemote(request, store, async (access) => {
+        const branches = await remoteBranches(access, signal);
+        const conventions = await this.#options.conventions.of(request.remote.tenantId, request.session, request);
+        const commit = (await conventions?.signWork(request.commit, [...branches.values()])) ?? request.commit;
+        if (request.isOfProgram && commit !== request.commit) {
+          throw new GatewayError("INVALID_STATE", `The commits have now been signed with the user's key. Push again, with ${commit}.`);
+        }
+        return { commit, ...(await this.#push({ ...request, commit, signal, store, access, branches, conventions })) };
+      });
       await this.#track(request, pushed);
       return pushed;
     } catch (error) {
@@ -79,7 +92,7 @@ export class Pusher {
   }
 
   /** Shows the agent what the server has. In the clone of a folder, `origin` may be another repository. Never rejects. */
-  async #track({ session, remote: { tenantId, kind }, commit }: PushRequest, { branch, previous }: Pushed): Promise<void> {
+  async #track({ session, remote: { tenantId, kind } }: PushRequest, { commit, branch, previous }: Pushed): Promise<void> {
     if (kind === "folder" || previous === commit || session.deletion !== null) return;
     const { sandboxes, logger } = this.#options;
     await sandboxes
@@ -112,7 +125,7 @@ export class Pusher {
     );
   }
 
-  async #push(attempt: Attempt): Promise<Pushed> {
+  async #push(attempt: Attempt): Promise<Omit<Pushed, "commit">> {
     const { session, remote, preferred, base, branches } = attempt;
     const own = ownBranchOf(session.record);
     if (base === own) throw invalidField("/base", "must not be the branch of the session");
@@ -139,7 +152,7 @@ export class Pusher {
     return isCreated;
   }
 
-  async #update(attempt: Attempt, branch: string): Promise<Pushed> {
+  async #update(attempt: Attempt, branch: string): Promise<Omit<Pushed, "commit">> {
     const { access, commit, replaces, signal } = attempt;
     const previous = attempt.branches.get(branch);
     if (previous === commit) return { branch, previous };
@@ -149,8 +162,9 @@ export class Pusher {
     throw divergedBranch(branch, (await remoteBranches(access, signal)).get(branch));
   }
 
-  /** Makes sure that the server has what the commit refers to. */
-  async #prepare({ access, store, commit, branches, session, remote, signal }: Attempt, branch: string): Promise<void> {
+  /** Runs the user's hook, and makes sure that the server has what the commit refers to. */
+  async #prepare({ access, store, commit, branches, session, remote, conventions, signal }: Attempt, branch: string): Promise<void> {
+    await conventions?.checkPush({ url: access.url, branch, commit, previous: branches.get(branch) }, signal);
     const { layout } = this.#options;
     const folders = [resolve(layout.workspace(session.record.id)), ...(remote.kind === "folder" ? [remote.location] : [])];
     const scratch = resolve(layout.session(session.record.id), "lfs-push");

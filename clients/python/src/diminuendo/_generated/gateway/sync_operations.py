@@ -2860,6 +2860,7 @@ class SyncRepositoriesOperations:
         name: Optional[RepositoryTitle] = None,
         location: Optional[str] = None,
         credential: Union[Optional[CredentialName], Unset] = UNSET,
+        own_login: Union[Optional[str], Unset] = UNSET,
         setup_command: Union[Optional[SetupCommand], Unset] = UNSET,
         copy_files: Optional[CopyFiles] = None,
         run_command: Union[Optional[SetupCommand], Unset] = UNSET,
@@ -2881,6 +2882,9 @@ class SyncRepositoriesOperations:
         - location: New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
           deliver to it. If the repository keeps a credential, the caller also needs `credential:manage`.
         - credential: New credential. The caller also needs `credential:manage`.
+        - own_login: Web address of a remote of the folder, such as `https://github.com/acme/shop`. It agrees that pull requests there use the token that the
+          gateway's user has in `gh`, `glab` or git's credential helper, until the remote or `location` changes. Null withdraws that. The caller
+          also needs `credential:manage`. Fails with `FORBIDDEN` outside of development mode.
         - setup_command: New command for new clones.
         - copy_files: New list of ignored files for new clones. It may be empty.
         - run_command: New command that starts the application.
@@ -2913,6 +2917,7 @@ class SyncRepositoriesOperations:
                 },
                 {
                     "credential": credential,
+                    "ownLogin": own_login,
                     "setupCommand": setup_command,
                     "runCommand": run_command,
                     "testCommand": test_command,
@@ -3333,6 +3338,8 @@ class SyncSessionCommitsOperations:
         idempotency_key: Optional[str] = None,
         paths: Optional[Sequence[WorkspacePath]] = None,
         omit_personal: Optional[bool] = None,
+        skip_hooks: Optional[bool] = None,
+        skip_signing: Optional[bool] = None,
     ) -> CommitReceipt:
         """Commits files of the workspace in the caller's name. The hooks of the repository run in the session's sandbox. Fails with `CONFLICT` if
         the files differ from `tree`, and with `INVALID_STATE` if there is nothing to commit or a hook rejects it. The details then have
@@ -3349,6 +3356,8 @@ class SyncSessionCommitsOperations:
         - tree: Tree of the working files that was reviewed: `to` of the changes.
         - paths: Files with uncommitted changes to commit. By default all but an agent's local settings. A renamed file needs both of its paths.
         - omit_personal: If true, all `personal` files stay uncommitted. Fails with `INVALID_MESSAGE` together with `paths`.
+        - skip_hooks: If true, no hook runs.
+        - skip_signing: If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`.
         """
         request = Request(
             "POST",
@@ -3371,6 +3380,8 @@ class SyncSessionCommitsOperations:
                 {
                     "paths": paths,
                     "omitPersonal": omit_personal,
+                    "skipHooks": skip_hooks,
+                    "skipSigning": skip_signing,
                 },
             ),
         )
@@ -3386,8 +3397,11 @@ class SyncSessionCommitsOperations:
         idempotency_key: Optional[str] = None,
         how: Optional[DeliveryKind] = None,
         replaces: Optional[GitObjectId] = None,
+        skip_hooks: Optional[bool] = None,
+        skip_signing: Optional[bool] = None,
     ) -> DeliveryReceipt:
-        """Brings a commit into the folder of the session's repository. No hook of the folder runs. Fails with `CONFLICT`, and changes nothing, if
+        """Brings a commit into the folder of the session's repository. In development mode, commits are signed as for a push, and a merge runs the
+        user's hooks. Fails with `CONFLICT`, and changes nothing, if
         work in the folder would be lost; each detail names a file, at most 100. Its path is `/body/how` if the cause is in the folder, and
         `/body/commit` if the agent can remove it. A detail for `/body/replaces` names the commit by which the caller can confirm that a branch
         is replaced. Fails with `INVALID_STATE` if the repository is no folder.
@@ -3402,6 +3416,8 @@ class SyncSessionCommitsOperations:
         - commit: A commit of the session. For `apply` it can also be a checkpoint.
         - how: Way of the delivery.
         - replaces: For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it.
+        - skip_hooks: If true, no hook runs.
+        - skip_signing: If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`.
         """
         request = Request(
             "POST",
@@ -3423,6 +3439,8 @@ class SyncSessionCommitsOperations:
                 {
                     "how": how,
                     "replaces": replaces,
+                    "skipHooks": skip_hooks,
+                    "skipSigning": skip_signing,
                 },
             ),
         )
@@ -3442,11 +3460,16 @@ class SyncSessionPullRequestsOperations:
         commit: GitObjectId,
         idempotency_key: Optional[str] = None,
         replaces: Optional[GitObjectId] = None,
+        skip_hooks: Optional[bool] = None,
+        skip_signing: Optional[bool] = None,
         push_back: Optional[bool] = None,
     ) -> PushReceipt:
         """Pushes a commit to the session's branch at the repository's server. Fails with `CONFLICT` if the branch has commits that it does not
         contain. The detail for `replaces` then names the commit by which the caller can confirm that they are replaced. Fails with
         `NOT_FOUND` if the commit is not one of the session, and with `INVALID_STATE` if the server rejects it.
+
+        For a folder whose user signs commits, the session's unsigned commits are first replaced by signed copies. Then the hook `pre-push` runs
+        in the session's sandbox. If either fails, so does the request, with `INVALID_STATE`.
 
         `POST /api/v1/sessions/{sessionId}/push`. Requires `session:write`.
 
@@ -3457,6 +3480,8 @@ class SyncSessionPullRequestsOperations:
           different request, or if the first request is still being processed.
         - commit: A commit of the session.
         - replaces: The commit of the branch at the server that may be replaced although `commit` does not contain it.
+        - skip_hooks: If true, no hook runs.
+        - skip_signing: If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`.
         - push_back: If true, pushes to `source.head` instead of the session's own branch. Fails with `INVALID_MESSAGE` if the session has none.
         """
         request = Request(
@@ -3478,6 +3503,8 @@ class SyncSessionPullRequestsOperations:
                 },
                 {
                     "replaces": replaces,
+                    "skipHooks": skip_hooks,
+                    "skipSigning": skip_signing,
                     "pushBack": push_back,
                 },
             ),
@@ -3513,12 +3540,15 @@ class SyncSessionPullRequestsOperations:
         commit: GitObjectId,
         title: GithubTitle,
         replaces: Optional[GitObjectId] = None,
+        skip_hooks: Optional[bool] = None,
+        skip_signing: Optional[bool] = None,
         body: Optional[GithubText] = None,
         base: Optional[GitReference] = None,
         draft: Optional[bool] = None,
     ) -> SessionPullRequest:
         """Pushes a commit like `POST /api/v1/sessions/{sessionId}/push`. Then updates the session's open pull request, or creates one. Fails with
-        `INVALID_STATE` if the repository has no pull requests, or if the base contains the commit.
+        `INVALID_STATE` if the repository has no pull requests, or if the base contains the commit. If the gateway lacks a token for the
+        remote of a folder, a detail for `/body/ownLogin` names the URL to set as `ownLogin` of the repository once the user has agreed.
 
         `PUT /api/v1/sessions/{sessionId}/pull-request`. Requires `session:write`.
 
@@ -3526,6 +3556,8 @@ class SyncSessionPullRequestsOperations:
 
         - commit: A commit of the session.
         - replaces: The commit of the branch at the server that may be replaced although `commit` does not contain it.
+        - skip_hooks: If true, no hook runs.
+        - skip_signing: If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`.
         - body: Text in Markdown. Unchanged if it is omitted.
         - base: Branch that the changes are for. By default the one that the session began from. Unchanged if it is omitted.
         - draft: Whether it is not ready for review yet. Unchanged if it is omitted.
@@ -3543,6 +3575,8 @@ class SyncSessionPullRequestsOperations:
                 },
                 {
                     "replaces": replaces,
+                    "skipHooks": skip_hooks,
+                    "skipSigning": skip_signing,
                     "body": body,
                     "base": base,
                     "draft": draft,

@@ -3369,6 +3369,8 @@ class DeliveryReceipt(TypedDict):
     """Newest commit of that branch. Absent for `apply`."""
     unchanged: NotRequired[bool]
     """True if the folder already had the work, so that nothing has changed. Absent otherwise."""
+    warning: NotRequired[ErrorMessage]
+    """Reason why the hook `post-merge` of the folder did not run, or has failed. The merge is complete."""
 
 
 class DependencyCheck(TypedDict):
@@ -6013,6 +6015,10 @@ class NewCommit(TypedDict):
     """Files with uncommitted changes to commit. By default all but an agent's local settings. A renamed file needs both of its paths."""
     omitPersonal: NotRequired[bool]
     """If true, all `personal` files stay uncommitted. Fails with `INVALID_MESSAGE` together with `paths`."""
+    skipHooks: NotRequired[bool]
+    """If true, no hook runs."""
+    skipSigning: NotRequired[bool]
+    """If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`."""
 
 
 class NewComparison(TypedDict):
@@ -6046,6 +6052,10 @@ class NewDelivery(TypedDict):
     """Way of the delivery."""
     replaces: NotRequired[GitObjectId]
     """For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it."""
+    skipHooks: NotRequired[bool]
+    """If true, no hook runs."""
+    skipSigning: NotRequired[bool]
+    """If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`."""
 
 
 class NewDevice(TypedDict):
@@ -6221,6 +6231,10 @@ class NewPush(TypedDict):
     """A commit of the session."""
     replaces: NotRequired[GitObjectId]
     """The commit of the branch at the server that may be replaced although `commit` does not contain it."""
+    skipHooks: NotRequired[bool]
+    """If true, no hook runs."""
+    skipSigning: NotRequired[bool]
+    """If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`."""
     pushBack: NotRequired[bool]
     """If true, pushes to `source.head` instead of the session's own branch. Fails with `INVALID_MESSAGE` if the session has none."""
 
@@ -6925,6 +6939,10 @@ class PullRequestProposal(TypedDict):
     """A commit of the session."""
     replaces: NotRequired[GitObjectId]
     """The commit of the branch at the server that may be replaced although `commit` does not contain it."""
+    skipHooks: NotRequired[bool]
+    """If true, no hook runs."""
+    skipSigning: NotRequired[bool]
+    """If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`."""
     title: GithubTitle
     body: NotRequired[GithubText]
     """Text in Markdown. Unchanged if it is omitted."""
@@ -6947,6 +6965,7 @@ class PushReceipt(TypedDict):
     """Result of a push."""
 
     commit: GitObjectId
+    """The commit of the request, or its signed copy."""
     branch: str
     """Branch at the server that has the commit."""
 
@@ -7037,6 +7056,8 @@ class Repository(TypedDict):
     """Real path of the folder, or URL of the repository."""
     credential: NotRequired[CredentialName]
     """Credential of the tenant with the token for the server."""
+    ownLogin: NotRequired[str]
+    """Web address of the folder's remote for which the gateway's user has agreed that pull requests use their own login."""
     setupCommand: NotRequired[SetupCommand]
     """Command that runs in each new clone before its first turn, such as `npm ci`."""
     copyFiles: NotRequired[CopyFiles]
@@ -7104,6 +7125,11 @@ class RepositoryPatch(TypedDict):
     """
     credential: NotRequired[Optional[CredentialName]]
     """New credential. The caller also needs `credential:manage`."""
+    ownLogin: NotRequired[Optional[str]]
+    """Web address of a remote of the folder, such as `https://github.com/acme/shop`. It agrees that pull requests there use the token that the
+    gateway's user has in `gh`, `glab` or git's credential helper, until the remote or `location` changes. Null withdraws that. The caller
+    also needs `credential:manage`. Fails with `FORBIDDEN` outside of development mode.
+    """
     setupCommand: NotRequired[Optional[SetupCommand]]
     """New command for new clones."""
     copyFiles: NotRequired[CopyFiles]

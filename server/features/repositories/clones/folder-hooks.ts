@@ -1,0 +1,142 @@
+import type { Stats } from "node:fs";
+import { lstat, readdir, readFile, readlink, realpath, stat, symlink } from "node:fs/promises";
+import { dirname, join, relative, resolve } from "node:path";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { excludeFiles } from "../../../files/workspace/git-exclusions.ts";
+import { PERMISSIONS, removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
+import { isWithin, nullIfOutside, readInside, withEntry } from "../../../files/workspace/workspace-path.ts";
+import { folderGit } from "../folders/folder-git.ts";
+import { userGit, workingPath } from "../folders/user-git.ts";
+import { CONVENTIONS } from "./clone-config.ts";
+import { abbreviatedPaths, splitRecords, textOrNull } from "./git-data.ts";
+
+/** A clone that gets the conventions of the user's own folder. */
+export interface ConventionsTarget {
+  /** Absolute path of its working files now, and when git reads them. */
+  readonly root: string;
+  readonly workspace: string;
+  /** Whether its programs run in a sandbox, which has neither the user's home nor their keys. */
+  readonly isIsolated: boolean;
+  readonly signal: AbortSignal;
+}
+
+/** Files of hook managers that people keep out of their repository. */
+const MANAGER_FILES = [".pre-commit-config.yaml", ...["", "."].flatMap((dot) => [`${dot}lefthook.*`, `${dot}lefthook-local*`])];
+/** Maximum depth of folders among hooks. A link can lead to a folder above it. */
+const MAX_DEPTH = 3;
+
+/**
+ * Gives a clone the hooks that the user's git runs in a folder.
+ *
+ * @returns the value of `core.hooksPath` for the clone, null if the folder has none; and sentences about what was not copied
+ */
+export async function copyHooks(folder: string, target: ConventionsTarget): Promise<{ hooksPath: string | null; notes: string[] }> {
+  const git = userGit(folder, []);
+  const [common, configured] = await Promise.all([
+    textOrNull(git, ["rev-parse", "--path-format=absolute", "--git-common-dir"]),
+    textOrNull(git, ["config", "--type=path", "--get", "core.hooksPath"]),
+  ]);
+  if (common === null) return { hooksPath: null, notes: [] };
+  // A linked worktree shares the hooks of the main one.
+  const copy = new HooksCopy([...new Set([folder, ...(common.endsWith("/.git") ? [dirname(common)] : [])])], target);
+  const usual = join(common, "hooks");
+  // Global hooks often call these.
+  await copy.add(usual, ".git/hooks");
+  const source = configured === null ? usual : resolve(folder, configured);
+  let hooksPath = configured === null ? null : source === usual ? join(target.workspace, ".git/hooks") : copy.inClone(source);
+  if (configured !== null && hooksPath === null) {
+    hooksPath = target.isIsolated ? join(target.workspace, CONVENTIONS, "hooks") : source;
+    if (target.isIsolated && configured !== "") await copy.add(source, `${CONVENTIONS}/hooks`);
+  }
+  return { hooksPath, notes: await copy.finish() };
+}
+
+/** Copies hooks. Links among working files are never followed out of them, because an agent may have written those. */
+class HooksCopy {
+  readonly #target: ConventionsTarget;
+  /** For each folder with working files, the paths in it that hooks need. */
+  readonly #needed: Map<string, string[]>;
+  readonly #omitted: string[] = [];
+  #count = 0;
+
+  constructor(folders: readonly string[], target: ConventionsTarget) {
+    this.#target = target;
+    this.#needed = new Map(folders.map((folder, index) => [folder, index === 0 ? [...MANAGER_FILES] : []]));
+  }
+
+  /** Returns the path that a working file or folder has in the clone, which `finish` copies if it is untracked; null for other paths. */
+  inClone(source: string): string | null {
+    for (const [folder, paths] of this.#needed) {
+      const path = workingPath(folder, source);
+      if (path === null) continue;
+      paths.push(`:(literal)${path}`);
+      return path;
+    }
+    return null;
+  }
+
+  /** Places a file or folder that is not a working file. Keeps what is newer in the clone, such as the hooks of a set-up command. */
+  async add(source: string, path: string, depth = 0): Promise<void> {
+    const { root, isIsolated } = this.#target;
+    const link = await readlink(source).then((text) => resolve(dirname(source), text), nullIfFailed);
+    const working = link === null ? null : this.inClone(link);
+    const facts = await (working === null ? stat(source) : lstat(source)).catch(nullIfFailed);
+    if (facts === null) return;
+    if (working !== null) return this.#link(path, relative(dirname(path), working), facts);
+    if (facts.isDirectory()) return this.#addFolder(source, path, depth);
+    if (!facts.isFile()) return;
+    // A script may look for its other files beside its real path.
+    if (link !== null && !isIsolated && !isWithin(dirname(source), link)) return this.#link(path, link, facts);
+    const present = await statWorkspaceEntry(root, path);
+    if (present?.isFile() && present.mtimeMs >= facts.ctimeMs) return;
+    await this.#write(path, facts, () => readFile(source));
+  }
+
+  /** Copies the untracked working files that the hooks need, such as `.husky/_`. Returns sentences about what the clone lacks. */
+  async finish(): Promise<string[]> {
+    const { root, signal } = this.#target;
+    const copied: string[] = [];
+    for (const [folder, patterns] of this.#needed) {
+      if (patterns.length === 0) continue;
+      const { output } = await folderGit(folder).run(["ls-files", "-z", "--others", "--", ...patterns], { signal });
+      for (const path of splitRecords(output)) {
+        const facts = (await statWorkspaceEntry(root, path)) === null ? await stat(join(folder, path)).catch(nullIfFailed) : null;
+        if (facts?.isFile() && (await this.#write(path, facts, () => readInside(folder, path, facts.size)))) copied.push(path);
+      }
+    }
+    await excludeFiles(root, copied);
+    const names = abbreviatedPaths(this.#omitted);
+    return names === "" ? [] : [`These files of the folder's hooks are too large, too many or unreadable: ${names}.`];
+  }
+
+  /** Returns false if the file was left out. */
+  async #write(path: string, { size, mode }: Stats, read: () => Promise<Buffer | null>): Promise<boolean> {
+    const { root } = this.#target;
+    const content = size <= LIMITS.fileBytes && ++this.#count <= LIMITS.copiedFiles ? await read().catch(nullIfFailed) : null;
+    const write = async (bytes: Buffer) => {
+      await removeTreeInside(root, path);
+      await writeWorkspaceFile(root, path, bytes, mode & PERMISSIONS);
+    };
+    const isWritten = content !== null && (await write(content).catch(nullIfOutside)) !== null;
+    if (!isWritten) this.#omitted.push(path);
+    return isWritten;
+  }
+
+  async #addFolder(source: string, path: string, depth: number): Promise<void> {
+    const real = await realpath(source);
+    const names = depth < MAX_DEPTH ? ((await readdir(real).catch(nullIfFailed)) ?? []) : [];
+    for (const name of names.filter((each) => !/^\.|\.sample$/.test(each))) await this.add(join(real, name), `${path}/${name}`, depth + 1);
+  }
+
+  async #link(path: string, destination: string, source: Stats): Promise<void> {
+    const { root } = this.#target;
+    if (((await statWorkspaceEntry(root, path))?.mtimeMs ?? 0) >= source.ctimeMs) return;
+    await removeTreeInside(root, path);
+    await withEntry(root, path, { follows: "none", createsFolders: true }, ({ location }) => symlink(destination, location));
+  }
+}
+
+/** Like git, skips a hook that cannot be read. */
+function nullIfFailed(): null {
+  return null;
+}

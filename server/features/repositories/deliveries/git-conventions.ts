@@ -1,0 +1,251 @@
+import { access, constants } from "node:fs/promises";
+import { join, resolve } from "node:path";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { NewPush } from "../../../../generated/gateway/types.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { safeMessage } from "../../../core/security/error-message.ts";
+import { projectFolder } from "../../../files/workspace/project-folder.ts";
+import { statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
+import { readInside } from "../../../files/workspace/workspace-path.ts";
+import type { LaunchSettingsSource } from "../../../sessions/agent/launch-settings.ts";
+import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
+import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
+import { copyObjects } from "../../../sessions/git/copy-objects.ts";
+import { configVariables, Git, GitError, OUTSIDE } from "../../../sessions/git/git.ts";
+import type { GitPlace } from "../../../sessions/git/git-sandboxes.ts";
+import { existingMirror } from "../../../sessions/git/session-base.ts";
+import { wasIsolated } from "../../../sessions/homes/prepare-home.ts";
+import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
+import type { SessionParts } from "../../../sessions/session-parts.ts";
+import type { SessionRecord } from "../../../sessions/session-record.ts";
+import { copyConventions } from "../clones/folder-rules.ts";
+import { textOrNull } from "../clones/git-data.ts";
+import { folderGit } from "../folders/folder-git.ts";
+import { asUser, folderAuthor, folderSettings, NO_PROGRAMS, signsCommits, userGit } from "../folders/user-git.ts";
+import type { Remotes } from "../remotes/remotes.ts";
+import { HookOutput, runHook } from "./hook-output.ts";
+import { listCommits, Signer, signCommits, signedCopies, unsignedError } from "./signing.ts";
+import { hookGit } from "./workspace-commit.ts";
+
+export interface GitConventionsOptions
+  extends Pick<ModuleContext, "storage" | "logger">,
+    Pick<SessionParts, "git" | "catalogues" | "sandboxPolicy"> {
+  readonly remotes: Pick<Remotes, "ofSession">;
+  /** Whether the gateway's user is the one who creates sessions. */
+  readonly isDevelopment: boolean;
+}
+
+/** One request of a session on the user's own folder. */
+interface Situation {
+  readonly tenantId: string;
+  readonly session: SessionRuntime;
+  readonly folder: string;
+  readonly store: CheckpointStore;
+  /** Null unless the user signs commits, and the request does not skip that. */
+  readonly signer: Signer | null;
+  readonly runsHooks: boolean;
+  readonly isIsolated: boolean;
+  /** Whether the agent has last worked in a sandbox that the session no longer has. */
+  readonly hasLostSandbox: boolean;
+}
+
+/** Instruction for an agent that cannot reach the user's key. */
+const SIGNED_LATER =
+  "The user signs commits with a key that is outside of your sandbox. Commit without a signature: your commits are signed " +
+  "when they are pushed or merged, which changes their hashes.";
+const NO_COMMIT = "0".repeat(40);
+
+/** Applies the hooks, signing and settings of the user's own git to the sessions on their folders. Does nothing on a team's server. */
+export class GitConventions {
+  readonly #options: GitConventionsOptions;
+
+  constructor(options: GitConventionsOptions) {
+    this.#options = options;
+  }
+
+  /** Brings a clone up to date before its programs start, because the settings or the sandbox may have changed. */
+  readonly provide: LaunchSettingsSource = async ({ tenantId, session }, { isolation }) => {
+    const folder = await this.#folderOf(tenantId, session);
+    if (folder === null) return {};
+    await this.#update(folder, session, isolation !== undefined);
+    const signs = isolation !== undefined && signsCommits(await folderSettings(folder).catch(() => []));
+    return signs && session.inPlaceFolder === null ? { instructions: SIGNED_LATER } : {};
+  };
+
+  /** Returns the conventions for a request; null if the session has no folder of the user. @throws GitError */
+  async of(
+    tenantId: string,
+    session: SessionRuntime,
+    { skipHooks, skipSigning }: Pick<NewPush, "skipHooks" | "skipSigning">,
+  ): Promise<SessionConventions | null> {
+    const { git, catalogues, sandboxPolicy, storage } = this.#options;
+    const { record } = session;
+    const folder = await this.#folderOf(tenantId, record);
+    if (folder === null) return null;
+    const isIsolated = sandboxPolicy.isolationOf(record.agentType) !== undefined;
+    await this.#update(folder, record, isIsolated);
+    const settings = await folderSettings(folder);
+    const signer = !skipSigning && signsCommits(settings) ? new Signer(folder, settings) : null;
+    const runsHooks = !skipHooks && (isIsolated || (await catalogues.of(tenantId, record.agentType)).runsCommands(record.agentType));
+    const store = await git.checkpoints.storeOf(tenantId, record);
+    const hasLostSandbox = !isIsolated && (await wasIsolated(storage.layout, record.id));
+    return new SessionConventions(this.#options, { tenantId, session, folder, store, signer, runsHooks, isIsolated, hasLostSandbox });
+  }
+
+  /** A session can work although its folder is gone. */
+  async #folderOf(tenantId: string, record: SessionRecord): Promise<string | null> {
+    const { remotes, isDevelopment } = this.#options;
+    if (!isDevelopment) return null;
+    if (record.source?.kind !== "folder") return projectFolder(record) ?? null;
+    return (await remotes.ofSession(tenantId, record).catch(() => null))?.location ?? null;
+  }
+
+  /** Never rejects, because an agent has to be able to repair a clone that it has damaged. */
+  async #update(folder: string, { id: sessionId, inPlaceFolder }: SessionRecord, isIsolated: boolean): Promise<void> {
+    const { storage, logger } = this.#options;
+    const workspace = resolve(storage.layout.workspace(sessionId));
+    try {
+      if (inPlaceFolder !== null || !(await statWorkspaceEntry(workspace, ".git/config"))?.isFile()) return;
+      await copyConventions(folder, { root: workspace, workspace, isIsolated, signal: AbortSignal.timeout(LIMITS.checkpointTimeout) });
+    } catch (error) {
+      logger.warn({ sessionId, error }, "copying the git settings of a folder failed");
+    }
+  }
+}
+
+/** The user's conventions for one request. Hooks run in the session's sandbox, and signing outside of it. Throws GatewayError, GitError. */
+export class SessionConventions {
+  readonly #options: GitConventionsOptions;
+  readonly #situation: Situation;
+
+  constructor(options: GitConventionsOptions, situation: Situation) {
+    this.#options = options;
+    this.#situation = situation;
+  }
+
+  /** Rejects a request whose hooks would run outside of a sandbox, although an agent in one could have written them. */
+  checkHooks(): void {
+    if (!this.#situation.runsHooks || !this.#situation.hasLostSandbox) return;
+    const cause = "The agent has last worked in a sandbox, and hooks that it could have written would now run without one.";
+    throw new HookOutput().rejection(`${cause} Turn the sandbox on, or let the agent continue without it first.`);
+  }
+
+  /** Signs the commit that was just made in the workspace, and returns the new HEAD. Undoes the commit if that fails. */
+  async signCommit(commit: string, { head, merging = [] }: Checkpoint, email: string): Promise<string> {
+    const { signer, store } = this.#situation;
+    if (signer === null) return commit;
+    const commits = await listCommits(store.git, [commit], head === null ? merging : [head, ...merging]);
+    const copies = await signCommits(signer, store, commits, email).catch(async (error: unknown) => {
+      await this.#inWorkspace(async (git, { workspace }) => {
+        await git.bytes(["update-ref", "-m", "undo", ...(head === null ? ["-d", "HEAD"] : ["HEAD", head]), commit]);
+        if (merging.length > 0) await writeWorkspaceFile(workspace, ".git/MERGE_HEAD", `${merging.join("\n")}\n`);
+      });
+      throw error;
+    });
+    return this.#adopt(commit, copies.get(commit));
+  }
+
+  /**
+   * Signs the commits that only the session has, before they leave it. Returns the commit that stands for the given one.
+   *
+   * @param published the commits of the branches at the server, if the work is pushed. No unsigned commit may then be added to them
+   */
+  async signWork(commit: string, published?: readonly string[]): Promise<string> {
+    const { tenantId, session, signer, store, folder } = this.#situation;
+    if (signer === null) return this.#adopt(commit, (await signedCopies(store)).get(commit));
+    const git = folderGit(folder).with({ GIT_ALTERNATE_OBJECT_DIRECTORIES: JSON.stringify(join(store.path, "objects")) });
+    const mirror = await existingMirror(this.#options.storage.layout, tenantId, session.record);
+    const listing = ["--git-dir=.", "for-each-ref", "--format=%(objectname) %(refname)"];
+    const mirrored = mirror === null ? [] : (await Git.outside(mirror).text(listing)).split("\n").filter((line) => line !== "");
+    const idsOf = (lines: readonly string[]) => [...(published ?? []), ...lines.map((line) => line.slice(0, 40))];
+    const own = await listCommits(git, [commit, "--not", "--all"], idsOf(mirrored));
+    const signed = await this.#adopt(commit, (await signCommits(signer, store, own, (await folderAuthor(folder))?.email)).get(commit));
+    if (published === undefined) return signed;
+    const ofServers = mirrored.filter((line) => !/ refs\/(heads|tags)\//.test(line));
+    const unsigned = (await listCommits(git, [signed, "--not", "--remotes"], idsOf(ofServers))).filter(({ isSigned }) => !isSigned);
+    if (unsigned.length === 0) return signed;
+    const named = unsigned.slice(0, 5).map(({ id }) => id.slice(0, 10));
+    throw unsignedError(`The push would publish unsigned commits of your folder or of others (${unsigned.length}): ${named.join(", ")}.`);
+  }
+
+  /** Runs `pre-push`. @param previous commit of the branch at the server */
+  async checkPush(
+    update: { url: string; branch: string; commit: string; previous: string | undefined },
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { url, branch, commit, previous = NO_COMMIT } = update;
+    const input = `refs/heads/${branch} ${commit} refs/heads/${branch} ${previous}\n`;
+    const address = url.replace(/^(https?:\/\/)[^/]*@/i, "$1");
+    // The gateway uploads the files of Git LFS itself.
+    await this.#withHooks((git, output) =>
+      runHook(git.with({ GIT_LFS_SKIP_PUSH: "1" }), ["pre-push", "origin", address], output, { input, signal }),
+    );
+  }
+
+  /** Runs the hooks of a merge commit on the files of the session. Returns the message as they have left it. */
+  async checkMerge(message: string): Promise<string> {
+    const edited = await this.#withHooks(async (git, output, { scratch }) => {
+      const file = join(scratch, "MERGE_MSG");
+      await writeWorkspaceFile(scratch, "MERGE_MSG", message);
+      for (const hook of [["pre-merge-commit"], ["prepare-commit-msg", file, "merge"], ["commit-msg", file]])
+        await runHook(git, hook, output);
+      return (await readInside(scratch, "MERGE_MSG", LIMITS.fileBytes))?.toString();
+    });
+    return edited ?? message;
+  }
+
+  /** Returns a merge commit of a bare repository, or its signed copy. */
+  async signMerge(repository: string, commit: string): Promise<string> {
+    return (await this.#situation.signer?.sign(repository, commit)) ?? commit;
+  }
+
+  /** Runs `post-merge` in the folder, unless the work comes from a sandbox. Returns a warning if it has failed or was left out. */
+  async finishMerge(): Promise<string | undefined> {
+    const { folder, runsHooks, isIsolated, hasLostSandbox } = this.#situation;
+    const path = await textOrNull(userGit(folder, []), ["rev-parse", "--git-path", "hooks/post-merge"]);
+    const exists = path !== null && (await access(resolve(folder, path), constants.X_OK).catch(() => false)) !== false;
+    if (!exists || !runsHooks) return undefined;
+    if (isIsolated || hasLostSandbox)
+      return "The hook post-merge did not run, because the work comes from a sandbox. Run: git hook run post-merge -- 0";
+    try {
+      return void (await runHook(new Git(asUser(OUTSIDE), folder), ["post-merge", "0"], new HookOutput()));
+    } catch (error) {
+      if (!(error instanceof GatewayError || error instanceof GitError)) throw error;
+      const lines = error instanceof GatewayError ? (error.data.details ?? []).filter((detail) => detail.path === "").slice(-5) : [];
+      return safeMessage([error, ...lines].map(({ message }) => message).join(" "));
+    }
+  }
+
+  /** Gives the workspace the signed copy of a commit, and checks it out if the original is. Returns the copy, or else the commit. */
+  async #adopt(commit: string, copy: string | undefined): Promise<string> {
+    if (copy === undefined) return commit;
+    await this.#inWorkspace(async (git) => {
+      const signal = AbortSignal.timeout(LIMITS.checkpointTimeout);
+      const receive = (input: AsyncIterable<Uint8Array>) => git.bytes(["unpack-objects", "-q"], { input, signal });
+      await copyObjects({ from: this.#situation.store.git, to: git, revisions: [copy, `^${commit}`], receive, signal });
+      await git.run(["update-ref", "-m", "sign", "HEAD", copy, commit], { signal });
+    });
+    return copy;
+  }
+
+  /** Changes the repository of the workspace without running its programs, and takes a checkpoint. */
+  async #inWorkspace(work: (git: Git, place: GitPlace) => Promise<void>): Promise<void> {
+    const { sandboxes, checkpoints } = this.#options.git;
+    const { tenantId, session } = this.#situation;
+    const variables = { ...configVariables(NO_PROGRAMS), GIT_ALLOW_PROTOCOL: "none" };
+    await sandboxes.use(tenantId, session.record, {}, (place) =>
+      work(new Git(place.sandbox, place.workspace, { ...variables, GIT_DIR: join(place.workspace, ".git") }), place),
+    );
+    await checkpoints.take(tenantId, session);
+  }
+
+  async #withHooks<Result>(work: (git: Git, output: HookOutput, place: GitPlace) => Promise<Result>): Promise<Result | undefined> {
+    const { tenantId, session, runsHooks } = this.#situation;
+    if (!runsHooks) return undefined;
+    this.checkHooks();
+    return this.#options.git.sandboxes.use(tenantId, session.record, {}, (place) =>
+      work(hookGit(place, true), new HookOutput(place.reports), place),
+    );
+  }
+}

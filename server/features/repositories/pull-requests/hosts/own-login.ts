@@ -1,0 +1,124 @@
+import { GatewayError, invalidField } from "../../../../core/request/gateway-error.ts";
+import { configVariables, Git, GitError, OUTSIDE } from "../../../../sessions/git/git.ts";
+import { asUser, folderSettings, runScript, type Setting, settingValue } from "../../folders/user-git.ts";
+import { isSameRepository, serverLocation, withoutEnding } from "../../remotes/git-address.ts";
+import type { OwnLogin } from "../../remotes/remote.ts";
+
+/** Time in which a program has to answer, in ms. */
+const ANSWER_MS = 15_000;
+/** Nobody can answer a prompt. */
+const UNATTENDED = {
+  GIT_ASKPASS: "",
+  SSH_ASKPASS_REQUIRE: "never",
+  GCM_INTERACTIVE: "never",
+  GH_PROMPT_DISABLED: "1",
+  NO_PROMPT: "1",
+  GLAB_CHECK_UPDATE: "false",
+  ...configVariables([["credential.interactive", "false"]]),
+};
+const SCP_LIKE = /^((?:[^@/]+@)?[^:/]+):(?!\/\/)\/?(.+)$/;
+/** Prints the settings that the command `$1` has for the destination `$2`. */
+const RESOLVE_ALIAS = `test -n "$GIT_SSH" || GIT_SSH=ssh; eval "$1" -G '"$2"'`;
+/** Hosts that offer SSH on the port of HTTPS. */
+const SSH_HOST = /^(?:ssh\.(?=github\.com$)|altssh\.(?=gitlab\.com$))/;
+
+/** A program that may have a token. */
+export type TokenSource = "gh" | "glab" | "git";
+
+/**
+ * Returns the web address of the repository at a remote of a folder, without a user name or password. Reads no token, and sends no request.
+ *
+ * @param remote URL of the remote as it is configured
+ * @returns null if the remote is not at a server
+ */
+export async function webAddress(folder: string, remote: string): Promise<string | null> {
+  const git = gitAsUser(folder);
+  const expanded = await git.text(["ls-remote", "--get-url", "--", remote]);
+  // People also rewrite web addresses to SSH.
+  const web = [expanded, remote].find((url) => /^https?:\/\//i.test(url));
+  const url = URL.parse(web ?? expanded.replace(SCP_LIKE, "ssh://$1/$2"));
+  const path = withoutEnding(url?.pathname.replace(/(?<!\/)\/+$/, "") ?? "");
+  if (url === null || !/^\w/.test(url.hostname) || path.split("/").length < 3) return null;
+  if (web !== undefined) return url.origin + path;
+  if (!url.protocol.includes("ssh")) return null;
+  const settings = await folderSettings(folder);
+  const host = (await sshHost(git, settings, url)).replace(SSH_HOST, "");
+  // An SSH address has neither the scheme nor the port.
+  const known = settings.map(({ key }) => URL.parse(/^(?:credential|http)\.(https?:.+)\.\w+$/.exec(key)?.[1] ?? ""));
+  return (known.find((each) => each?.hostname === host)?.origin ?? `https://${host}`) + path;
+}
+
+/** Returns what a user agrees to by naming the web address of a remote of their folder. @throws GatewayError INVALID_MESSAGE */
+export async function ownLoginFor(folder: string, given: string): Promise<OwnLogin> {
+  const rule = "must be the web address of a remote of the folder";
+  const invalid = () => invalidField("/ownLogin", rule, `The URL ${rule}, without a user name or password.`);
+  let location: string;
+  try {
+    location = withoutEnding(serverLocation("gitea", given));
+  } catch {
+    throw invalid();
+  }
+  const urls = (await folderSettings(folder)).filter(({ key }) => /^remote\..+\.(push)?url$/.test(key));
+  const ordered = urls.toSorted((a, b) => Number(b.key.startsWith("remote.origin.")) - Number(a.key.startsWith("remote.origin.")));
+  const addresses = (await Promise.all(ordered.map(({ value }) => webAddress(folder, value)))).filter((address) => address !== null);
+  const remote =
+    addresses.find((address) => isSameRepository({ kind: "gitea", location }, address)) ??
+    addresses.find((address) => location.toLowerCase().endsWith(new URL(address).pathname.toLowerCase()));
+  if (remote === undefined) throw invalid();
+  return { remote, location };
+}
+
+/**
+ * Asks a program for the user's token for a repository. Call it only after the user has agreed.
+ *
+ * @param remote URL of the remote as it is configured, whose user name selects the account
+ * @returns a token, or `USER:PASSWORD`; null if the program is missing, has none, or waits for input
+ */
+export async function readToken(source: TokenSource, folder: string, location: string, remote: string): Promise<string | null> {
+  const { host, origin } = new URL(location);
+  const signal = AbortSignal.timeout(ANSWER_MS);
+  const input = `url=${URL.parse(remote)?.origin === origin ? remote.replace(/\s/g, "") : `${location}.git`}\n\n`;
+  const script = source === "gh" ? 'gh auth token --hostname "$1"' : 'glab config get token --host "$1"';
+  const asking =
+    source === "git"
+      ? gitAsUser(folder).run(["credential", "fill"], { input, signal })
+      : runScript(gitAsUser("/"), `unset ${foreignVariables(host, process.env).join(" ")}; ${script}`, [host], { signal });
+  const answer = await asking.catch((error: unknown) => {
+    if (signal.aborted || error instanceof GitError) return null;
+    throw error;
+  });
+  if (answer?.exitCode !== 0) return null;
+  const text = answer.output.toString().trim();
+  if (source !== "git") return /^[!-9;-~]+$/.test(text) ? text : null;
+  const [user = "", password = ""] = ["username", "password"].map((name) => new RegExp(`^${name}=(.*)$`, "m").exec(text)?.[1]);
+  // A token can also be the user name.
+  return (password === "" || password === "x-oauth-basic" ? user : `${user}:${password}`) || null;
+}
+
+/** Returns the variables whose token `gh` or `glab` would return for a host, although it is meant for another one. Pure. */
+export function foreignVariables(host: string, env: Readonly<NodeJS.ProcessEnv>): string[] {
+  const isNamed = (value = "") => value.replace(/^https?:\/\/|\/$/g, "").toLowerCase() === host;
+  return [
+    "OAUTH_TOKEN",
+    ...(isNamed(env["GH_HOST"]) ? [] : ["GH_ENTERPRISE_TOKEN", "GITHUB_ENTERPRISE_TOKEN"]),
+    ...(isNamed(env["GITLAB_HOST"] || env["GL_HOST"] || "gitlab.com") ? [] : ["GITLAB_TOKEN", "GITLAB_ACCESS_TOKEN"]),
+  ];
+}
+
+/** Returns the error that asks the user to agree. */
+export function agreementNeeded(address: string): GatewayError {
+  const message = "The gateway has no token for pull requests at the folder's remote. It can use your own login there, if you agree.";
+  return new GatewayError("INVALID_STATE", message, { details: [{ path: "/ownLogin", message: `must be ${address}` }] });
+}
+
+function gitAsUser(folder: string): Git {
+  return new Git(asUser(OUTSIDE), folder, UNATTENDED);
+}
+
+/** Returns the name of the host that the user's SSH settings give to an alias. */
+async function sshHost(git: Git, settings: readonly Setting[], { username, hostname }: URL): Promise<string> {
+  const command = process.env["GIT_SSH_COMMAND"] || settingValue(settings, "core.sshcommand") || '"$GIT_SSH"';
+  const destination = /^\w/.test(username) ? `${username}@${hostname}` : hostname;
+  const answer = await runScript(git, RESOLVE_ALIAS, [command, destination], { signal: AbortSignal.timeout(ANSWER_MS) }).catch(() => null);
+  return (/^hostname ([\w.-]+)$/m.exec(answer?.output.toString() ?? "")?.[1] ?? hostname).toLowerCase();
+}
