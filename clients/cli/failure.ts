@@ -23,6 +23,11 @@ const LISTS: Readonly<Record<string, readonly string[]>> = {
   CONFLICT: ["/body/how", "/body/commit"],
   INVALID_STATE: ["/body/how", "/body"],
 };
+/** Remedies, by the paths of details that name a field with which a request can be repeated. */
+const REMEDIES: Readonly<Record<string, string>> = {
+  "/body/skipHooks": "To continue without hooks, add --skip-hooks.",
+  "/body/skipSigning": "To continue without a signature, add --skip-signing.",
+};
 
 /** Returns the message and exit code for an error of a command. @param gateway the URL and token that the command has used */
 export function failureOf(error: unknown, gateway: Gateway): { message: string; exitCode: ExitCode } {
@@ -72,6 +77,8 @@ export function unreachable(url: string, error: unknown): UnreachableError {
 export function errorText(error: unknown): string {
   if (!(error instanceof GatewayError)) return error instanceof Error ? harmless(error.message) : String(error);
   const isListed = (path: string) => LISTS[error.code]?.includes(path);
-  const details = (error.details ?? []).map(({ path, message }) => `\n  ${harmless(isListed(path) ? message : `${path} ${message}`)}`);
+  const details = (error.details ?? []).map(
+    ({ path, message }) => `\n  ${REMEDIES[path] ?? harmless(isListed(path) ? message : `${path} ${message}`)}`,
+  );
   return `${harmless(error.message)} (${error.code})${details.join("")}`;
 }

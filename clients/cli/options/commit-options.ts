@@ -1,4 +1,4 @@
-import type { ChangedFilePage, RestClient } from "#sdk";
+import type { ChangedFilePage, NewPush, RestClient } from "#sdk";
 import { CommandError, UsageError } from "../errors.ts";
 import { formatPaths } from "../format/changed-files.ts";
 
@@ -22,6 +22,18 @@ const REVISION = /^(HEAD|[0-9a-f]{4,40})$/;
 export const REPLACES_OPTION = {
   replaces: { type: "string", value: "HASH", about: "replace the branch if it is at this commit, although commits are lost" },
 } as const;
+
+export const SKIP_OPTIONS = {
+  "skip-hooks": { type: "boolean", about: "run no hooks of git" },
+  "skip-signing": { type: "boolean", about: "continue without a signature, although your git signs commits" },
+} as const;
+
+/** Returns the fields of a request for `SKIP_OPTIONS`. Pure. */
+export function skippedSteps(
+  options: { readonly [Name in keyof typeof SKIP_OPTIONS]?: boolean | undefined },
+): Pick<NewPush, "skipHooks" | "skipSigning"> {
+  return { ...(options["skip-hooks"] && { skipHooks: true }), ...(options["skip-signing"] && { skipSigning: true }) };
+}
 
 /** Returns a function that reads the changes of a session, at most once. */
 export function changesReader(rest: RestClient, sessionId: string): () => Promise<ChangedFilePage> {

@@ -1,8 +1,10 @@
 import type { NewPush, RestClient, SessionPullRequest } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
+import { requestedLogin } from "../../../shared/own-login.ts";
 import { command } from "../../command.ts";
-import { UsageError } from "../../errors.ts";
-import { changesReader, committedWork, REPLACES_OPTION, sendCommit } from "../../options/commit-options.ts";
+import { askToConfirm, isYes } from "../../confirmation.ts";
+import { CommandError, UsageError } from "../../errors.ts";
+import { changesReader, committedWork, REPLACES_OPTION, SKIP_OPTIONS, sendCommit, skippedSteps } from "../../options/commit-options.ts";
 import { COMMON, SESSION } from "../../options/shared-options.ts";
 import { harmless, oneLine } from "../../style.ts";
 
@@ -10,6 +12,7 @@ const LINE_LENGTH = 300;
 const PUSH_OPTIONS = {
   commit: { type: "string", value: "HASH", about: "commit to push (default: HEAD)" },
   ...REPLACES_OPTION,
+  ...SKIP_OPTIONS,
 } as const;
 
 export const COMMANDS = [
@@ -26,7 +29,7 @@ export const COMMANDS = [
     async run({ args: [sessionId], options, rest }) {
       const { commit, replaces, back } = options;
       const pushed = await push({ rest, sessionId, commit, replaces }, (body) =>
-        rest.sessionPullRequests.push({ sessionId, body: { ...body, ...(back && { pushBack: true }) } }),
+        rest.sessionPullRequests.push({ sessionId, body: { ...body, ...skippedSteps(options), ...(back && { pushBack: true }) } }),
       );
       return { ...pushed, note: `Pushed ${pushed.json.commit} to ${harmless(pushed.json.branch)}.` };
     },
@@ -51,18 +54,22 @@ export const COMMANDS = [
       const { title, body, base, draft, ready, commit, replaces } = options;
       if (draft && ready) throw new UsageError("Use either --draft or --ready.");
       if (!draft && !ready && (title ?? body ?? base ?? commit ?? replaces) === undefined) {
-        const { body: current } = await rest.sessionPullRequests.read({ sessionId });
+        const { body: current } = await withLogin(rest, sessionId, () => rest.sessionPullRequests.read({ sessionId }));
         return { json: current, text: summary(current) };
       }
-      const kept = title === undefined ? await openPullRequest(rest, sessionId) : { title, commit: undefined };
+      const kept =
+        title === undefined ? await withLogin(rest, sessionId, () => openPullRequest(rest, sessionId)) : { title, commit: undefined };
       const fields = {
+        ...skippedSteps(options),
         ...(body === undefined ? {} : { body }),
         ...(base === undefined ? {} : { base }),
         ...(draft || ready ? { draft: !ready } : {}),
       };
       const chosen = commit ?? (replaces === undefined ? kept.commit : undefined);
       const proposed = await push({ rest, sessionId, commit: chosen, replaces }, (update) =>
-        rest.sessionPullRequests.propose({ sessionId, body: { ...update, title: kept.title, ...fields } }),
+        withLogin(rest, sessionId, () =>
+          rest.sessionPullRequests.propose({ sessionId, body: { ...update, title: kept.title, ...fields } }),
+        ),
       );
       return { ...proposed, text: summary(proposed.json) };
     },
@@ -77,6 +84,24 @@ async function push<Body>(
   const changes = changesReader(rest, sessionId);
   const { commit: chosen, ...warning } = commit === undefined ? committedWork(sessionId, await changes(), "pushed") : { commit };
   return { json: (await sendCommit({ commit: chosen, replaces }, changes, send)).body, ...warning };
+}
+
+/** Sends a request. If it needs the user's own login, asks them, and repeats it once they have agreed. */
+async function withLogin<Answer>(rest: RestClient, sessionId: string, send: () => PromiseLike<Answer>): Promise<Answer> {
+  try {
+    return await send();
+  } catch (error) {
+    const ownLogin = requestedLogin(error);
+    if (ownLogin === undefined) throw error;
+    const repositoryId = (await rest.sessions.read({ sessionId })).body.source?.repositoryId ?? "";
+    const agreement = `diminuendo repositories update ${repositoryId} --own-login ${harmless(ownLogin)}`;
+    const question = `Use your login of gh, glab or git for pull requests at ${harmless(ownLogin)}? The token is neither stored nor given to agents. [y/N]`;
+    if (!isYes(await askToConfirm(question, `${agreement}, which lets pull requests use your login of gh, glab or git`))) {
+      throw new CommandError(`Nothing was changed. To agree later, or for another web address, run: ${agreement}`);
+    }
+    await rest.repositories.update({ repositoryId, body: { ownLogin } });
+    return send();
+  }
 }
 
 /** @throws UsageError unless the session has an open pull request */

@@ -33,6 +33,11 @@ const SETTINGS = {
 const CHANGES = {
   ...SETTINGS,
   location: { type: "string", value: "LOCATION", about: "new folder or URL, which existing sessions use too" },
+  "own-login": {
+    type: "string",
+    value: "URL",
+    about: "agree that pull requests at this remote of a folder use your login of gh, glab or git",
+  },
 } as const;
 
 export const COMMANDS = [
@@ -102,13 +107,24 @@ export const COMMANDS = [
   command({
     name: "repositories update",
     about: "change a repository",
-    details: "An empty value removes a credential, a command, patterns or the time limit.",
+    details: "An empty value removes a credential, the use of your login, a command, patterns or the time limit.",
     example: 'diminuendo repositories update . --setup "npm ci"',
     arguments: [REPOSITORY],
     options: { ...CHANGES, ...COMMON },
     async run({
       args: [given],
-      options: { location, name, credential, setup, copy, run, test, "test-path": testPaths, "test-time-limit": limit },
+      options: {
+        location,
+        "own-login": ownLogin,
+        name,
+        credential,
+        setup,
+        copy,
+        run,
+        test,
+        "test-path": testPaths,
+        "test-time-limit": limit,
+      },
       rest,
     }) {
       const repositoryId = await findRepository(rest, given);
@@ -117,6 +133,7 @@ export const COMMANDS = [
         ...(location !== undefined && { location: location === "" || REMOTE.test(location) ? location : resolve(location) }),
         ...(name !== undefined && { name }),
         ...(credential !== undefined && { credential: credential || null }),
+        ...(ownLogin !== undefined && { ownLogin: ownLogin || null }),
         ...(setup !== undefined && { setupCommand: setup || null }),
         ...(copy.length > 0 && { copyFiles: patterns }),
         ...(run !== undefined && { runCommand: run || null }),
@@ -181,6 +198,7 @@ function details(repository: Repository): Result {
     Branch: repository.defaultBranch,
     Uncommitted: repository.uncommittedFiles,
     Credential: repository.credential,
+    "Own login": repository.ownLogin,
     "Set-up": repository.setupCommand,
     Copies: repository.copyFiles?.join(", "),
     Run: repository.runCommand,

@@ -2,7 +2,7 @@ import type { ChangedFilePage, CommitSummary, DeliveryReceipt } from "#sdk";
 import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
 import { formatChangedFiles, formatPath, formatPaths, formatTotals } from "../../format/changed-files.ts";
-import { changesReader, committedWork, REPLACES_OPTION, sendCommit } from "../../options/commit-options.ts";
+import { changesReader, committedWork, REPLACES_OPTION, SKIP_OPTIONS, sendCommit, skippedSteps } from "../../options/commit-options.ts";
 import { COMMON, SESSION } from "../../options/shared-options.ts";
 import { printBody } from "../../output.ts";
 import { harmless, oneLine } from "../../style.ts";
@@ -62,6 +62,7 @@ export const COMMANDS = [
       path: { type: "string", multiple: true, value: "PATH", about: "commit only this file; can be repeated" },
       all: { type: "boolean", about: "also commit your own files that the session began with" },
       tree: { type: "string", value: "HASH", about: "fail unless the files are still this tree, which sessions changes has printed" },
+      ...SKIP_OPTIONS,
       ...COMMON,
     },
     async run({ args: [sessionId], options, rest }) {
@@ -69,7 +70,7 @@ export const COMMANDS = [
       if (all && paths.length > 0) throw new UsageError("Use either --all or --path.");
       if (message === undefined) throw new UsageError("--message is missing.");
       const tree = options.tree ?? (await rest.sessionChanges.list({ sessionId, scope: "uncommitted", limit: 1 })).body.to;
-      const body = { message, tree, ...(paths.length === 0 ? { omitPersonal: !all } : { paths: [...paths] }) };
+      const body = { message, tree, ...skippedSteps(options), ...(paths.length === 0 ? { omitPersonal: !all } : { paths: [...paths] }) };
       const { body: receipt } = await rest.sessionCommits.create({ sessionId, body });
       const warning = [
         receipt.omitted && `Personal files were left out: ${formatPaths(receipt.omitted)}. To commit one, name it with --path.`,
@@ -95,6 +96,7 @@ export const COMMANDS = [
       },
       commit: { type: "string", value: "HASH", about: "commit to deliver (default: HEAD; for apply, also the uncommitted files)" },
       ...REPLACES_OPTION,
+      ...SKIP_OPTIONS,
       ...COMMON,
     },
     async run({ args: [sessionId], options, rest }) {
@@ -103,11 +105,13 @@ export const COMMANDS = [
       const changes = changesReader(rest, sessionId);
       const latest = (page: ChangedFilePage) =>
         how === "apply" ? { commit: page.checkpoint, ...warningOf(page) } : committedWork(sessionId, page, "delivered");
-      const { commit: chosen, ...warning } = commit === undefined ? latest(await changes()) : { commit };
+      const { commit: chosen, ...warning }: { commit: string; warning?: string } =
+        commit === undefined ? latest(await changes()) : { commit };
       const { body: receipt } = await sendCommit({ commit: chosen, replaces }, changes, (update) =>
-        rest.sessionCommits.deliver({ sessionId, body: { ...update, how } }),
+        rest.sessionCommits.deliver({ sessionId, body: { ...update, ...skippedSteps(options), how } }),
       );
-      return { json: receipt, note: deliveryNote(receipt), ...warning };
+      const warnings = [warning.warning, receipt.warning && harmless(receipt.warning)].filter(Boolean);
+      return { json: receipt, note: deliveryNote(receipt), ...(warnings.length > 0 && { warning: warnings.join("\n") }) };
     },
   }),
 ];

@@ -18,7 +18,7 @@ import { chooseRepository } from "./source-choice.ts";
 
 type Task =
   | { readonly name: "edit"; readonly repository?: Repository }
-  | { readonly name: "setup" | "remove"; readonly repository: Repository };
+  | { readonly name: "setup" | "remove" | "withdraw"; readonly repository: Repository };
 
 /** The registered repositories of the tenant. */
 export function RepositoriesPage(): JSX.Element {
@@ -27,6 +27,10 @@ export function RepositoriesPage(): JSX.Element {
   const { task, show, close, done } = useDialog<Task>(repositories.reload);
   const remove = async (repositoryId: string) => {
     await requested(() => rest.repositories.delete({ repositoryId }));
+    repositories.reload();
+  };
+  const withdraw = async (repositoryId: string) => {
+    await requested(() => rest.repositories.update({ repositoryId, body: { ownLogin: null } }));
     repositories.reload();
   };
   return (
@@ -50,6 +54,11 @@ export function RepositoriesPage(): JSX.Element {
       </ListSection>
       {task?.name === "edit" && <RegistrationDialog repository={task.repository} onDone={done} onClose={close} />}
       {task?.name === "setup" && <SetupDialog repository={task.repository} onDone={done} onClose={close} />}
+      {task?.name === "withdraw" && (
+        <ConfirmDialog title="Stop using your login?" action="Withdraw" onConfirm={() => withdraw(task.repository.id)} onClose={close}>
+          <p>Pull requests of {task.repository.name} are no longer followed with it. The next one asks you again.</p>
+        </ConfirmDialog>
+      )}
       {task?.name === "remove" && (
         <ConfirmDialog
           title={`Remove ${task.repository.name}?`}
@@ -86,6 +95,7 @@ function Row({ repository, onTask }: { repository: Repository; onTask: (task: Ta
             Tests <code>{testCommand}</code>
           </p>
         )}
+        {repository.ownLogin !== undefined && <p class="soft">Pull requests use your login at {repository.ownLogin}</p>}
         <MirrorState repository={repository} />
       </div>
       <p class="list-actions">
@@ -96,6 +106,11 @@ function Row({ repository, onTask }: { repository: Repository; onTask: (task: Ta
         )}
         {may("integration:manage") && (
           <>
+            {repository.ownLogin !== undefined && (
+              <Button size="small" aria-label={`Withdraw login for ${name}`} onClick={() => onTask({ name: "withdraw", repository })}>
+                Withdraw login
+              </Button>
+            )}
             <Button size="small" aria-label={`Set-up of ${name}`} onClick={() => onTask({ name: "setup", repository })}>
               Set-up
             </Button>

@@ -13,6 +13,7 @@ import { useLoaded } from "../../ui/use-loaded.ts";
 import { remarksOn } from "../file-remarks.ts";
 import { suggestedTitle } from "../session-origin.ts";
 import { readChanges } from "../use-changes.ts";
+import { useSkippedSteps } from "./skipped-steps.tsx";
 import { withDetails } from "./with-details.ts";
 
 /** Maximum number of files that are listed. With more, all but the personal ones are committed. */
@@ -35,6 +36,7 @@ export function CommitDialog({ session, tree, onDone, onOutdated, onClose }: Com
   const { value: changes, problem } = useLoaded(() => readChanges(sessionId, "uncommitted", MAX_LISTED), []);
   // Null for the preset choice, which leaves out all personal files, also those beyond the list.
   const [unticked, setUnticked] = useState<ReadonlySet<string> | null>(null);
+  const skipped = useSkippedSteps();
   const files = changes?.items ?? [];
   const personal = files.filter((file) => file.personal !== undefined);
   const excluded = unticked ?? new Set(personal.map(({ path }) => path));
@@ -51,11 +53,12 @@ export function CommitDialog({ session, tree, onDone, onOutdated, onClose }: Com
     try {
       const { body } = await rest.sessionCommits.create({
         sessionId,
-        body: { message, tree, ...(unticked === null ? { omitPersonal: true } : { paths }) },
+        body: { message, tree, ...skipped.fields, ...(unticked === null ? { omitPersonal: true } : { paths }) },
       });
       draft.value = "";
       onDone(body);
     } catch (error) {
+      skipped.offer(error);
       if (!(error instanceof GatewayError && error.code === "CONFLICT")) throw withDetails(error);
       onOutdated();
     }
@@ -109,6 +112,7 @@ export function CommitDialog({ session, tree, onDone, onOutdated, onClose }: Com
             </div>
           </fieldset>
         )}
+        {skipped.checkboxes}
       </Form>
     </Dialog>
   );

@@ -11,6 +11,7 @@ import { askAgent } from "../ask-agent.ts";
 import { originOf } from "../session-origin.ts";
 import { AlsoPublished } from "./also-published.tsx";
 import { ACTION_NAMES, switchCommand } from "./offered-actions.ts";
+import { useSkippedSteps } from "./skipped-steps.tsx";
 import { withDetails } from "./with-details.ts";
 
 const EFFECTS = {
@@ -47,7 +48,10 @@ interface DeliveryDialogProps {
 export function DeliveryDialog({ session, how, reviewed, branch, onCommit, onClose }: DeliveryDialogProps): JSX.Element {
   const { run, isBusy, problem } = useAction();
   const replacement = useReplacement();
-  const [outcome, setOutcome] = useState<{ readonly branch?: string; readonly unchanged?: boolean } | null>(null);
+  const skipped = useSkippedSteps();
+  const [outcome, setOutcome] = useState<{ readonly branch?: string; readonly unchanged?: boolean; readonly warning?: string } | null>(
+    null,
+  );
   const [hasConflicts, setHasConflicts] = useState(false);
   const [pushBack, setPushBack] = useState(false);
   const head = how === "push" ? session.source?.head : undefined;
@@ -55,7 +59,7 @@ export function DeliveryDialog({ session, how, reviewed, branch, onCommit, onClo
   const origin = originOf(session);
   const commit = how === "apply" ? reviewed.checkpoint : (reviewed.head ?? "");
   const request = async (fields: { replaces?: string }) => {
-    const body = { commit, ...fields };
+    const body = { commit, ...skipped.fields, ...fields };
     return (
       await (how === "push"
         ? rest.sessionPullRequests.push({ sessionId, body: { ...body, pushBack } })
@@ -67,6 +71,7 @@ export function DeliveryDialog({ session, how, reviewed, branch, onCommit, onClo
     try {
       setOutcome(await replacement.send(request));
     } catch (error) {
+      skipped.offer(error);
       // Other conflicts are with uncommitted files of the folder, which the agent cannot resolve.
       setHasConflicts(
         error instanceof GatewayError && error.code === "CONFLICT" && error.details.some(({ path }) => path.endsWith("/commit")),
@@ -109,7 +114,9 @@ export function DeliveryDialog({ session, how, reviewed, branch, onCommit, onClo
       {outcome === null && how !== "apply" && <LeftOut reviewed={reviewed} onCommit={onCommit} />}
       {outcome === null && how === "push" && <AlsoPublished changes={branch} />}
       {outcome === null && replacement.isNeeded && <ReplaceWarning />}
+      {outcome?.warning !== undefined && <p class="warning">{visibleText(outcome.warning)}</p>}
       <Problem message={problem} />
+      {outcome === null && skipped.checkboxes}
       <div class="dialog-actions">
         <Button onClick={onClose}>{outcome === null ? "Cancel" : "Done"}</Button>
         {needsMerge && (

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { ChangedFilePage, Session, SessionPullRequest } from "#sdk";
+import { requestedLogin } from "../../../../shared/own-login.ts";
 import { rest } from "../../gateway/rest.ts";
 import { addressOf } from "../../page/router.ts";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -9,6 +10,7 @@ import { HostLink } from "../pull-request.tsx";
 import { originOf, suggestedTitle } from "../session-origin.ts";
 import { AlsoPublished } from "./also-published.tsx";
 import { LeftOut, ReplaceWarning, useReplacement } from "./delivery-dialog.tsx";
+import { useSkippedSteps } from "./skipped-steps.tsx";
 import { withDetails } from "./with-details.ts";
 
 interface PullRequestDialogProps {
@@ -27,19 +29,30 @@ export function PullRequestDialog({ session, reviewed, branch, onCommit, onClose
   const [existing] = useState(pullRequest?.state === "open" ? pullRequest : undefined);
   const [result, setResult] = useState<SessionPullRequest | null>(null);
   const replacement = useReplacement();
+  const skipped = useSkippedSteps();
+  // The address for which the gateway asks to use the person's own login.
+  const [login, setLogin] = useState<string>();
   const link = new URL(addressOf({ page: "conversation", sessionId }), location.href).href;
-  const propose = async ({ title = "", body = "", base = "", draft }: Readonly<Record<string, string>>) => {
+  const propose = async ({ title = "", body = "", base = "", draft, ownLogin }: Readonly<Record<string, string>>) => {
+    if (ownLogin !== undefined) await rest.repositories.update({ repositoryId: session.source?.repositoryId ?? "", body: { ownLogin } });
     const isDraft = draft === "on";
     // Unchanged fields are omitted, as somebody may have edited them at the host.
     const about = {
       commit: reviewed.head ?? "",
       title,
+      ...skipped.fields,
       ...(body === "" ? {} : { body }),
       ...(base === existing?.base ? {} : { base }),
       ...(isDraft === existing?.draft ? {} : { draft: isDraft }),
     };
     const request = (fields: { replaces?: string }) => rest.sessionPullRequests.propose({ sessionId, body: { ...about, ...fields } });
-    const answer = await replacement.send(request).catch((error: unknown) => Promise.reject(withDetails(error)));
+    const answer = await replacement.send(request).catch((error: unknown) => {
+      const requested = requestedLogin(error);
+      skipped.offer(error);
+      if (requested === undefined || requested === login) throw withDetails(error);
+      setLogin(requested);
+      return null;
+    });
     setResult(answer?.body ?? null);
   };
   if (result !== null) {
@@ -54,11 +67,12 @@ export function PullRequestDialog({ session, reviewed, branch, onCommit, onClose
     );
   }
   const action = existing === undefined ? "Create pull request" : "Update pull request";
+  const next = login === undefined ? action : `Agree and ${action.toLowerCase()}`;
   return (
     <Dialog title={action} class="large review-dialog" isForm onClose={onClose}>
       <LeftOut reviewed={reviewed} onCommit={onCommit} />
       <AlsoPublished changes={branch} />
-      <Form action={replacement.isNeeded ? "Replace the branch" : action} onSubmit={propose}>
+      <Form action={replacement.isNeeded ? "Replace the branch" : next} onSubmit={propose}>
         <Field label="Title" name="title" maxLength={256} defaultValue={existing?.title ?? suggestedTitle(session)} autoComplete="off" />
         <label class="field">
           {existing === undefined ? "Description" : "New description (optional)"}
@@ -81,6 +95,16 @@ export function PullRequestDialog({ session, reviewed, branch, onCommit, onClose
         <label class="check">
           <input type="checkbox" name="draft" defaultChecked={existing?.draft} /> Draft, not ready for review
         </label>
+        {login !== undefined && (
+          <>
+            <p class="warning" role="alert">
+              May Diminuendo use your own login for pull requests of this repository? It asks gh, glab or git for your token when it needs
+              it, sends it only to this server, and neither stores it nor gives it to agents. You can withdraw this under Repositories.
+            </p>
+            <Field key={login} label="Web address of the repository" name="ownLogin" type="url" defaultValue={login} autoComplete="off" />
+          </>
+        )}
+        {skipped.checkboxes}
         {replacement.isNeeded && <ReplaceWarning />}
       </Form>
     </Dialog>
