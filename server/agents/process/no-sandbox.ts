@@ -1,12 +1,12 @@
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
+import { recentSockets } from "./machine-sockets.ts";
 import { OwnPorts, type PortSource } from "./own-ports.ts";
 import { withGatewayNetwork } from "./process-environment.ts";
 import { type Command, ProcessGroup, type RunningProcess } from "./process-group.ts";
-import { ancestorsOf, openFiles, readProcAsync } from "./process-table.ts";
+import { ancestorsOf, openFiles, processTable, withDescendants } from "./process-table.ts";
 import type { Sandbox, SandboxProcess } from "./sandbox.ts";
-import { sharedRead } from "./shared-read.ts";
 import { findMarked, killStrays, markEnvironment, signalProcesses } from "./stray-processes.ts";
 
 /** Runs programs directly on the gateway's machine, with all rights of its user. Finds their processes by a variable. */
@@ -14,20 +14,25 @@ export class NoSandbox implements Sandbox {
   readonly ports = new OwnPorts(
     machinePorts(
       () => this.#mayHaveProcesses,
-      async () => (await findMarked(this.#id)).map(({ id }) => id),
+      () => this.#allProcesses(),
     ),
   );
   readonly #id = randomUUID();
   readonly #start: Sandbox["start"];
+  /** Process IDs of the programs that are running. */
+  readonly #programs = new Set<number>();
   #mayHaveProcesses = false;
 
   constructor(start: Sandbox["start"] = (command) => ProcessGroup.start(command)) {
     this.#start = start;
   }
 
-  start(command: Command): Promise<RunningProcess> {
+  async start(command: Command): Promise<RunningProcess> {
     this.#mayHaveProcesses = true;
-    return this.#start({ ...command, env: markEnvironment(withGatewayNetwork(command.env, process.env), this.#id) });
+    const program = await this.#start({ ...command, env: markEnvironment(withGatewayNetwork(command.env, process.env), this.#id) });
+    this.#programs.add(program.pid);
+    void program.ended.then(() => this.#programs.delete(program.pid));
+    return program;
   }
 
   async processes(variable?: string): Promise<SandboxProcess[]> {
@@ -50,27 +55,32 @@ export class NoSandbox implements Sandbox {
   async close(): Promise<void> {
     if (this.#mayHaveProcesses) await killStrays(this.#id);
   }
+
+  /** The variable alone would miss servers that overwrite it with their title, and programs whose environment macOS hides. */
+  async #allProcesses(): Promise<number[]> {
+    const [marked, table] = await Promise.all([findMarked(this.#id), processTable()]);
+    return [...withDescendants(table, [...this.#programs, ...marked.map(({ id }) => id)])];
+  }
 }
 
-/** Returns the lines of listening sockets. The kernel takes milliseconds to list its sockets. */
-const readListeners = sharedRead(async () => {
-  const tables = await Promise.all(["tcp", "tcp6"].map((name) => readProcAsync(`net/${name}`)));
-  return tables.flatMap((table) => table.split("\n").filter((line) => line.includes(" 0A "))).join("\n");
-});
-
 /**
- * Returns the network of the gateway's machine. It has no ports on systems without `/proc`.
+ * Returns the network of the gateway's machine.
  *
  * @param processes returns the IDs of the processes whose ports count
  */
 function machinePorts(hasProcesses: () => boolean, processes: () => Promise<number[]>): PortSource {
   return {
-    socketTable: async () => (hasProcesses() ? readListeners() : ""),
-    async ownSockets(inodes) {
-      const open = new Set((await Promise.all((await processes()).map(openFiles))).flat());
-      return inodes.filter((inode) => open.has(`socket:[${inode}]`));
+    socketTable: async () => (hasProcesses() ? recentSockets() : ""),
+    async ownSockets(sockets) {
+      const ids = await processes();
+      const open = new Set((await Promise.all(ids.map(openFiles))).flat());
+      return sockets.filter(({ id, processId = 0 }) => ids.includes(processId) || open.has(`socket:[${id}]`)).map(({ id }) => id);
     },
-    connect: (port) => connectToPort("127.0.0.1", port).catch(() => connectToPort("::1", port)),
+    connect(port, address) {
+      // `lsof` does not show whether another user listens on the other address.
+      if (address === "::1") return connectToPort(address, port);
+      return connectToPort("127.0.0.1", port).catch(() => connectToPort("::1", port));
+    },
   };
 }
 

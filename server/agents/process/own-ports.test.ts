@@ -6,9 +6,9 @@ test("descriptors are searched only when a new socket listens", async () => {
   let searches = 0;
   const ports = new OwnPorts({
     socketTable: async () => listening.map((n) => `0: 0100007F:000${n} 00000000:0000 0A 0:0 0:0 0 1000 0 ${n}`).join("\n"),
-    ownSockets: async (inodes) => {
+    ownSockets: async (sockets) => {
       searches++;
-      return inodes.filter((inode) => inode !== "2");
+      return sockets.map(({ id }) => id).filter((id) => id !== "2");
     },
     connect: () => Promise.reject(new Error("unused")),
   });

@@ -1,8 +1,10 @@
 import { closeSync, opendirSync, openSync, readdirSync, readFileSync, readlinkSync, readSync, type Stats, statSync } from "node:fs";
 import { readdir, readFile, readlink } from "node:fs/promises";
+import { HAS_PROC, systemOutput, systemOutputSync } from "../../../packages/network/system-programs.ts";
+import { sharedRead } from "./shared-read.ts";
 
 /*
- * The reader of `/proc`. On systems without it, there are no processes and all files are empty.
+ * The reader of `/proc`. On systems without it, `ps` lists the processes, and all files are empty.
  *
  * Frequent measurements read synchronously: the kernel answers from memory, and the thread pool would cost several times as much. Searches
  * through all processes of the machine use the thread pool, because their number has no bound.
@@ -14,6 +16,12 @@ const ZOMBIE = "Z";
 const START_TIME = 19;
 /** Maximum number of descriptors that are examined in a process. */
 const MAX_DESCRIPTORS = 1024;
+/** Number of environments that are read at a time. Each takes a descriptor and a buffer of 64 KiB. */
+const READERS = 32;
+const PS_COLUMNS = ["pid", "ppid", "pgid", "state", "lstart", "command"].flatMap((name) => ["-o", `${name}=`]);
+/** Arguments of `ps` for all processes with their environments: on macOS, and on other systems. */
+const PS_MACOS = ["-A", "-E", "-ww", ...PS_COLUMNS];
+const PS_OTHERS = ["axeww", ...PS_COLUMNS];
 /** Receives a file. Its size bounds each read, because a program controls the length of some files, such as its list of mounts. */
 const BUFFER = Buffer.allocUnsafeSlow(1024 ** 2);
 
@@ -24,29 +32,36 @@ export interface ProcessRow {
   readonly state: string;
   readonly parent: number;
   readonly group: number;
+  /** Without `/proc`, the group. */
   readonly session: number;
   /** Distinguishes the process from a later one with the same ID. */
   readonly startTime: number;
+  /** The words of its command and environment, which `ps` does not separate. Only without `/proc`. */
+  readonly words?: readonly string[];
 }
+
+const listByPs = sharedRead(async () => parsePs((await systemOutput("ps", PS_MACOS)) || (await systemOutput("ps", PS_OTHERS))));
 
 /** Returns the IDs of all processes. */
 export async function processIds(): Promise<number[]> {
-  return idsIn(await readdir("/proc").catch(() => []));
+  return HAS_PROC ? idsIn(await readdir("/proc").catch(() => [])) : (await listByPs()).map(({ id }) => id);
 }
 
 /** Returns all processes. */
 export async function processTable(): Promise<ProcessRow[]> {
+  if (!HAS_PROC) return listByPs();
   return (await Promise.all((await processIds()).map(processRow))).filter((row) => row !== null);
 }
 
 /** Like `processTable`, for callers that must not yield. */
 export function processTableSync(): ProcessRow[] {
-  if (process.platform !== "linux") return [];
+  if (!HAS_PROC) return parsePs(systemOutputSync("ps", PS_MACOS) || systemOutputSync("ps", PS_OTHERS));
   return idsIn(readdirSync("/proc")).flatMap((id) => parseRow(id, readProc(`${id}/stat`)) ?? []);
 }
 
 /** Returns null if the process does not exist. */
 export async function processRow(id: number): Promise<ProcessRow | null> {
+  if (!HAS_PROC) return (await listByPs()).find((row) => row.id === id) ?? null;
   return parseRow(id, await readProcAsync(`${id}/stat`));
 }
 
@@ -56,7 +71,7 @@ export async function groupOf(id: number): Promise<number | null> {
   return row === null || row.state === ZOMBIE ? null : row.group;
 }
 
-/** Whether any process of a group is running. Null on systems without `/proc`. */
+/** Whether any process of a group is running. Null if processes cannot be listed. */
 export async function isGroupRunning(group: number): Promise<boolean | null> {
   const table = await processTable();
   return table.length === 0 ? null : table.some((row) => row.group === group && row.state !== ZOMBIE);
@@ -64,19 +79,42 @@ export async function isGroupRunning(group: number): Promise<boolean | null> {
 
 /** Returns the IDs of the parent of a process, the parent's parent and so on. */
 export async function ancestorsOf(id: number): Promise<number[]> {
-  const parent = (await processRow(id))?.parent ?? 0;
-  return parent === 0 ? [] : [parent, ...(await ancestorsOf(parent))];
+  const table = HAS_PROC ? null : await listByPs();
+  const parentOf = async (child: number) => (table === null ? await processRow(child) : table.find((row) => row.id === child))?.parent ?? 0;
+  const ancestors: number[] = [];
+  for (let next = await parentOf(id); next !== 0 && !ancestors.includes(next); next = await parentOf(next)) ancestors.push(next);
+  return ancestors;
+}
+
+/** Returns some processes with their descendants and the members of the sessions that they lead, parents first. Pure. */
+export function withDescendants(table: readonly ProcessRow[], roots: readonly number[]): Set<number> {
+  const found = new Set(roots);
+  const children = Map.groupBy(table, ({ parent }) => parent);
+  const members = Map.groupBy(table, ({ session }) => session);
+  // The loop also visits the IDs that it adds. Only descendants of a process can be in its session.
+  for (const id of found) for (const below of [...(children.get(id) ?? []), ...(members.get(id) ?? [])]) found.add(below.id);
+  return found;
+}
+
+/** Returns the processes that started with a variable, each with that environment as `NAME=value`. Omits those of other users. */
+export async function processesWith(variable: string): Promise<{ id: number; environment: readonly string[] }[]> {
+  const found: { id: number; environment: readonly string[] }[] = [];
+  const add = (id: number, environment: readonly string[]) => {
+    if (environment.some((entry) => entry.startsWith(`${variable}=`))) found.push({ id, environment });
+  };
+  const ids = HAS_PROC ? await processIds() : [];
+  const readRest = async () => {
+    for (let id = ids.pop(); id !== undefined; id = ids.pop()) add(id, (await readProcAsync(`${id}/environ`)).split("\0"));
+  };
+  if (HAS_PROC) await Promise.all(Array.from({ length: READERS }, readRest));
+  else for (const { id, words = [] } of await listByPs()) add(id, words);
+  return found.sort((one, other) => one.id - other.id);
 }
 
 /** Returns the environment with which a process started, as `NAME=value`. It is empty after its exit, and for a process of another user. */
-export async function processEnvironment(id: number): Promise<string[]> {
-  return (await readProcAsync(`${id}/environ`)).split("\0");
-}
-
-/** Like `processEnvironment`, for callers that must not yield. */
-export function processEnvironmentSync(id: number): string[] {
+export function processEnvironmentSync({ id, words }: ProcessRow): readonly string[] {
   // An environment can be longer than what `readProc` returns.
-  return orElse(() => readFileSync(`/proc/${id}/environ`, "utf8"), "").split("\0");
+  return words ?? orElse(() => readFileSync(`/proc/${id}/environ`, "utf8"), "").split("\0");
 }
 
 /** Returns the targets of a process's descriptors, such as paths and `socket:[INODE]`. */
@@ -94,6 +132,16 @@ function parseRow(id: number, stat: string): ProcessRow | null {
   const fields = statFields(stat);
   const [state = "", parent, group, session] = fields;
   return { id, state, parent: Number(parent), group: Number(group), session: Number(session), startTime: Number(fields[START_TIME]) };
+}
+
+/** Parses the output of `ps` with `PS_COLUMNS`, in which the time of the start has five words. Pure. */
+export function parsePs(output: string): ProcessRow[] {
+  return output.split("\n").flatMap((line) => {
+    const [pid = "", parent, pgid, state = "", ...rest] = line.trim().split(/\s+/);
+    if (!/^\d+$/.test(pid)) return [];
+    const [group, startTime] = [Number(pgid), Date.parse(rest.slice(0, 5).join(" "))];
+    return [{ id: Number(pid), state: state.charAt(0), parent: Number(parent), group, session: group, startTime, words: rest.slice(5) }];
+  });
 }
 
 /** Returns the fields of `/proc/{id}/stat` after the name, which may contain any character: state, parent, group, session and so on. */

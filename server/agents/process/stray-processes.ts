@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Environment } from "./process-environment.ts";
-import { groupOf, processEnvironment, processIds } from "./process-table.ts";
+import { groupOf, processesWith } from "./process-table.ts";
 import { sharedRead } from "./shared-read.ts";
 
 /** Environment variable that holds the ID of the agent that started a process. */
@@ -10,8 +10,6 @@ const ROUNDS = 5;
 /** Interval in ms and maximum number of checks whether a killed process has exited. */
 const CHECK_MS = 5;
 const CHECKS = 100;
-/** Number of environments that are read at a time. Each takes a descriptor and a buffer of 64 KiB. */
-const READERS = 32;
 
 /** Adds the agent's ID to an environment, so that `killStrays` finds processes that have left the agent's process group. */
 export function markEnvironment(environment: Environment, agentId: string): Environment {
@@ -20,7 +18,7 @@ export function markEnvironment(environment: Environment, agentId: string): Envi
 
 /**
  * Kills the remaining processes of an agent that were started with an environment from `markEnvironment`. These have left
- * the agent's process group, for example with `setsid`. Does nothing on systems without `/proc`.
+ * the agent's process group, for example with `setsid`.
  */
 export async function killStrays(agentId: string): Promise<void> {
   await killFound(async () => (await findMarked(agentId)).map(({ id }) => id), signalProcesses, "SIGKILL");
@@ -45,22 +43,15 @@ export async function killFound(
 }
 
 /** Returns the processes that were started with an environment from `markEnvironment`. */
-export async function findMarked(agentId: string): Promise<{ id: number; environment: string[] }[]> {
+export async function findMarked(agentId: string): Promise<{ id: number; environment: readonly string[] }[]> {
   return (await readMarked()).get(`${MARKER}=${agentId}`) ?? [];
 }
 
 /** Returns the processes of all agents, by the entry that marks their environment. */
 const readMarked = sharedRead(async () => {
-  const ids = await processIds();
-  const found: { id: number; mark: string; environment: string[] }[] = [];
-  const readRest = async () => {
-    for (let id = ids.pop(); id !== undefined; id = ids.pop()) {
-      const environment = await processEnvironment(id);
-      for (const mark of environment) if (mark.startsWith(`${MARKER}=`)) found.push({ id, mark, environment });
-    }
-  };
-  await Promise.all(Array.from({ length: READERS }, readRest));
-  found.sort((one, other) => one.id - other.id);
+  const found = (await processesWith(MARKER)).flatMap(({ id, environment }) =>
+    environment.filter((entry) => entry.startsWith(`${MARKER}=`)).map((mark) => ({ id, mark, environment })),
+  );
   return Map.groupBy(found, ({ mark }) => mark);
 });
 

@@ -75,7 +75,7 @@ export class GuardedHosts implements HostKeeper {
     return true;
   }
 
-  /** Ends all agent hosts with their agents. On systems with `/proc`, they are killed before this returns. */
+  /** Ends all agent hosts with their agents. They are killed before this returns. */
   async end(): Promise<void> {
     const hasHosts = this.#links.size > 0 || this.areHandedOver;
     this.#state = "ended";

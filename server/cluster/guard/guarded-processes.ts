@@ -1,4 +1,4 @@
-import { processEnvironmentSync, processTableSync } from "../../agents/process/process-table.ts";
+import { processEnvironmentSync, processTableSync, withDescendants } from "../../agents/process/process-table.ts";
 
 /** Environment variable that identifies the gateway or agent host for which a process works. A value includes those below it, as a path does. */
 export const MARKER = "DIMINUENDO_GUARD";
@@ -6,8 +6,8 @@ export const MARKER = "DIMINUENDO_GUARD";
 const ROUNDS = 10;
 
 /**
- * The processes that work for the sessions of a gateway: its process groups, and on systems with `/proc` also processes that have the
- * marker, and the descendants of all these. Synchronous, so that signals cannot overtake each other.
+ * The processes that work for the sessions of a gateway: its process groups, processes that have the marker, and the descendants of all
+ * these. Synchronous, so that signals cannot overtake each other.
  */
 export class GuardedProcesses {
   readonly groups = new Set<number>();
@@ -54,13 +54,8 @@ export class GuardedProcesses {
     const all = processTableSync();
     const isMarker = (variable: string) => includes(this.#marker, variable) && !this.#spared.some((spared) => includes(spared, variable));
     // Each guarded group has a session of the same ID, which also contains the jobs of its shells.
-    const roots = all.filter(({ id, session }) => this.groups.has(session) || processEnvironmentSync(id).some(isMarker));
-    const found = new Set(roots.map(({ id }) => id));
-    const children = Map.groupBy(all, ({ parent }) => parent);
-    const members = Map.groupBy(all, ({ session }) => session);
-    // The loop also visits the IDs that it adds. Only descendants of a process can be in its session.
-    for (const id of found) for (const below of [...(children.get(id) ?? []), ...(members.get(id) ?? [])]) found.add(below.id);
-    return found;
+    const roots = all.filter((row) => this.groups.has(row.session) || processEnvironmentSync(row).some(isMarker)).map(({ id }) => id);
+    return withDescendants(all, roots);
   }
 }
 

@@ -19,7 +19,7 @@ export class RunnerClient {
   /** Its requests have no time limit: looking at a busy sandbox must not end it. */
   readonly ports = new OwnPorts({
     socketTable: () => this.#ask("socketTable", {}, parseSocketTable),
-    ownSockets: (inodes) => this.#ask("ownSockets", { inodes }, parseInodes),
+    ownSockets: (sockets) => this.#ask("ownSockets", { inodes: sockets.map(({ id }) => id) }, parseInodes),
     connect: async (port) => {
       const stream = this.#connection.request(`/connect/${port}`);
       await this.#connection.response(stream);
