@@ -1,5 +1,6 @@
 import { rename } from "node:fs/promises";
 import { join } from "node:path";
+import { Spellings } from "../../files/workspace/spellings.ts";
 import { listFolder, removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { withFolder } from "../../files/workspace/workspace-path.ts";
 import { absentPaths, type Checkpoint, EMPTY_TREE } from "./checkpoint.ts";
@@ -16,7 +17,9 @@ import {
   LARGE_FILES_MARK,
   OWN_GIT,
   openWorkTree,
+  renamedInCase,
   toBytes,
+  toText,
   untrackedFiles,
   updateIndex,
 } from "./work-tree.ts";
@@ -150,9 +153,8 @@ async function restoreFiles(git: Git, restore: Restore): Promise<void> {
   await git.bytes(["-c", "checkout.workers=2", "checkout-index", "--all", "--force", "--index"], { signal });
   const removing = git.with({ GIT_INDEX_FILE: join(scratch, OWN_GIT, "removed") });
   for (let round = 1; ; round++) {
-    const extra = (await classifyFiles(workspace, await untrackedFiles(git, signal))).stored.filter(
-      (path) => !kept.has(path) && !isBelow(kept, path),
-    );
+    const untracked = await untrackedAfterRenames(git, workspace, signal);
+    const extra = (await classifyFiles(workspace, untracked)).stored.filter((path) => !kept.has(path) && !isBelow(kept, path));
     const rules = round < CLEANING_ROUNDS ? extra.filter((path) => /(^|\/)\.gitignore$/.test(path)) : [];
     if (extra.length === 0) return;
     // Git deletes the files of an index that the new tree lacks, and the folders that become empty.
@@ -162,6 +164,15 @@ async function restoreFiles(git: Git, restore: Restore): Promise<void> {
     await removing.bytes(["read-tree", "--reset", "-u", EMPTY_TREE], { signal });
     if (rules.length === 0) return;
   }
+}
+
+/** Gives files the case that they have in the index. Under another one, they would be deleted as untracked. */
+async function untrackedAfterRenames(git: Git, workspace: string, signal: AbortSignal): Promise<string[]> {
+  const untracked = await untrackedFiles(git, signal);
+  const renamed = await renamedInCase(git, workspace, untracked, signal);
+  const spellings = new Spellings(workspace);
+  for (const path of renamed) await spellings.restore(toText(path));
+  return renamed.length === 0 ? untracked : untrackedFiles(git, signal);
 }
 
 async function restoreHead(git: Git, { head, branch }: Checkpoint, signal: AbortSignal): Promise<void> {

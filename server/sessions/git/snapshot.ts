@@ -8,7 +8,17 @@ import { expectSuccess, type Git, GitError } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
 import { mergingCommits, writeConflicts } from "./merge-state.ts";
 import { readHead } from "./read-head.ts";
-import { classifyFiles, fields, MAX_COPIED_BYTES, OWN_GIT, toBytes, toText, untrackedFiles, updateIndex } from "./work-tree.ts";
+import {
+  classifyFiles,
+  fields,
+  MAX_COPIED_BYTES,
+  OWN_GIT,
+  renamedInCase,
+  toBytes,
+  toText,
+  untrackedFiles,
+  updateIndex,
+} from "./work-tree.ts";
 
 const INDEX = `${OWN_GIT}/index`;
 
@@ -35,6 +45,7 @@ export async function snapshot(place: GitPlace, git: Git, signal: AbortSignal): 
     untrackedFiles(git, signal),
     mergingCommits(git, workspace, signal),
   ]);
+  const renamed = await renamedInCase(git, workspace, untracked, signal);
   const pathsOf = (kinds: RegExp) => [...changes].filter(([, kind]) => kinds.test(kind)).map(([path]) => path);
   const hasConflicts = pathsOf(/U/).length > 0;
   if (!hasConflicts) expectSuccess(staged);
@@ -45,6 +56,7 @@ export async function snapshot(place: GitPlace, git: Git, signal: AbortSignal): 
   await updateIndex(git, ["--force-remove", "--stdin"], pathsOf(/U/), signal);
   const index = objectId(hasConflicts ? await git.text(["write-tree", "--missing-ok"], { signal }) : staged.output.toString());
   for (const path of pathsOf(/U/)) if (await isReplaced(workspace, path)) changes.set(path, "D");
+  for (const path of renamed) changes.set(path, "D");
   const { stored, special, skipped } = await classifyFiles(workspace, [...pathsOf(/[^D]/), ...untracked]);
   const deleted = [...pathsOf(/D/), ...special];
   await updateIndex(git, ["--force-remove", "--stdin"], deleted, signal);

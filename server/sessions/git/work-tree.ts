@@ -2,6 +2,7 @@ import { lstat } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { SkippedPath } from "../../../generated/gateway/types.ts";
+import { foldCase, Spellings } from "../../files/workspace/spellings.ts";
 import { statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside, withFolder } from "../../files/workspace/workspace-path.ts";
 import { Git, joinRecords, splitBytes } from "./git.ts";
@@ -60,6 +61,22 @@ async function largeFileSettings(workspace: string): Promise<string> {
 /** Returns the files that are neither in the index nor ignored. A nested repository is one entry that ends with a slash. */
 export async function untrackedFiles(git: Git, signal: AbortSignal): Promise<string[]> {
   return fields(await git.bytes(["ls-files", "-z", "--others", "--exclude-standard"], { signal }));
+}
+
+/**
+ * Returns the files of the index whose path now has another case. If the file system ignores case, git still finds them, and also lists
+ * them as untracked.
+ */
+export async function renamedInCase(git: Git, workspace: string, untracked: readonly string[], signal: AbortSignal): Promise<string[]> {
+  if (untracked.length === 0 || (await statWorkspaceEntry(workspace, ".GIT")) === null) return [];
+  const folded = new Set(untracked.map((path) => foldCase(toText(path))));
+  const spellings = new Spellings(workspace);
+  const renamed = new Set<string>();
+  for (const path of fields(await git.bytes(["ls-files", "-z"], { signal }))) {
+    const text = toText(path);
+    if (folded.has(foldCase(text)) && (await spellings.of(text)) !== text) renamed.add(path);
+  }
+  return [...renamed];
 }
 
 /** Divides paths into those that a checkpoint stores, those that it skips, and those that are neither files, links nor folders. */

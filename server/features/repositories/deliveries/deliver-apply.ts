@@ -31,13 +31,13 @@ const TEMPORARY_INDEX = ["core.splitIndex", "core.sparseCheckout", "core.ignoreS
 export async function deliverApply(staging: Staging, states: SessionStates): Promise<boolean> {
   const { bare, scratch } = staging;
   const { bases, target } = await withSharedCommits(staging, states);
-  const candidates = await withoutIgnored(await candidatesOf(bare, bases, target), new FolderFiles(staging.workspace));
+  const candidates = await withoutIgnored(await candidatesOf(bare, bases, target), staging.workspace);
   const submodules = candidates.filter(({ after, versions }) => [after, ...versions].some((file) => file?.mode === SUBMODULE));
   if (submodules.length > 0) {
     const paths = submodules.map(({ path }) => path);
     throw filesConflict("/commit", paths, "Changes of submodules cannot be applied to files", "Commit the work, and merge it instead.");
   }
-  const files = new FolderFiles(staging.folder);
+  const files = new FolderFiles(staging.folder, candidates);
   const git = staging.staged.with({ GIT_INDEX_FILE: join(scratch, "index"), ...configVariables([...NO_PROGRAMS, ...TEMPORARY_INDEX]) });
   const current = await readFolder(git, files, candidates);
   const present = new Map((await changedPaths(bare, EMPTY_TREE, current)).map(({ path, after }) => [path, after]));
@@ -76,8 +76,9 @@ async function candidatesOf(git: Git, bases: readonly string[], target: string):
 }
 
 /** A checkpoint also lacks files that the session has begun to ignore, or that have grown too large. The folder keeps those. */
-async function withoutIgnored(candidates: readonly Candidate[], workspace: FolderFiles): Promise<Candidate[]> {
-  const isKept = await Promise.all(candidates.map(({ bytes, after }) => after === null && workspace.hasFile(bytes)));
+async function withoutIgnored(candidates: readonly Candidate[], workspace: string): Promise<Candidate[]> {
+  const files = new FolderFiles(workspace, candidates);
+  const isKept = await Promise.all(candidates.map(({ bytes, after }) => after === null && files.hasFile(bytes)));
   return candidates.filter((_, index) => !isKept[index]);
 }
 

@@ -110,7 +110,7 @@ async function expectUntouched({ git, folder }: Staging, changes: readonly TreeC
   const dirty = new Set(splitBytes(status, "\0").map((entry) => decodePath(entry.subarray("XY ".length))));
   const lost = [
     ...changes.map(({ path }) => path).filter((path) => dirty.has(path)),
-    ...(await new FolderFiles(folder).obstacles(changes)),
+    ...(await new FolderFiles(folder, changes).obstacles(changes)),
   ];
   if (lost.length === 0) return;
   const cause = "The merge would overwrite uncommitted, untracked, ignored or protected files of the folder";

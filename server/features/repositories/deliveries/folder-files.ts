@@ -1,8 +1,10 @@
 import { constants } from "node:fs";
 import { access, lstat, readdir } from "node:fs/promises";
+import { foldCase, Spellings } from "../../../files/workspace/spellings.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
 import { SUBMODULE, type TreeChange } from "../../../sessions/changes/tree-diff.ts";
 import { decodePath } from "../../../sessions/git/git.ts";
+import { toBytes, toText } from "../../../sessions/git/work-tree.ts";
 
 /** A link is a `file`. `repository` is a folder with its own `.git`. */
 type Kind = "absent" | "file" | "folder" | "repository";
@@ -11,9 +13,17 @@ type Kind = "absent" | "file" | "folder" | "repository";
 export class FolderFiles {
   readonly #root: Buffer;
   readonly #kinds = new Map<string, Promise<Kind>>();
+  readonly #spellings: Spellings;
+  /** Paths that the change also has in another case. */
+  readonly #variants: ReadonlySet<string>;
 
-  constructor(folder: string) {
+  /** @param changed paths of a change. Of two that differ only in case, only the stored one exists, also if the file system ignores case */
+  constructor(folder: string, changed: readonly { readonly bytes: Buffer }[] = []) {
     this.#root = Buffer.from(`${folder}/`);
+    this.#spellings = new Spellings(folder);
+    const paths = new Set(changed.flatMap(({ bytes }) => withParents(bytes.toString("latin1"))));
+    const groups = Map.groupBy(paths, (path) => foldCase(toText(path)));
+    this.#variants = new Set([...groups.values()].filter((group) => group.length > 1).flat());
   }
 
   /** Whether a path is a file or link that belongs to the folder's own repository. */
@@ -24,7 +34,20 @@ export class FolderFiles {
   /** Returns `absent` also for a path below a link or another repository. */
   async kindAt(path: string): Promise<Kind> {
     const reached = await this.#reach(path);
-    return reached.path === path ? reached.kind : "absent";
+    return reached.path === path && (await this.#stored(path)) === path ? reached.kind : "absent";
+  }
+
+  /** Gives written files the case of their changes. Git keeps the name of a folder that has other files. */
+  async restoreCase(changes: readonly TreeChange[]): Promise<void> {
+    for (const { bytes, path, after } of changes) {
+      if (after !== null && this.#variants.has(bytes.toString("latin1"))) await this.#spellings.restore(path);
+    }
+  }
+
+  /** Returns the path of the change under which a file is stored. */
+  async #stored(path: string): Promise<string> {
+    const stored = this.#variants.has(path) ? toBytes(await this.#spellings.of(toText(path))) : path;
+    return this.#variants.has(stored) ? stored : path;
   }
 
   /**
@@ -41,7 +64,7 @@ export class FolderFiles {
       // Git leaves the folder of a submodule as it is.
       if (path === wanted && kind !== "file" && (after ?? before)?.mode === SUBMODULE) continue;
       if (kind === "folder" && after !== null) found.push(...(await this.#filesIn(path)).filter((inner) => !replaced.has(inner)));
-      if (kind === "repository" || (kind === "file" && !replaced.has(path))) found.push(path);
+      if (kind === "repository" || (kind === "file" && !replaced.has(await this.#stored(path)))) found.push(path);
       if (!(await this.#isWritable(parent))) found.push(wanted);
     }
     return found.map((path) => decodePath(Buffer.from(path, "latin1")));
@@ -87,4 +110,9 @@ export class FolderFiles {
   absolute(path: string): Buffer {
     return Buffer.concat([this.#root, Buffer.from(path, "latin1")]);
   }
+}
+
+/** Returns the folders of a path, outermost first, and the path. Pure. */
+export function withParents(path: string): string[] {
+  return path.split("/").map((_, depth, names) => names.slice(0, depth + 1).join("/"));
 }

@@ -5,7 +5,7 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { TreeChange } from "../../../sessions/changes/tree-diff.ts";
 import { decodePath, GitError, type GitExit, gitFailure } from "../../../sessions/git/git.ts";
-import { FolderFiles } from "./folder-files.ts";
+import { FolderFiles, withParents } from "./folder-files.ts";
 import { fileDetails, type Staging } from "./staging.ts";
 
 export interface FolderWrite {
@@ -34,7 +34,7 @@ export async function writeFolder({ folder, scratch }: Staging, { changes, write
     if (error instanceof GitError) return { exitCode: null, lines: [`fatal: ${error.message}`] };
     throw error;
   });
-  if (exitCode === 0) return;
+  if (exitCode === 0) return new FolderFiles(folder, changes).restoreCase(changes);
   if (!lines.some((line) => NOT_BEGUN.test(line))) {
     const left = await backup.restore();
     await revert?.();
@@ -66,7 +66,8 @@ export class FolderBackup {
 
   /** Saves paths and the folders above them. @param scratch folder that takes the copies */
   static async take(folder: string, paths: readonly Buffer[], scratch: string): Promise<FolderBackup> {
-    const files = new FolderFiles(folder);
+    const changed = paths.map((bytes) => ({ bytes }));
+    const files = new FolderFiles(folder, changed);
     const entries = new Map<string, SavedEntry | null>();
     for (const path of new Set(paths.flatMap((bytes) => withParents(bytes.toString("latin1"))))) {
       const copy = join(scratch, `${entries.size}.saved`);
@@ -78,17 +79,14 @@ export class FolderBackup {
   /** Puts back what has changed, and follows no link. Returns the paths for which that has failed. */
   async restore(): Promise<string[]> {
     const failed = new Set<string>();
-    const written = new FolderFiles(this.#folder);
+    const changed = [...this.#entries.keys()].map((path) => ({ bytes: Buffer.from(path, "latin1") }));
+    const written = new FolderFiles(this.#folder, changed);
     for (const [path, saved] of [...this.#entries].reverse()) await removeNew(written, path, saved).catch(() => failed.add(path));
     for (const [path, saved] of this.#entries) {
       if (saved !== null) await createMissing(new FolderFiles(this.#folder), path, saved).catch(() => failed.add(path));
     }
     return [...failed].map((path) => decodePath(Buffer.from(path, "latin1")));
   }
-}
-
-function withParents(path: string): string[] {
-  return path.split("/").map((_, depth, names) => names.slice(0, depth + 1).join("/"));
 }
 
 async function save(source: Buffer, copy: string): Promise<SavedEntry> {

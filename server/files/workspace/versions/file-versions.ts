@@ -8,6 +8,7 @@ import { isSameMode, isVersioned, modeField } from "../file-mode.ts";
 import { IgnoredFolders } from "../ignored-folders.ts";
 import { readPlacedSkills } from "../placed-skills.ts";
 import { type ProjectRef, projectFolder } from "../project-folder.ts";
+import { Spellings } from "../spellings.ts";
 import { fileContents, statWorkspaceEntry } from "../workspace.ts";
 import { normalizePath, nullIfMissing, resolveInside, withEntry } from "../workspace-path.ts";
 import { BaselinePack } from "./baseline-pack.ts";
@@ -214,7 +215,8 @@ export class FileVersions {
   captureOne(given: string): Promise<FileChange | null> {
     return this.#serialize(async () => {
       await this.#knownFiles();
-      const found = await withEntry(this.#workspace, normalizePath(given), {}, async ({ path, facts }) => ({ path, facts }));
+      const stored = await new Spellings(this.#workspace).of(normalizePath(given));
+      const found = await withEntry(this.#workspace, stored, {}, async ({ path, facts }) => ({ path, facts }));
       if (!found?.facts?.isFile() || (await (await this.#ignoredFolders()).containsFile(found.path))) return null;
       const outcome = await this.#capture(found.path, presentFile(found.facts), await this.#earlierState());
       return outcome === "unreadable" ? null : outcome;

@@ -6,6 +6,7 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { checkPreconditions, type Preconditions } from "../../../core/request/resource.ts";
 import { versionOfFile } from "../download.ts";
 import { OpenFile, stampOf } from "../open-file.ts";
+import { Spellings } from "../spellings.ts";
 import { normalizePath, openInFolder, openInside, withEntry } from "../workspace-path.ts";
 import type { Content } from "./version-blobs.ts";
 import { writeVersion } from "./write-version.ts";
@@ -57,7 +58,7 @@ const UNWRITABLE: Readonly<Record<string, string>> = {
  * @throws GatewayError PATH_OUTSIDE_WORKSPACE, FORBIDDEN, CONFLICT, VERSION_CONFLICT, PRECONDITION_FAILED
  */
 export async function findTarget(workspace: string, { path: given, preconditions }: FileSave): Promise<SaveTarget> {
-  const path = normalizePath(given);
+  const path = await new Spellings(workspace).of(normalizePath(given));
   if (path === "" || given.endsWith("/")) throw unwritable("The path names a folder.");
   const found = await withEntry(workspace, path, {}, async (entry): Promise<SaveTarget> => {
     if (entry.facts === null) return { path: entry.path, ...ABSENT };

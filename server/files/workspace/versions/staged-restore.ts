@@ -9,6 +9,7 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { parsedJson } from "../../../core/util/json.ts";
 import { whenNotHeld } from "../../../core/util/work-guard.ts";
+import { Spellings } from "../spellings.ts";
 import { listFolder, removeFromWorkspace } from "../workspace.ts";
 import { nullIfMissing, nullIfOutside, openInside, resolveInside, withEntry } from "../workspace-path.ts";
 import { createVersion, moveVersion } from "./write-version.ts";
@@ -127,7 +128,11 @@ export class StagedRestore {
     await whenNotHeld();
     if (this.#plan.forgetsAgent) await rm(this.#layout.agentMemory(this.#sessionId), { force: true });
     // A deleted file may be in the place of a folder that is needed.
-    for (const { path, hash } of this.targets) if (hash === null) await attempt(removeFile(workspace, path));
+    const before = new Spellings(workspace);
+    for (const { path, hash } of this.targets) {
+      // In another case, it is a file that an earlier process has restored.
+      if (hash === null && (await before.of(path)) === path) await attempt(removeFile(workspace, path));
+    }
     for (const [index, { path, hash, mode, obstacles = [] }] of this.targets.entries()) {
       const source = join(this.#layout.restoring(this.#sessionId), String(index));
       // An earlier process may have moved it.
@@ -135,6 +140,8 @@ export class StagedRestore {
       for (const obstacle of obstacles) await attempt(removeObstacle(workspace, obstacle));
       await attempt(moveVersion(workspace, path, source, mode));
     }
+    const after = new Spellings(workspace);
+    for (const { path, hash } of this.targets) if (hash !== null) await attempt(after.restore(path));
     await this.discard();
   }
 
