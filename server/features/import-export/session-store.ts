@@ -2,9 +2,9 @@ import { existsSync } from "node:fs";
 import { mkdir, rename } from "node:fs/promises";
 import { join } from "node:path";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
-import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
+import { removeSessionFiles, removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { syncUpTo } from "../../core/util/files.ts";
+import { nullIfAbsent, syncUpTo } from "../../core/util/files.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 
 /** Destination of the files and logs of imported sessions. */
@@ -30,6 +30,8 @@ export class LocalSessionStore implements SessionStore {
     for (const { id } of records) {
       await syncUpTo(staging.sessionDatabase(id), staging.session(id));
       await rename(staging.session(id), layout.session(id));
+      const separate = layout.separateWorkspace(id);
+      if (separate !== null) await rename(layout.workspace(id), separate).catch(nullIfAbsent);
     }
     await syncUpTo(layout.sessions, layout.root);
     await register();
@@ -50,5 +52,6 @@ export async function removeAtOnce(layout: Layout, sessionId: string): Promise<v
   const moved = join(layout.incoming, sessionId);
   await mkdir(layout.incoming, { recursive: true });
   await rename(layout.session(sessionId), moved);
+  await removeSessionFiles(layout, sessionId);
   await removeTree(moved);
 }

@@ -8,7 +8,7 @@ import { deleteMemberships, indexedUsers } from "../../core/platform/membership-
 import { deleteOperatorInvitations } from "../../core/platform/operator-invitations.ts";
 import { isOperator } from "../../core/platform/operator-store.ts";
 import { trashedSession } from "../../core/storage/data-folder/layout.ts";
-import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
+import { removeSessionFiles, removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { deleteAnswersAbout } from "../../core/storage/kept-answer.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
@@ -59,7 +59,7 @@ export class TenantData {
     await this.close(tenantId, ids);
     for (const sessionId of [...ids, ...deleted]) {
       await release(sessionId);
-      await removeTree(layout.session(sessionId));
+      await removeSessionFiles(layout, sessionId);
     }
     for (const sessionId of deleted) await removeTree(layout.trashed(tenantId, sessionId));
   }

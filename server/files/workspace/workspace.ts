@@ -1,9 +1,10 @@
 import { createHash, randomUUID } from "node:crypto";
 import { constants, type Stats } from "node:fs";
-import { chmod, copyFile, lstat, open, readdir, rename, rmdir, unlink, writeFile } from "node:fs/promises";
+import { chmod, copyFile, lstat, mkdir, open, readdir, rename, rmdir, unlink, writeFile } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { FileContents, FileEntry } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import type { OpenFolder } from "../../core/util/open-folder.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
@@ -20,6 +21,11 @@ import {
 
 /** Bits of a mode that a new file takes from another one. Without set-user-ID, because the gateway owns the new file. */
 export const PERMISSIONS = 0o777;
+
+/** Creates the folder of a session and its own workspace, which may be elsewhere, unless they exist. */
+export async function createWorkspace(layout: Layout, sessionId: string): Promise<void> {
+  for (const folder of [layout.session(sessionId), layout.workspace(sessionId)]) await mkdir(folder, { recursive: true });
+}
 
 /**
  * Lists a folder of a workspace, sorted by path. Does not follow links.

@@ -1,5 +1,4 @@
 import { randomUUID } from "node:crypto";
-import { mkdir } from "node:fs/promises";
 import { bulkhead } from "cockatiel";
 import type { AgentCheck, AgentPricing, TurnUsage } from "../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../packages/async/timeout.ts";
@@ -15,7 +14,8 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
-import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
+import { removeSessionFiles } from "../../core/storage/data-folder/remove-tree.ts";
+import { createWorkspace } from "../../files/workspace/workspace.ts";
 import { newRecord } from "../session-record.ts";
 import { agentFailure } from "./agent-failure.ts";
 import type { LaunchSettings, StartingSession } from "./launch-settings.ts";
@@ -78,7 +78,7 @@ export class AgentChecks {
       reported = account === undefined ? {} : { account: secrets.removeFrom(account) };
     };
     try {
-      await mkdir(workspace, { recursive: true });
+      await createWorkspace(layout, session.id);
       const provided = await launchSettings.collect({
         tenantId,
         session,
@@ -111,7 +111,7 @@ export class AgentChecks {
       await sandbox?.close();
       await charges?.settle();
       // LaunchSettings can have written to the folder of the session, too.
-      await removeTree(layout.session(session.id));
+      await removeSessionFiles(layout, session.id);
     }
   }
 }

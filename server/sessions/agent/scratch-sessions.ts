@@ -1,7 +1,7 @@
 import { createHash, randomUUID } from "node:crypto";
 import { stat, utimes } from "node:fs/promises";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
-import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
+import { removeSessionFiles } from "../../core/storage/data-folder/remove-tree.ts";
 import { namesIn, nullIfAbsent } from "../../core/util/files.ts";
 
 /** Prefix of the IDs. No other random UUID has it, because it ends with the version 8. */
@@ -41,6 +41,6 @@ function groupPrefix(group: string): string {
 export async function removeScratchSessions(layout: Layout, now: number): Promise<void> {
   for (const id of (await namesIn(layout.sessions)).filter((name) => name.startsWith(PREFIX))) {
     const facts = await stat(layout.session(id)).catch(nullIfAbsent);
-    if (facts !== null && now - facts.mtimeMs > MAX_USE_MS) await removeTree(layout.session(id));
+    if (facts !== null && now - facts.mtimeMs > MAX_USE_MS) await removeSessionFiles(layout, id);
   }
 }

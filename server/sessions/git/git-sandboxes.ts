@@ -12,6 +12,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { namesIn, nullIfAbsent } from "../../core/util/files.ts";
+import { createWorkspace } from "../../files/workspace/workspace.ts";
 import { reportAsLines } from "../agent/sandbox-reports.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { workspaceOf } from "../session-record.ts";
@@ -136,7 +137,7 @@ export class GitSandboxes {
   async #plan(tenantId: string, session: GitSession): Promise<Plan> {
     const { layout, policy } = this.#options;
     const [own, workspace] = [resolve(layout.workspace(session.id)), resolve(workspaceOf(layout, session))];
-    await mkdir(own, { recursive: true });
+    await createWorkspace(layout, session.id);
     const { agentType, restrictions } = session;
     const rules = policy.isolationOf(agentType, restrictions?.hosts, tenantId) ?? policy.isolationOf(agentType, undefined, tenantId);
     const isolation = rules !== undefined && session.inPlaceFolder !== null ? { ...rules, inPlace: { supportFolder: own } } : rules;

@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
-import { readInside } from "../../files/workspace/workspace-path.ts";
+import { statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
+import { nullIfOutside, readInside } from "../../files/workspace/workspace-path.ts";
 import { type Checkpoint, encodeCheckpoint } from "./checkpoint.ts";
 import { ALTERNATES, alternatesLine, type CheckpointStore } from "./checkpoint-store.ts";
 import { copyObjects } from "./copy-objects.ts";
@@ -80,11 +80,20 @@ async function knownCommits(
   ];
 }
 
-/** Without isolation, git would read the objects of any repository that the workspace names. */
+/**
+ * Without isolation, git would read the objects of any repository that the workspace names. Corrects the path of the session's own mirror,
+ * which changes when a backup with `Layout.workspaces` is restored.
+ */
 async function checkBorrowing({ workspace, mirror, isIsolated }: GitPlace): Promise<void> {
-  if (isIsolated || (await statWorkspaceEntry(workspace, ALTERNATES)) === null) return;
-  const line = (await readInside(workspace, ALTERNATES, MAX_ALTERNATES_BYTES))?.toString().trim();
-  if (line === "" || (mirror !== null && line === alternatesLine(join(workspace, ".git"), mirror).trim())) return;
+  if ((await statWorkspaceEntry(workspace, ALTERNATES)) === null) return;
+  const line = (await readInside(workspace, ALTERNATES, MAX_ALTERNATES_BYTES).catch(nullIfOutside))?.toString().trim();
+  if (mirror !== null) {
+    const expected = alternatesLine(join(workspace, ".git"), mirror);
+    if (line === expected.trim()) return;
+    const isOwnMirror = line?.endsWith(`/tenants/${mirror.split("/").slice(-3).join("/")}/objects`) && !line.includes("\n");
+    if (isOwnMirror) return writeWorkspaceFile(workspace, ALTERNATES, expected);
+  }
+  if (isIsolated || line === "") return;
   throw new GitError("The repository borrows objects from another one. Run `git repack -a -d`, and delete .git/objects/info/alternates.");
 }
 

@@ -1,4 +1,3 @@
-import { mkdir } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { LIVE_SESSION_STATUS } from "../../../generated/gateway/state-machines.ts";
 import type { SessionProcess } from "../../../generated/gateway/types.ts";
@@ -9,6 +8,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type Actor, BY_GATEWAY, eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import { createWorkspace } from "../../files/workspace/workspace.ts";
 import { sessionArchived, sessionNotFound } from "../errors.ts";
 import type { AgentHosts } from "../hosting/agent-hosts.ts";
 import type { ProcessOrder } from "../hosting/session-terminals.ts";
@@ -109,7 +109,7 @@ export class ProcessStarter {
 
   async #provide(tenantId: string, session: SessionRuntime, workspace: string): Promise<AgentLaunchSettings> {
     const { launchSettings, storage } = this.#options;
-    await mkdir(storage.layout.workspace(session.record.id), { recursive: true });
+    await createWorkspace(storage.layout, session.record.id);
     const signal = AbortSignal.timeout(CLONE_MS);
     const filesPlaced = (folder: string) => session.filesPlaced(folder);
     const starting = { tenantId, session: session.record, workspace, filesPlaced, signal, isTerminal: true };

@@ -1,8 +1,8 @@
-import { mkdir } from "node:fs/promises";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { keepFileOfAgent } from "../../files/workspace/kept-files.ts";
 import type { CaptureReport, FileChange, FileVersions } from "../../files/workspace/versions/file-versions.ts";
+import { createWorkspace } from "../../files/workspace/workspace.ts";
 import type { AgentEnvironment } from "../agent/agent-driver.ts";
 import { MemoryFile, transcriptFiles } from "../agent/agent-files.ts";
 import { NO_CHOICES, type WantedSetting, wantedSettings } from "../agent/settings/chosen-settings.ts";
@@ -36,7 +36,7 @@ export class SessionWorkspace {
     const { layout } = storage;
     const { tenantId, id: sessionId } = session.log;
     const workspace = workspaceOf(layout, session.record);
-    await mkdir(layout.workspace(sessionId), { recursive: true });
+    await createWorkspace(layout, sessionId);
     const filesPlaced = (folder: string) => files.captureBaseline(folder, signal);
     const provided = await launchSettings.collect({ tenantId, session: session.record, workspace, filesPlaced, signal });
     // Without a baseline, the first turn reports the files as created.

@@ -16,7 +16,8 @@ import type { SandboxPolicy } from "../../agents/sandbox/policy/sandbox-policy.t
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Person } from "../../core/request/membership.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
-import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
+import { removeSessionFiles } from "../../core/storage/data-folder/remove-tree.ts";
+import { createWorkspace } from "../../files/workspace/workspace.ts";
 import { agentFailure } from "../agent/agent-failure.ts";
 import { scratchSessionId } from "../agent/scratch-sessions.ts";
 import type { SessionHomes } from "../homes/session-homes.ts";
@@ -76,7 +77,7 @@ export async function runSignIn(options: SignInRunOptions, run: SignInRun): Prom
     const { code, message } = agentFailure(error, "AGENT_UNAVAILABLE");
     throw new AgentError({ code, message: `${message}\n${notice}` }, { isSafe: true });
   } finally {
-    await removeTree(layout.session(id)).catch((error: unknown) => logger.warn({ error }, "removing the home of a sign-in failed"));
+    await removeSessionFiles(layout, id).catch((error: unknown) => logger.warn({ error }, "removing the home of a sign-in failed"));
   }
 }
 
@@ -87,7 +88,7 @@ async function provide(
   id: string,
 ) {
   const [workspace, path] = [layout.workspace(id), resolve(layout.home(id))];
-  await mkdir(workspace, { recursive: true });
+  await createWorkspace(layout, id);
   await mkdir(path, { mode: 0o700 });
   const session = newRecord(id, { agentType, name: "", projectId: null, metadata: {}, cwd: null, createdBy: caller.userId }, 0);
   const starting = { tenantId: caller.tenantId, session, workspace, signal, filesPlaced: async () => undefined };

@@ -1,4 +1,4 @@
-import { globSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, globSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { expect, test } from "vitest";
 import { copyFiles } from "../../../cluster/move/copy-files.ts";
@@ -6,6 +6,7 @@ import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { hasRule, unruledEntries } from "../testing/unruled-entries.ts";
 import { Layout } from "./layout.ts";
+import { removeSessionFiles } from "./remove-tree.ts";
 
 const SERVER = join(import.meta.dirname, "../../..");
 /** A literal name that is joined to the data folder, or to the folder of a session or tenant. */
@@ -44,6 +45,15 @@ test("every file that a gateway has written is in a rule", async () => {
   await gateway.close();
   writeFileSync(join(gateway.dataDir, "tenants/dev/unknown"), "");
   expect(unruledEntries(gateway.dataDir)).toEqual(["tenants/dev/unknown"]);
+});
+
+test("with the link workspaces, only new sessions have their workspace there, and it is removed with them", async () => {
+  const [root, elsewhere] = [await folderWith(["sessions/old/workspace/file"]), await folderWith(["new/file"])];
+  symlinkSync(elsewhere, join(root, "workspaces"));
+  const layout = new Layout(root);
+  expect(["old", "new"].map((id) => layout.workspace(id))).toEqual([join(root, "sessions/old/workspace"), join(elsewhere, "new")]);
+  await removeSessionFiles(layout, "new");
+  expect([existsSync(join(elsewhere, "new")), existsSync(layout.workspace("old"))]).toEqual([false, true]);
 });
 
 async function folderWith(paths: readonly string[]): Promise<string> {

@@ -43,7 +43,7 @@ const databases = (...paths: string[]) => paths.flatMap((path) => ["", "-wal", "
 /** The first rule that matches a path applies. */
 const RULES: readonly FolderRule[] = [
   { ...COPIED, isMixed: true, paths: ["identity", "tenants", "tenants/*", "sessions", "sessions/*"] },
-  { ...COPIED, paths: ["api-keys", "assistant.json", "audiences.json", "podium", "sandbox-defaults"] },
+  { ...COPIED, paths: ["api-keys", "assistant.json", "audiences.json", "podium", "sandbox-defaults", "workspaces"] },
   { ...COPIED, paths: below("tenants/*", "mirrors", "objects", "skills", "uploads") },
   { ...COPIED, paths: below("sessions/*", "workspace", "baseline", "blobs", "checkpoints", "checkpoints.pack", "branches", "saved") },
   { ...COPIED, paths: below("sessions/*", "home", "home.json", "agent.json", "key-placeholder", "no-sign-in", "transcripts") },
@@ -72,7 +72,7 @@ const RULES: readonly FolderRule[] = [
 
   // Of the running process, or created again by the next one.
   { ...OMITTED, paths: ["process", "stopped-process", "restart-rejected", "open-logs", "hosts", "incoming", "trash", "authorities.pem"] },
-  { ...OMITTED, paths: ["git-proxy", "concordance-keys.json", "cluster-id*", "tenants/*/search.db*"] },
+  { ...OMITTED, paths: ["git-proxy", "owner-key", "owner-key.new", "concordance-keys.json", "cluster-id*", "tenants/*/search.db*"] },
   // Unfinished files, which may contain a key.
   { ...OMITTED, paths: ["encryption-keys", "api-keys/secret", "sandbox-defaults"].map((path) => `${path}.${ANY_UUID}`) },
   { ...OMITTED, paths: ["assistant.json.new", "concordance-keys.json.new", "git-proxy.new", "identity/*.new", "sessions/*/*.new"] },

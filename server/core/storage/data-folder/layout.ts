@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { existsSync, lstatSync, realpathSync } from "node:fs";
 import { join } from "node:path";
 
 /** The data folder; for a gateway of a cluster, the folder of its databases and the folder that all gateways share. */
@@ -12,6 +13,8 @@ export class Layout {
   readonly root: string;
   /** Folder of all other files. It differs from `root` only in a cluster. */
   readonly files: string;
+  /** Real path of `workspaces`; null if it does not exist. */
+  #workspaces: string | null | undefined;
 
   constructor(folders: Folders) {
     this.folders = folders;
@@ -106,6 +109,11 @@ export class Layout {
     return join(this.root, this.hasCopies ? ".." : "", "git-proxy");
   }
 
+  /** Key by which a browser passes `OWNER_ONLY` if its user is unknown. */
+  get ownerKey(): string {
+    return join(this.root, "owner-key");
+  }
+
   /** Folder for uploads that this gateway is receiving. */
   get incoming(): string {
     return join(this.files, "incoming", typeof this.folders === "string" ? "" : this.folders.shared.gatewayId);
@@ -178,7 +186,7 @@ export class Layout {
     return join(this.root, "sessions", sessionId);
   }
 
-  /** All folders of a session. */
+  /** All folders of a session, except `separateWorkspace`. */
   foldersOf(sessionId: string): string[] {
     return [...new Set([this.session(sessionId), this.sessionData(sessionId)])];
   }
@@ -187,9 +195,21 @@ export class Layout {
     return join(this.sessionData(sessionId), "session.db");
   }
 
+  /** Optional folder, or link to one on the same disk, that takes the workspaces of new sessions. */
+  get workspaces(): string {
+    return join(this.files, "workspaces");
+  }
+
+  /** Place of a session's workspace in `workspaces`, without links; null if there is no such folder. */
+  separateWorkspace(sessionId: string): string | null {
+    if (this.#workspaces === undefined) this.#workspaces = existsSync(this.workspaces) ? realpathSync(this.workspaces) : null;
+    return this.#workspaces === null ? null : join(this.#workspaces, sessionId);
+  }
+
   /** The session's own workspace. A session that works in place has another working folder: see `workspaceOf`. */
   workspace(sessionId: string): string {
-    return join(this.session(sessionId), "workspace");
+    const [inside, separate] = [join(this.session(sessionId), "workspace"), this.separateWorkspace(sessionId)];
+    return separate === null || lstatSync(inside, { throwIfNoEntry: false }) !== undefined ? inside : separate;
   }
 
   /** Bare repository with the checkpoints of a session. Only the gateway writes it. */

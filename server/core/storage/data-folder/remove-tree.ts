@@ -3,6 +3,7 @@ import { randomUUID } from "node:crypto";
 import { chmod, lstat, readdir, rename, rmdir, unlink } from "node:fs/promises";
 import { sep } from "node:path";
 import { OpenFolder } from "../../util/open-folder.ts";
+import type { Layout } from "./layout.ts";
 
 /** Folders at this depth are moved to the top before they are emptied. A path may have 4,096 bytes, and each name in it 255. */
 const DEPTH = 8;
@@ -23,6 +24,13 @@ export async function removeTree(root: string): Promise<void> {
     await rmdir(root);
   });
   if (removal.failure !== undefined) throw removal.failure;
+}
+
+/** Removes the files of a session. Its own folder is last, because sweeps find the rest by it. */
+export async function removeSessionFiles(layout: Layout, sessionId: string, remove: typeof removeTree = removeTree): Promise<void> {
+  const separate = layout.separateWorkspace(sessionId);
+  if (separate !== null) await remove(separate);
+  await remove(layout.session(sessionId));
 }
 
 class Removal {

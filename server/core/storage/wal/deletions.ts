@@ -3,7 +3,7 @@ import { Backoff } from "../../../../packages/async/backoff.ts";
 import { StorageError, toStorageError } from "../../../../packages/event-log/storage-error.ts";
 import type { Section } from "../../../../packages/event-log/wal-format.ts";
 import { type Layout, trashedSession } from "../data-folder/layout.ts";
-import { removeTree } from "../data-folder/remove-tree.ts";
+import { removeSessionFiles, removeTree } from "../data-folder/remove-tree.ts";
 import type { Fault } from "../fault.ts";
 import { type Actor, BY_GATEWAY } from "../journal-entry.ts";
 import { unregisterSession } from "../projections/registry-projection.ts";
@@ -165,7 +165,7 @@ export class Deletions {
     try {
       // Remove the entry in the trash last: a later process needs it to resume the deletion.
       if (deletion.registryError !== undefined) throw deletion.registryError;
-      await this.#removeTree(layout.session(sessionId));
+      await removeSessionFiles(layout, sessionId, this.#removeTree);
       await this.#removeTree(layout.trashed(tenantId, sessionId));
     } catch (error) {
       const { message } = toStorageError(error);

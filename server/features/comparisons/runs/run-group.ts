@@ -1,7 +1,7 @@
 import { mkdir } from "node:fs/promises";
-import { resolve } from "node:path";
+import { basename, resolve } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import { removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
+import { removeSessionFiles } from "../../../core/storage/data-folder/remove-tree.ts";
 import { nullIfAbsent } from "../../../core/util/files.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
 import { holdScratchFolders, scratchFolders, scratchSessionId } from "../../../sessions/agent/scratch-sessions.ts";
@@ -109,7 +109,7 @@ export class RunGroup {
   async #removeFolders(): Promise<void> {
     const { layout, logger } = this.#services;
     try {
-      for (const folder of await scratchFolders(layout, this.#name)) await removeTree(folder);
+      for (const folder of await scratchFolders(layout, this.#name)) await removeSessionFiles(layout, basename(folder));
     } catch (error) {
       logger.warn({ error }, "removing the folder of a test run failed");
     }

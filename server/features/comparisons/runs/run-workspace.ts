@@ -6,7 +6,7 @@ import { minimalEnvironment } from "../../../agents/process/process-environment.
 import { startBySpawner } from "../../../agents/sandbox/runner/spawner.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
-import { removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
+import { removeSessionFiles, removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
 import { removeFile } from "../../../files/workspace/versions/staged-restore.ts";
 import { changedPaths, type TreeChange } from "../../../sessions/changes/tree-diff.ts";
 import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
@@ -157,7 +157,7 @@ export class RunWorkspace {
     const { git, repositories, layout, logger } = this.#services;
     const { id } = this.#session;
     await Promise.all([git.sandboxes.release(id), repositories.end(id)]);
-    await removeTree(layout.session(id)).catch((error: unknown) => logger.warn({ error }, "removing the folder of a test run failed"));
+    await removeSessionFiles(layout, id).catch((error: unknown) => logger.warn({ error }, "removing the folder of a test run failed"));
   }
 
   #savedPath(folder: string): string {
