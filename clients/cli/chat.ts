@@ -8,7 +8,7 @@ import { failureOf } from "./failure.ts";
 import { formatHeading } from "./format/listings.ts";
 import { clientsOf } from "./gateway/clients.ts";
 import { connect } from "./gateway/connection.ts";
-import { withLocalGateway } from "./gateway/local-gateway.ts";
+import { guardLocalGateway, withLocalGateway } from "./gateway/local-gateway.ts";
 import { clientOptions } from "./gateway/logins.ts";
 import { obeyProxyVariables } from "./gateway/proxy.ts";
 import { defaultAgent } from "./options/default-agent.ts";
@@ -32,6 +32,7 @@ async function main(): Promise<number> {
   try {
     checkUrl(options.url);
     await obeyProxyVariables(options.url);
+    await guardLocalGateway(options.url);
     client = new DiminuendoClient(clientOptions(options));
     const authenticated = new Promise<Identity>((resolve) => client?.on("authenticated", ({ identity }) => resolve(identity)));
     await connect(client, options.url);

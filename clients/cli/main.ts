@@ -4,7 +4,7 @@ import { type CommandLine, readCommandLine, withSessionIds } from "./command-lin
 import { COMMANDS } from "./commands.ts";
 import { UsageError } from "./errors.ts";
 import { EXIT, type ExitCode } from "./exit-codes.ts";
-import { userDataFolder, withLocalGateway, workingTreeOf } from "./gateway/local-gateway.ts";
+import { guardLocalGateway, userDataFolder, withLocalGateway, workingTreeOf } from "./gateway/local-gateway.ts";
 import { obeyProxyVariables } from "./gateway/proxy.ts";
 import { helpHint, helpOf, helpOfAll, overview } from "./help.ts";
 import { endAfter, printResult } from "./output.ts";
@@ -71,6 +71,7 @@ async function run(command: Command, line: CommandLine): Promise<ExitCode> {
   if (usesGateway) {
     checkUrl(gateway.url);
     await obeyProxyVariables(gateway.url);
+    await guardLocalGateway(gateway.url);
   }
   try {
     // Loading the SDK takes longer than everything else, so only commands that use a gateway do it.

@@ -5,6 +5,10 @@ import { HttpListener } from "../transports/http/http-listener.ts";
 export const EXIT_FAILURE = 1;
 export const EXIT_CONFIG = 78;
 
+/** The gateway needs process groups, signals and Unix sockets. */
+export const NEEDS_WSL =
+  "On Windows, the gateway runs only in WSL 2. Run wsl --install, then install and start diminuendo in its terminal.";
+
 /** Parts of the process that exist before the rest of the gateway is loaded. */
 export interface Bootstrap {
   config: Config;
@@ -13,6 +17,7 @@ export interface Bootstrap {
 
 /** Reads the environment and starts listening. Exits the process if either fails. */
 export async function bootstrap(): Promise<Bootstrap> {
+  if (process.platform === "win32") fail([NEEDS_WSL], EXIT_FAILURE);
   // The environment has keys, and somebody may send a diagnostic report on.
   process.report.excludeEnv = true;
   const config = await orExit(async () => readConfig(process.env));

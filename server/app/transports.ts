@@ -8,6 +8,7 @@ import { AcpOnDemand } from "../transports/acp/transport/on-demand.ts";
 import { AcpWebSocketBinding } from "../transports/acp/transport/websocket-binding.ts";
 import type { HttpListener } from "../transports/http/http-listener.ts";
 import { OriginPolicy } from "../transports/http/origin-policy.ts";
+import { OwnerGate, ownerKey } from "../transports/http/owner-gate.ts";
 import { ReverseProxies } from "../transports/http/reverse-proxies.ts";
 import { Lifecycle } from "../transports/pipeline/lifecycle.ts";
 import { MessagePipeline } from "../transports/pipeline/message-pipeline.ts";
@@ -49,13 +50,13 @@ export async function createTransports(core: Core, modules: Modules, listener: H
   const { configuration, configStore } = modules.settings;
   const { rooms } = modules.rooms;
   const { denials } = modules.audit;
-  const { devMode, allowedOrigins } = config;
+  const { devMode, ownerOnly, allowedOrigins } = config;
   const server = { name: "diminuendo", version };
   const lifecycle = new Lifecycle();
   const heartbeat = new Heartbeat(now);
   const admission = new Admission({ broadcaster, access, now });
   const proxies = new ReverseProxies(config);
-  const origins = new OriginPolicy({ devMode, allowedOrigins, proxies, logger });
+  const origins = new OriginPolicy({ devMode, ownerOnly, allowedOrigins, proxies, logger });
   const guard = new UpgradeGuard({ authenticator, gateways: core.gateways, lifecycle, devMode, origins, proxies });
   const loadAcp = async (served: Pick<AcpGatewayOptions, "lifecycle" | "routingFor">): Promise<AcpGateway> => {
     const { AcpGateway } = await import("../transports/acp/acp-gateway.ts");
@@ -137,6 +138,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     access,
     limits,
     origins,
+    owner: ownerOnly ? new OwnerGate(await ownerKey(storage.layout)) : null,
     proxies,
     signIn: signInWith(config, now),
     identity: core.identity ?? null,

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { UsageError } from "../errors.ts";
-import { withLocalGateway } from "../gateway/local-gateway.ts";
+import { guardLocalGateway, withLocalGateway } from "../gateway/local-gateway.ts";
 import { obeyProxyVariables } from "../gateway/proxy.ts";
 import { acpAddress, type BridgeSettings, readBridgeSettings } from "./options.ts";
 import { StdioBridge } from "./stdio-bridge.ts";
@@ -26,6 +26,7 @@ async function settingsOrUsage(): Promise<(BridgeSettings & { address: ReturnTyp
     }
     const address = acpAddress(settings.url);
     await obeyProxyVariables(settings.url);
+    await guardLocalGateway(settings.url);
     return { ...settings, address };
   } catch (error) {
     if (!(error instanceof UsageError || error instanceof TypeError)) throw error;

@@ -35,6 +35,8 @@ export interface Config
   /** Null for a gateway that is alone. */
   cluster: ClusterConfig | null;
   devMode: boolean;
+  /** Whether only programs of the gateway's user, and only its own pages, may connect. Implies `devMode`. */
+  ownerOnly: boolean;
   agentsFile: string | null;
   /** File with predefined rooms; null if there is none. */
   roomsFile: string | null;
@@ -78,10 +80,13 @@ export function readConfig(variables: Env): Config {
   const production = env["NODE_ENV"] === "production";
   const devMode = flag(env, "DEV_MODE", !production, problems);
   if (devMode && production) problems.push("DEV_MODE: must not be true in production. Remove it, or set NODE_ENV to something else.");
+  const ownerOnly = flag(env, "OWNER_ONLY", false, problems);
+  if (ownerOnly && (!devMode || env["DATABASE_URL"])) problems.push("OWNER_ONLY: is only for a single gateway in dev mode. Remove it.");
   const config: Omit<Config, "cluster"> = {
     dataDir: valueOrDefault(env, "DATA_DIR"),
     dataSync: oneOf(env, "DATA_SYNC", ["interval", "commit"], "interval", problems) === "commit" ? "commit" : "interval",
     devMode,
+    ownerOnly,
     agentsFile: env["AGENTS_FILE"] || null,
     roomsFile: env["ROOMS_FILE"] || null,
     ...readAssistant(env, problems),

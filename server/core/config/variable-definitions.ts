@@ -18,6 +18,11 @@ const PROCESS = {
     ifUnset: "true, unless `NODE_ENV=production`",
     about: "no authentication: everyone is the owner of the tenant `dev`. Requires a loopback address",
   },
+  OWNER_ONLY: {
+    ifUnset: "false",
+    about:
+      "in dev mode, [accept only the gateway's own user](../operate/security.md#your-own-gateway), and no pages on other ports of `localhost`",
+  },
   DATA_DIR: { default: "./data", about: "[folder of all stored data](../operate/backup.md#data-folder)" },
   DATA_SYNC: {
     ifUnset: "`interval`",

@@ -9,6 +9,7 @@ const LOOPBACK_PAGES = ["http://localhost:*", "http://127.0.0.1:*"];
 
 export interface PreviewHostsOptions extends Pick<Config, "devMode" | "previewDomain" | "allowedOrigins"> {
   readonly isCluster: boolean;
+  readonly ownerOnly?: boolean;
 }
 
 /** Names the hosts of previews. The names cannot be guessed, and change with each start of the gateway. */
@@ -31,9 +32,9 @@ export class PreviewHosts {
 
   /** Returns the sources of a content security policy for the pages that may frame a preview. */
   ancestorsFor(gatewayUrl: string): string[] {
-    const { devMode, allowedOrigins } = this.#options;
+    const { devMode, ownerOnly, allowedOrigins } = this.#options;
     const own = URL.parse(gatewayUrl)?.origin;
-    return ["'self'", ...(own === undefined ? [] : [own]), ...allowedOrigins, ...(devMode ? LOOPBACK_PAGES : [])];
+    return ["'self'", ...(own === undefined ? [] : [own]), ...allowedOrigins, ...(devMode && !ownerOnly ? LOOPBACK_PAGES : [])];
   }
 
   /**

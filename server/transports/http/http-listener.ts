@@ -1,5 +1,5 @@
 import type { Server } from "node:http";
-import type { AddressInfo, Socket } from "node:net";
+import type { AddressInfo, Server as NetServer, Socket } from "node:net";
 import type { Health } from "../../../generated/gateway/types.ts";
 import { keepPacketOrigin } from "./connection-origins.ts";
 import { isKnownHost } from "./known-host.ts";
@@ -19,6 +19,13 @@ const HEAD = `HTTP/1.1 200 OK\r\ncontent-type: application/json; charset=utf-8\r
 const ANSWER = Buffer.from(`${HEAD}\r\n${BODY}`);
 const LAST_ANSWER = Buffer.from(`${HEAD}connection: close\r\n\r\n${BODY}`);
 
+interface ListenerOptions {
+  readonly host: string;
+  readonly port: number;
+  readonly devMode?: boolean;
+  readonly ownerOnly?: boolean;
+}
+
 /**
  * The gateway's listening socket. It opens before the rest of the gateway is loaded and answers `/health` by itself, so that
  * liveness probes succeed at once and cost next to nothing. Every other request waits until the gateway is ready, then passes to
@@ -27,7 +34,7 @@ const LAST_ANSWER = Buffer.from(`${HEAD}connection: close\r\n\r\n${BODY}`);
 export class HttpListener {
   readonly server: Server;
   readonly #toHttp: (socket: Socket) => void;
-  /** In dev mode, probes for other hosts pass to the HTTP server, which checks them. */
+  /** In dev mode, probes for other hosts pass to the HTTP server, which checks them. With `ownerOnly`, all do. */
   readonly #acceptsHost: (host: string) => boolean;
   /** Connections that have asked for nothing but `/health` so far. */
   readonly #probing = new Set<Socket>();
@@ -36,9 +43,10 @@ export class HttpListener {
   #lastChunk = Buffer.alloc(0);
   #lastProbe: Probe | null = null;
   #answered = 0;
+  #onIpv6: NetServer | undefined;
 
-  private constructor(devMode: boolean) {
-    this.#acceptsHost = (host) => !devMode || isKnownHost(host);
+  private constructor({ devMode, ownerOnly }: ListenerOptions) {
+    this.#acceptsHost = (host) => !devMode || (!ownerOnly && isKnownHost(host));
     this.server = createServer({
       keepAliveTimeout: KEEP_ALIVE_MS,
       requestTimeout: REQUEST_MS,
@@ -55,15 +63,10 @@ export class HttpListener {
    *
    * @throws Error of the system if the address cannot be used
    */
-  static async open({ host, port, devMode = false }: { host: string; port: number; devMode?: boolean }): Promise<HttpListener> {
-    const listener = new HttpListener(devMode);
-    await new Promise<void>((resolve, reject) => {
-      listener.server.once("error", reject);
-      listener.server.listen({ host, port }, () => {
-        listener.server.off("error", reject);
-        resolve();
-      });
-    });
+  static async open(options: ListenerOptions): Promise<HttpListener> {
+    const listener = new HttpListener(options);
+    await listen(listener.server, options.host, options.port);
+    if (options.ownerOnly && listener.address.address === "127.0.0.1") await listener.#listenOnIpv6();
     return listener;
   }
 
@@ -88,12 +91,24 @@ export class HttpListener {
   /** Stops accepting connections. Existing ones stay open. */
   stopAccepting(): void {
     this.server.close();
+    this.#onIpv6?.close();
   }
 
   /** Destroys the connections that are still open. */
   destroyConnections(): void {
     for (const socket of [...this.#probing, ...(this.#waiting ?? [])]) socket.destroy();
     this.server.closeAllConnections();
+  }
+
+  /** Browsers try `::1` first for `localhost`. Another user who listened there could serve pages with the gateway's origin. */
+  async #listenOnIpv6(): Promise<void> {
+    const server = process.getBuiltinModule("node:net").createServer({ allowHalfOpen: true, noDelay: true });
+    server.on("connection", (socket) => this.server.emit("connection", socket));
+    this.#onIpv6 = server;
+    await listen(server, "::1", this.address.port).catch((error: NodeJS.ErrnoException) => {
+      // Other errors mean that the machine has no IPv6.
+      if (error.code === "EADDRINUSE") throw error;
+    });
   }
 
   #accept(socket: Socket): void {
@@ -148,4 +163,13 @@ export class HttpListener {
     }
     return this.#lastProbe;
   }
+}
+
+function listen(server: NetServer, host: string, port: number): Promise<void> {
+  return new Promise((resolve, reject) => {
+    server.once("error", reject).listen({ host, port }, () => {
+      server.off("error", reject);
+      resolve();
+    });
+  });
 }

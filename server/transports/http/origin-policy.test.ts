@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { type IncomingHttpHeaders, type IncomingMessage, request } from "node:http";
 import { text } from "node:stream/consumers";
 import { expect, test } from "vitest";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { OriginPolicy } from "./origin-policy.ts";
 import { ReverseProxies } from "./reverse-proxies.ts";
@@ -79,4 +80,18 @@ test("in dev mode every surface rejects another site, and the log reports each s
     }
   }
   expect(lines.filter((line) => line.includes("another site"))).toHaveLength(2);
+});
+
+testWith("Linux")("with OWNER_ONLY every surface rejects pages on other ports, and serves the user's programs", async () => {
+  const gateway = await startTestGateway({ env: { OWNER_ONLY: "true", ALLOWED_ORIGINS: "http://localhost:3000" } });
+  const statusOf = async (method: string, path: string, headers: Record<string, string>) => {
+    const sent = request(`${gateway.url}${path}`, { method, headers, agent: false }).end();
+    const [response] = (await Promise.race([once(sent, "response"), once(sent, "upgrade")])) as [IncomingMessage];
+    return response.resume().statusCode;
+  };
+  for (const page of [{ origin: "http://127.0.0.1:5173" }, { "sec-fetch-site": "same-site", "sec-fetch-dest": "iframe" }]) {
+    for (const [method, path, headers] of SURFACES) expect(await statusOf(method, path, { ...headers, ...page }), path).toBe(403);
+  }
+  for (const origin of [gateway.url, "http://localhost:3000"]) expect(await statusOf("GET", "/api/v1/sessions", { origin })).toBe(200);
+  await (await gateway.connect()).createSession();
 });

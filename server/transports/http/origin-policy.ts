@@ -6,6 +6,8 @@ import type { ReverseProxies } from "./reverse-proxies.ts";
 
 export interface OriginPolicyOptions {
   readonly devMode: boolean;
+  /** Whether pages on other ports of `localhost` count as other sites in dev mode. */
+  readonly ownerOnly?: boolean;
   /** Origins of pages that may connect, besides the gateway's own. */
   readonly allowedOrigins: readonly string[];
   readonly proxies: Pick<ReverseProxies, "publicUrl" | "isOwnPage">;
@@ -34,14 +36,15 @@ export class OriginPolicy {
 
   /** Whether pages of another origin may read responses. */
   allows(origin: string): boolean {
-    return this.#origins.includes(origin) || (this.#options.devMode && LOOPBACK_ORIGIN.test(origin));
+    const { devMode, ownerOnly } = this.#options;
+    return this.#origins.includes(origin) || (devMode && !ownerOnly && LOOPBACK_ORIGIN.test(origin));
   }
 
   /** Returns the error for a request of a page that is neither the gateway's own nor allowed; null for all others. */
   originError(request: IncomingMessage): GatewayError | null {
     const { origin } = request.headers;
     if (origin === undefined || this.allows(origin) || this.#options.proxies.isOwnPage(request)) return null;
-    return new GatewayError("FORBIDDEN", "The page's origin is not allowed. Add it to ALLOWED_ORIGINS.");
+    return new GatewayError("FORBIDDEN", `The page's origin is not allowed. Add it to ${this.#variable}.`);
   }
 
   /**
@@ -55,12 +58,16 @@ export class OriginPolicy {
     return error;
   }
 
+  get #variable(): string {
+    return this.#options.ownerOnly ? "ALLOWED_ORIGINS (for the command diminuendo, DIMINUENDO_ALLOWED_ORIGINS)" : "ALLOWED_ORIGINS";
+  }
+
   #hostError({ host }: IncomingHttpHeaders): GatewayError | null {
     // Browsers always send the header.
     if (host === undefined || isKnownHost(host, this.#hosts)) return null;
     return new GatewayError(
       "FORBIDDEN",
-      "The host is not allowed in dev mode. Use localhost, or name it in PUBLIC_URL or ALLOWED_ORIGINS.",
+      `The host is not allowed in dev mode. Use localhost, or name it in PUBLIC_URL or ${this.#variable}.`,
     );
   }
 
@@ -72,12 +79,12 @@ export class OriginPolicy {
     // Images, scripts, frames and links send no origin. A link may lead to the gateway, because its page cannot read what it opens.
     if (!this.#isOtherSite(request.headers) || destination === "document") return null;
     if (this.allows(URL.parse(referer)?.origin ?? "null")) return null;
-    return new GatewayError("FORBIDDEN", "Pages of other sites are not allowed in dev mode. Add the page's origin to ALLOWED_ORIGINS.");
+    return new GatewayError("FORBIDDEN", `Pages of other sites are not allowed in dev mode. Add the page's origin to ${this.#variable}.`);
   }
 
-  /** Whether the browser reports a page that may be on another host. The site of `localhost` or an IP address has no other hosts. */
+  /** Whether the browser reports a page that may be on another host. The site of `localhost` or an IP address has only other ports. */
   #isOtherSite({ host = "", "sec-fetch-site": site }: IncomingHttpHeaders): boolean {
-    return site === "cross-site" || (site === "same-site" && !isKnownHost(host));
+    return site === "cross-site" || (site === "same-site" && (this.#options.ownerOnly === true || !isKnownHost(host)));
   }
 
   /** Logs a rejection once, because browsers hide the response from the developer of the page. */

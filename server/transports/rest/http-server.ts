@@ -23,6 +23,7 @@ import { type AcpRequests, addAcp } from "../acp/transport/http-routes.ts";
 import { CorsPolicy } from "../http/cors.ts";
 import { requestIdOf } from "../http/headers.ts";
 import type { OriginPolicy } from "../http/origin-policy.ts";
+import type { OwnerGate } from "../http/owner-gate.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
 import { sendProblem, unknownPathError } from "../http/send-problem.ts";
 import { rejectExpectation, rejectRequest, rejectSocket, rejectTunnel, rejectUnreadable } from "../http/unroutable.ts";
@@ -48,6 +49,8 @@ export interface HttpServerOptions extends Pick<ModuleContext, "gateways" | "met
   access: OpenAccess;
   limits: RequestLimits;
   origins: OriginPolicy;
+  /** Null if every user of the machine may connect. */
+  owner: OwnerGate | null;
   proxies: ReverseProxies;
   /** Returns how people get a token; null if the gateway requires none. */
   signIn: () => Promise<SignIn | null>;
@@ -97,9 +100,14 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
   };
   const app = Fastify({
     serverFactory: (handler) => {
-      const { server, socketIo, previews } = options;
+      const { server, socketIo, previews, owner } = options;
+      // Previews have their own cookies.
       const arrive = (handle: typeof handler) => (request: IncomingMessage, response: ServerResponse) => {
         if (previews.request(request, response)) return;
+        if (owner === null) serve(handle, request, response);
+        else void owner.admitRequest(request, response).then((isAdmitted) => isAdmitted && serve(handle, request, response));
+      };
+      const serve = (handle: typeof handler, request: IncomingMessage, response: ServerResponse) => {
         const error = origins.devModeError(request);
         if (error !== null) return rejectRequest(request, response, error);
         request.url = proxies.localUrl(request.url ?? "/");
@@ -113,6 +121,10 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
       };
       const upgrade = (request: IncomingMessage, socket: Socket, head: Buffer) => {
         if (previews.upgrade(request, socket, head)) return;
+        if (owner === null) serveUpgrade(request, socket, head);
+        else void owner.admitUpgrade(request, socket).then((isAdmitted) => isAdmitted && serveUpgrade(request, socket, head));
+      };
+      const serveUpgrade = (request: IncomingMessage, socket: Socket, head: Buffer) => {
         const error = origins.devModeError(request);
         if (error !== null) return rejectSocket(request, socket, error);
         request.url = proxies.localUrl(request.url ?? "/");

@@ -1,7 +1,8 @@
 import { spawn } from "node:child_process";
 import { accessSync, constants, existsSync } from "node:fs";
-import { mkdir, open, readFile, writeFile } from "node:fs/promises";
+import { open, readFile, writeFile } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";
+import { homedir } from "node:os";
 import { delimiter, isAbsolute, join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
@@ -18,6 +19,7 @@ import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { forgetProcess, markStopped, type RecordedGateway, readEarlierGateway, readGateway, readProcess } from "../../gateway-process.ts";
 import { CommandFailure } from "../command-failure.ts";
 import { signalGateway } from "../signal-gateway.ts";
+import { ensurePrivateFolder, placeWorkspaces } from "./workspace-folder.ts";
 
 const GATEWAY = fileURLToPath(new URL("../../../main.ts", import.meta.url));
 const DEFAULT_PORT = 8080;
@@ -51,7 +53,7 @@ const AGENT_PROGRAMS = [
  * @throws CommandFailure
  */
 export async function ensureGateway(dataDir: string, user: Environment): Promise<RecordedGateway & { isNew: boolean }> {
-  await mkdir(dataDir, { recursive: true, mode: 0o700 });
+  await ensurePrivateFolder(dataDir);
   const release = await waitFor(async () => lockUnlessTaken(join(dataDir, "launcher")), "Another command is still starting the gateway.");
   try {
     const isNew = !isFolderLocked(dataDir);
@@ -70,7 +72,10 @@ export async function ensureGateway(dataDir: string, user: Environment): Promise
 async function start(dataDir: string, user: Environment): Promise<() => Promise<void>> {
   const earlier = await readEarlierGateway(dataDir);
   const wanted = Number(process.env["DIMINUENDO_PORT"] || (earlier && new URL(earlier.url).port) || DEFAULT_PORT);
-  const own = { ...(await gatewayEnvironment(user, dataDir)), PORT: String((await freePort(wanted)) ?? (await freePort(0))) };
+  const notice = await placeWorkspaces(dataDir, homedir());
+  if (notice !== null) process.stdout.write(`${notice}\n`);
+  const access = { OWNER_ONLY: "true", ALLOWED_ORIGINS: user["DIMINUENDO_ALLOWED_ORIGINS"] ?? "" };
+  const own = { ...(await gatewayEnvironment(user, dataDir)), ...access, PORT: String((await freePort(wanted)) ?? (await freePort(0))) };
   const env = withUserEnvironment(own, Object.fromEntries(Object.entries(user).filter(([name]) => !isGatewaySetting(name))));
   await forgetProcess(dataDir);
   const log = await open(logPath(dataDir), "w", 0o600);
@@ -105,14 +110,16 @@ function logPath(dataDir: string): string {
   return join(dataDir, "gateway.log");
 }
 
-/** Returns null if the port is in use. For 0, returns any free port. */
+/** Returns null if the port is in use on either address of `localhost`. For 0, returns any free port. */
 function freePort(port: number): Promise<number | null> {
   if (!Number.isInteger(port) || port < 0 || port > 65_535) throw new CommandFailure("DIMINUENDO_PORT must be a number from 0 to 65535.");
   return new Promise((resolve) => {
     const server = createServer().once("error", () => resolve(null));
     server.listen(port, "127.0.0.1", () => {
       const found = (server.address() as AddressInfo).port;
-      server.close(() => resolve(found));
+      const onIpv6 = createServer();
+      onIpv6.once("error", ({ code }: NodeJS.ErrnoException) => server.close(() => resolve(code === "EADDRINUSE" ? null : found)));
+      onIpv6.listen(found, "::1", () => onIpv6.close(() => server.close(() => resolve(found))));
     });
   });
 }

@@ -1,11 +1,15 @@
 import { spawn } from "node:child_process";
+import { release } from "node:os";
 import type { Agent, AgentSandbox, Repository, SessionActivity } from "../../../../generated/gateway/types.ts";
 import { directFetch } from "../../../../packages/network/fetch.ts";
+import { isOwnPort, readSocketTable } from "../../../../packages/network/tcp-sockets.ts";
 import type { Env } from "../../../core/config/variables.ts";
 import { isFolderLocked } from "../../../core/storage/data-folder/folder-lock.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { ownVersion } from "../../../core/util/own-version.ts";
 import { isWithin } from "../../../files/workspace/workspace-path.ts";
-import { EXIT_FAILURE } from "../../bootstrap.ts";
+import { ownerKey } from "../../../transports/http/owner-gate.ts";
+import { EXIT_FAILURE, NEEDS_WSL } from "../../bootstrap.ts";
 import { readGateway } from "../../gateway-process.ts";
 import { CommandFailure, explain } from "../command-failure.ts";
 import { ensureGateway, stopGateway } from "./local-gateway.ts";
@@ -33,6 +37,7 @@ try {
 
 /** @param flag the position to which the user turns the switch of the sandbox */
 async function openRepository(folder: string, dataDir: string, flag: SandboxSwitch | undefined): Promise<void> {
+  if (process.platform === "win32") throw new CommandFailure(NEEDS_WSL);
   if (isWithin(folder, dataDir)) {
     throw new CommandFailure(`The repository ${folder} contains the data folder. Run the command in a project, or set XDG_DATA_HOME.`);
   }
@@ -48,8 +53,20 @@ async function openRepository(folder: string, dataDir: string, flag: SandboxSwit
     print("Only demo agents were found. Set up an agent in the browser.");
   }
   const page = `${url}/?repository=${(await register(`${url}/api/v1/repositories`, folder)).id}`;
-  print(`Open ${page}`);
-  openBrowser(page, process.env);
+  // In WSL the browser runs on Windows, where the gateway cannot see its user.
+  const isWsl = process.env["WSL_DISTRO_NAME"] || /microsoft/i.test(release());
+  const link = isWsl ? `${page}&key=${await ownerKey(new Layout(dataDir))}` : page;
+  print(`Open ${link}`);
+  openBrowser(link, process.env);
+}
+
+/** The record of a gateway that is restarting or shutting down names a port that anybody can take. */
+async function expectOwnPort(url: string): Promise<void> {
+  if (isOwnPort(await readSocketTable(), Number(new URL(url).port || 80))) return;
+  const needs = "To recognize your programs, the gateway needs /proc/net/tcp, which WSL 1 lacks, or lsof.";
+  throw new CommandFailure(
+    `No program of yours is found to listen at ${new URL(url).origin}. Run diminuendo stop, and try again. ${needs}`,
+  );
 }
 
 /**
@@ -99,6 +116,7 @@ async function listAll<Item>(url: string, cursor?: string): Promise<Item[]> {
 }
 
 async function request<Body>(url: string, init: RequestInit = {}): Promise<Body> {
+  await expectOwnPort(url);
   const response = await directFetch(url, { ...init, signal: AbortSignal.timeout(REQUEST_MS) }).catch(() => {
     throw new CommandFailure("The gateway does not answer. Run diminuendo stop, and try again.");
   });
@@ -124,6 +142,5 @@ function browserCommand(env: Env): string[] {
   if (env["BROWSER"]) return env["BROWSER"] === "none" ? [] : [env["BROWSER"]];
   if (env["SSH_CONNECTION"]) return [];
   if (process.platform === "darwin") return ["open"];
-  if (process.platform === "win32") return ["rundll32", "url.dll,FileProtocolHandler"];
   return env["DISPLAY"] || env["WAYLAND_DISPLAY"] ? ["xdg-open"] : [];
 }

@@ -27,7 +27,7 @@ export function createRemoteParts(
   const remotes = new Remotes({ layout, store, folders, github, credentials, devMode });
   const branches = new SessionBranches(layout);
   const gitAccess: GitAccess = new GitAccess({
-    proxy: new GitProxy(layout.gitProxy),
+    proxy: new GitProxy(layout.gitProxy, config.ownerOnly),
     open: restrictedRequest(config.integrationNetworks),
     remotes,
     github,

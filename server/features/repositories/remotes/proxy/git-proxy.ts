@@ -2,6 +2,7 @@ import { createHmac } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
+import { peerOf } from "../../../../agents/process/machine-sockets.ts";
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../../core/security/error-message.ts";
 import { HostNotPermittedError } from "../../../../core/security/restricted-fetch.ts";
@@ -40,12 +41,17 @@ const PATH = /^\/git\/([\w-]+)(\/.*)$/;
 /** A server on loopback by which git reaches remotes without having their tokens. Each holder, such as a session, has its own key. */
 export class GitProxy {
   readonly #file: string;
+  readonly #ownerOnly: boolean;
   /** By holder. */
   readonly #grants = new Map<string, { readonly key: string; readonly grant: Grant }>();
   #server: Promise<Listening> | undefined;
 
-  /** @param file has the port and the secret of the proxy, so that agents which outlive the gateway still reach their remote */
-  constructor(file: string) {
+  /**
+   * @param file has the port and the secret of the proxy, so that agents which outlive the gateway still reach their remote
+   * @param ownerOnly whether other users of the machine are rejected. They can read a key in the arguments of git
+   */
+  constructor(file: string, ownerOnly = false) {
+    this.#ownerOnly = ownerOnly;
     this.#file = file;
   }
 
@@ -86,6 +92,7 @@ export class GitProxy {
 
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     try {
+      if (this.#ownerOnly && (await peerOf(request.socket)) !== "own") throw new Rejection(403, "The proxy accepts only its own user.");
       const { pathname, searchParams } = new URL(request.url ?? "/", "http://127.0.0.1");
       const [, key, path = ""] = PATH.exec(pathname) ?? [];
       for (const [holder, { grant }] of this.#grants) if (!grant.isValid()) this.end(holder);
