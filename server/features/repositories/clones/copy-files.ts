@@ -1,5 +1,4 @@
-import { existsSync, type Stats } from "node:fs";
-import { join } from "node:path";
+import type { Stats } from "node:fs";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { excludeFiles } from "../../../files/workspace/git-exclusions.ts";
 import { IgnoreRules } from "../../../files/workspace/ignore-rules.ts";
@@ -12,7 +11,6 @@ import { abbreviatedPaths, splitRecords } from "./git-data.ts";
  * Copies the ignored files of a folder that some patterns name, and hides them from git in the clone. Keeps the files that the clone has. A
  * link within the folder is copied as the file that it leads to.
  *
- * @param always paths to copy first if the folder has them, whether or not it ignores them
  * @param standIn folder of the clone that gets a second copy
  * @returns sentences about what was not copied
  */
@@ -21,11 +19,9 @@ export async function copyFiles(
   patterns: readonly string[],
   clone: string,
   signal: AbortSignal,
-  always: readonly string[] = [],
   standIn?: string,
 ): Promise<string[]> {
-  const present = always.filter((path) => existsSync(join(folder, path)));
-  const paths = [...new Set([...present, ...(await ignoredFiles(folder, patterns, signal))])];
+  const paths = await ignoredFiles(folder, patterns, signal);
   if (paths.length === 0) return [];
   const [copied, unreadable, excess]: [string[], string[], string[]] = [[], [], []];
   let bytes = 0;

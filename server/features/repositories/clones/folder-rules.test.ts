@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { createRepository } from "../../../test/fixtures/git-repository.ts";
 import { sh } from "../deliveries/testing/test-review.ts";
+import { copyAgentFiles } from "./agent-files.ts";
 import { readConfig } from "./clone-config.ts";
 import { copyFiles } from "./copy-files.ts";
 import { carriedSettings, copyConventions, copyHooksPath, copyIgnoreRules, missingHooks } from "./folder-rules.ts";
@@ -23,6 +24,20 @@ test("ignored files are copied with their modes up to the limits, and those of t
   ]);
   expect(await sh(clone, "echo *; cat .git/info/exclude *")).toBe("a.env b.env d.env e.env\n/a.env\n/b.env\n/d.env\nown1212");
   expect((await stat(join(clone, "b.env"))).mode & 0o777).toBe(0o700);
+});
+
+test("a clone gets the untracked files of agents, but no keys, no packages and no other target of a skill's link", async () => {
+  const folder = await createRepository({ ".gitignore": ".claude\n*.local.md\nbuilt\n" });
+  await sh(
+    folder,
+    `mkdir -p ../clone/.git ../skill .claude/skills .claude/worktrees built web; touch ../key ../skill/SKILL.md ../skill/.env ../clone/AGENTS.md
+    touch AGENTS.md notes.md web/CLAUDE.local.md built/CLAUDE.md .claude/worktrees/a; ln -s ../../../skill .claude/skills/a; ln -s ../key ../skill/b`,
+  );
+  const clone = join(folder, "../clone");
+  expect(await copyAgentFiles(folder, clone, new AbortController().signal)).toEqual([expect.stringMatching(/: .claude\/skills\/a\/b\.$/)]);
+  expect(await sh(clone, "cat .git/info/exclude .claude/skills/a/SKILL.md")).toMatch(
+    /^\/web\/CLAUDE.local.md\n\/.claude\/skills\/a\/SKILL.md\s*$/,
+  );
 });
 
 test("a clone gets the path of the hooks once it has them, and until then names those that it lacks", async () => {

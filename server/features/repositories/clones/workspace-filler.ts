@@ -20,6 +20,7 @@ import type { Remote, RemoteAccess } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import type { RepositoryStore } from "../remotes/repository-store.ts";
 import { prepareSetup } from "../setup/clone-setup.ts";
+import { copyAgentFiles } from "./agent-files.ts";
 import type { CloneTarget } from "./clone.ts";
 import { cloneMirror, moveClone } from "./clone.ts";
 import { borrowObjects, borrows, isUnconfigured, refsOf, writeConfig, writeRefs } from "./clone-config.ts";
@@ -51,8 +52,6 @@ export interface FilledWorkspace extends Pick<StartPoint, "ref" | "head"> {
 
 /** Share of the mirror in the progress of a clone. */
 const MIRROR_SHARE = 0.9;
-/** Local settings that a clone gets from the user's own folder. A file of variables has keys, which stay outside of sandboxes. */
-const COPIED_SETTINGS = LOCAL_SETTINGS.filter((path) => !path.endsWith(".env"));
 
 /** Puts the repository of a session into its workspace. */
 export class WorkspaceFiller {
@@ -98,7 +97,6 @@ export class WorkspaceFiller {
       this.#authorOf(tenantId, session, remote),
     ]);
     const folder = remote?.kind === "folder" ? remote.location : null;
-    const localSettings = this.#options.isDevelopment ? COPIED_SETTINGS : [];
     const settings = { author, url: access?.url ?? null, ref, servers: access?.servers, remote: base.remote };
     const limits = { maxBytes: LIMITS.cloneBytes, timeoutMs: LIMITS.cloneTimeout, signal };
     const url = folder === null ? settings.url : null;
@@ -138,9 +136,9 @@ export class WorkspaceFiller {
           const setup = remote && (await prepareSetup(root, folder, saved, commit));
           // First, because the message of a clone is short.
           notes.unshift(...(setup?.notes ?? []));
-          if (folder !== null)
-            notes.push(...(await copyFiles(folder, remote?.copyFiles ?? [], root, limited, localSettings, setup?.standIn)));
           if (folder === null) return;
+          notes.push(...(await copyFiles(folder, remote?.copyFiles ?? [], root, limited, setup?.standIn)));
+          if (this.#options.isDevelopment) notes.push(...(await copyAgentFiles(folder, root, limited)));
           if (this.#options.isDevelopment) notes.push(...(await copyConventions(folder, { root, workspace, isIsolated, signal: limited })));
           else {
             await copyHooksPath(folder, root);
