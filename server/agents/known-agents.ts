@@ -97,7 +97,7 @@ export interface HomeFacts {
   readonly signInFields?: Readonly<Record<string, readonly string[]>>;
   /** Files with keys that it only reads. */
   readonly keyFiles?: readonly string[];
-  /** Files with its user's settings and instructions. */
+  /** Files with its user's settings and instructions. The name of a file may have a `*`. */
   readonly settings: readonly string[];
   readonly setup: SetupFacts;
   /** Folders with all that it stores about conversations. */
@@ -247,7 +247,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
       variableFolder: ".codex",
       keyVariables: ["OPENAI_API_KEY", "CODEX_API_KEY"],
       signIn: [".codex/auth.json"],
-      settings: [".codex/config.toml", ".codex/AGENTS.md", ".codex/hooks.json"],
+      settings: ["config.toml", "*.config.toml", "*.md", "hooks.json", "rules/*.rules", "agents/*.toml"].map((name) => `.codex/${name}`),
       setup: CODEX_SETUP,
       data: [".codex"],
       conversations: [".codex/sessions"],
@@ -310,7 +310,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
       signIn: [".gemini/oauth_creds.json", ".gemini/google_accounts.json", ".gemini/gemini-credentials.json"],
       signInFields: { ".gemini/settings.json": ["security.auth"] },
       keyFiles: [".gemini/.env"],
-      settings: [".gemini/settings.json", ".gemini/GEMINI.md"],
+      settings: ["settings.json", "*.md", "agents/*.md", "policies/*.toml"].map((name) => `.gemini/${name}`),
       setup: GEMINI_SETUP,
       data: [".gemini/tmp", ".gemini/history"],
     },

@@ -4,6 +4,14 @@ export interface SetupFacts {
   readonly folders: readonly string[];
   /** Files that declare hooks. Absolute ones are managed settings. Later ones take precedence. */
   readonly hookFiles: readonly string[];
+  /** Folder with the company's managed settings, instructions and policies. */
+  readonly managed: string;
+  /** Files that import others with `@PATH`. */
+  readonly importingFiles: readonly string[];
+  /** Field of `hookFiles` that declares MCP servers. */
+  readonly serverField: string;
+  /** Agent whose decisions about a project belong to its path. */
+  readonly project?: "claude" | "codex" | "gemini";
   /** Files of the workspace that declare hooks. */
   readonly projectHookFiles: readonly string[];
   /** Installed plugins. */
@@ -23,11 +31,25 @@ export interface SetupFacts {
 const below = (folder: string, paths: readonly string[]) => paths.map((path) => `${folder}/${path}`);
 
 export const CLAUDE_SETUP: SetupFacts = {
-  folders: below(".claude", ["hooks", "skills", "commands", "agents", "plugins/cache", "plugins/marketplaces"]),
+  folders: below(".claude", [
+    "hooks",
+    "skills",
+    "commands",
+    "agents",
+    "rules",
+    "output-styles",
+    "workflows",
+    "plugins/cache",
+    "plugins/marketplaces",
+  ]),
   hookFiles: [
     ...below(".claude", ["settings.json", "skills/*/SKILL.md", "commands/*", "agents/*"]),
     ...below("/etc/claude-code", ["managed-settings.json", "managed-settings.d/*"]),
   ],
+  managed: "/etc/claude-code",
+  importingFiles: below(".claude", ["CLAUDE.md", "rules/*", "rules/*/*", "commands/*", "commands/*/*", "agents/*", "skills/*/SKILL.md"]),
+  serverField: "mcpServers",
+  project: "claude",
   projectHookFiles: [".claude/settings.json", ".claude/settings.local.json"],
   pluginPaths: [],
   plugins: "marketplaces",
@@ -35,11 +57,15 @@ export const CLAUDE_SETUP: SetupFacts = {
 };
 
 export const CODEX_SETUP: SetupFacts = {
-  folders: below(".codex", ["hooks", "plugins/cache"]),
+  folders: [...below(".codex", ["hooks", "skills", "prompts", "plugins/cache"]), ".agents/skills"],
   hookFiles: [
     ...below(".codex", ["config.toml", "hooks.json"]),
     ...below("/etc/codex", ["config.toml", "hooks.json", "requirements.toml"]),
   ],
+  managed: "/etc/codex",
+  importingFiles: [],
+  serverField: "mcp_servers",
+  project: "codex",
   projectHookFiles: [],
   pluginPaths: [".codex/plugins/cache/*/*/*"],
   plugins: "versions",
@@ -51,16 +77,26 @@ export const OPENCODE_FILES = below(".config/opencode", ["config.json", "opencod
 
 export const OPENCODE_SETUP: SetupFacts = {
   // Without the packages, it would wait for the registry before it loads a plugin.
-  folders: below(".config/opencode", ["plugin", "plugins", "node_modules"]),
+  folders: [
+    ...below(".config/opencode", ["agent", "command", "plugin", "skill", "tool"]).flatMap((folder) => [folder, `${folder}s`]),
+    ...[".config/opencode/node_modules", ".claude/skills", ".agents/skills"],
+  ],
   hookFiles: [...OPENCODE_FILES, ...below("/etc/opencode", ["opencode.json", "opencode.jsonc"])],
+  managed: "/etc/opencode",
+  importingFiles: [],
+  serverField: "mcp",
   projectHookFiles: [],
   pluginPaths: below(".config/opencode", ["plugin/*", "plugins/*"]),
   plugins: "modules",
 };
 
 export const GEMINI_SETUP: SetupFacts = {
-  folders: below(".gemini", ["hooks", "extensions"]),
+  folders: [...below(".gemini", ["hooks", "extensions", "commands", "skills"]), ".agents/skills"],
   hookFiles: ["/etc/gemini-cli/system-defaults.json", ".gemini/settings.json", "/etc/gemini-cli/settings.json"],
+  managed: "/etc/gemini-cli",
+  importingFiles: [".gemini/GEMINI.md"],
+  serverField: "mcpServers",
+  project: "gemini",
   projectHookFiles: [".gemini/settings.json"],
   pluginPaths: [".gemini/extensions/*"],
   hooksOff: { field: ["hooksConfig", "enabled"], value: false },

@@ -103,6 +103,7 @@ export function sessionsModule({ storage, gateways, config, logger, now }: Modul
   launchSettings.add(mcpServers.provide);
   launchSettings.add(async ({ session }) => ({ placeholderFile: layout.keyPlaceholder(session.id) }));
   launchSettings.add(new OwnMachine({ homes, catalogue, developerTenant, env: process.env, logger }).provide);
+  launchSettings.add(homes.provideProject);
   launchSettings.add(async ({ session }) => ({ instructions: session.instructions ?? "" }));
   const scopeOf = initialScope(personal, catalogue);
   const summaryFor = async (caller: Pick<Membership, "tenantId" | "userId" | "key">, agentType: string) =>

@@ -4,10 +4,16 @@ import type { AcpAgent, ErrorCode } from "../../../generated/gateway/types.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { isRecord } from "../../core/util/objects.ts";
 import { type KnownAgent, knownAgentOf } from "../known-agents.ts";
-import type { McpFailure } from "../mcp/mcp-failure.ts";
 import type { Environment } from "../process/process-environment.ts";
 import type { RunningProcess } from "../process/process-group.ts";
-import { type AgentContext, AgentError, type AgentInstance, type TurnInput, type TurnOutput } from "../runtime/agent-runtime.ts";
+import {
+  type AgentContext,
+  AgentError,
+  type AgentEvent,
+  type AgentInstance,
+  type TurnInput,
+  type TurnOutput,
+} from "../runtime/agent-runtime.ts";
 import type { TurnHost } from "../runtime/turn-host.ts";
 import type { TurnFailure, TurnOutcome } from "../runtime/turn-outcome.ts";
 import { Terminals } from "../terminals/terminals.ts";
@@ -61,8 +67,8 @@ export interface AcpInstanceOptions {
   /** Environment of commands in terminals. */
   readonly environment: Environment;
   readonly group: RunningProcess;
-  /** MCP servers that the agent does not receive. Its first turn reports them. */
-  readonly mcpFailures: readonly McpFailure[];
+  /** Events about what the agent lacks, such as MCP servers. Its first turn reports them. */
+  readonly notices: readonly AgentEvent[];
 }
 
 /** An agent that runs in its own process and speaks the Agent Client Protocol. */
@@ -89,7 +95,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
   readonly #connection: ClientConnection;
   readonly #authentication: Authentication;
   /** Failures that no turn has reported yet. */
-  readonly #mcpFailures: McpFailure[];
+  readonly #notices: AgentEvent[];
   #session: OpenSession | null = null;
   #restorer: ContextRestorer | null = null;
   #writer: SessionWriter | null = null;
@@ -108,12 +114,12 @@ export class AcpInstance implements AgentInstance, RequestContext {
   /** Whether the gateway is shutting the agent down. Its exit is then no failure. */
   #isShuttingDown = false;
 
-  constructor({ entry, context, root, environment, group, mcpFailures }: AcpInstanceOptions) {
+  constructor({ entry, context, root, environment, group, notices }: AcpInstanceOptions) {
     this.root = root;
     this.#context = context;
     this.#terminals = new Terminals(context.sandbox);
     this.#group = group;
-    this.#mcpFailures = [...mcpFailures];
+    this.#notices = [...notices];
     this.terminals = new TerminalRequests(root, this.#terminals, environment);
     this.#command = entry.command;
     this.#secrets = new ConfiguredSecrets(entry, process.env, context.launchSettings.secrets);
@@ -363,7 +369,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     const mayDiscard = this.known?.discardsCommandContext === true && slashCommandOf(input.text) !== undefined;
     const completed = await this.#restorer.complete(blocks, (event) => turn.output.emit(event), mayDiscard);
     // After `context.restored`, which must be the agent's first event.
-    for (const failure of this.#mcpFailures.splice(0)) turn.output.emit(failure);
+    for (const notice of this.#notices.splice(0)) turn.output.emit(notice);
     this.#reports.passTo(turn.output);
     return completed;
   }

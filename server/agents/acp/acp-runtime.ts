@@ -134,11 +134,12 @@ export class AcpRuntime implements AgentRuntime {
     const withoutCredentials = Object.fromEntries(Object.entries(given).filter(([name]) => !credentials.includes(name)));
     const root = await realpath(context.workspace);
     const environment = { ...minimalEnvironment(process.env), ...withoutCredentials };
-    await checkHooks(context, this.#environment(context));
+    const ofUser = await checkHooks(context, this.#environment(context));
     const group = await startProgram(this.#entry, context.sandbox, root, this.#environment(context));
     // An agent whose sign-in has expired would send its first line to its provider as the code. It rejects an empty one by itself.
     if (knownAgentOf(this.#entry)?.signIn?.announcement !== undefined) group.stdin.write("\n");
-    const instance = new AcpInstance({ entry: this.#entry, context, root, environment, group, mcpFailures });
+    const notices = [...mcpFailures, ...ofUser, ...(context.launchSettings.notices ?? [])];
+    const instance = new AcpInstance({ entry: this.#entry, context, root, environment, group, notices });
     const abandon = () => void instance.kill();
     context.signal.addEventListener("abort", abandon);
     try {

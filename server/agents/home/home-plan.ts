@@ -21,6 +21,8 @@ export interface HomeSituation {
   readonly home: string;
   /** See `namedFolders`. */
   readonly named: Readonly<Environment>;
+  /** See `ownFolders`. None by default. */
+  readonly own?: Readonly<Environment>;
   /** Named folders that the session may write to. For the others it has a folder in its home. */
   readonly shared: Readonly<Environment>;
   readonly gatewayHome: string;
@@ -61,6 +63,14 @@ export function namedFolders(entry: AgentConfig, gateway: Readonly<NodeJS.Proces
   return Object.fromEntries(values.filter(([, value]) => isAbsolute(value)).map(([name, value]) => [name, resolve(value)]));
 }
 
+/** Returns the folders to which the gateway's user has moved the settings of agents, unless the entry names its own. Pure. */
+export function ownFolders(entry: AgentConfig, gateway: Readonly<NodeJS.ProcessEnv>): Environment {
+  const named = namedFolders(entry, gateway);
+  if (entry.runtime !== "acp" || "HOME" in named) return {};
+  const passEnv = Object.keys(FOLDERS).filter((name) => !(name in named));
+  return namedFolders({ ...entry, env: {}, passEnv }, gateway);
+}
+
 /** Returns the named folders that sessions can share: no cache, and none that contains one of the closed paths. Pure. */
 export function shareableFolders(named: Readonly<Environment>, closed: readonly string[]): Environment {
   const isShareable = (name: string, folder: string) => name !== "XDG_CACHE_HOME" && !closed.some((path) => isWithin(folder, path));
@@ -99,7 +109,7 @@ function isModelKey(variable: string): boolean {
  * key or a sign-in that other sessions must not find there. It then receives only the settings. Pure.
  */
 export function planHome(situation: HomeSituation): HomePlan {
-  const { entry, home, named, shared, gatewayHome, inherits, isSandboxed, sharesSignIn, signInFolder } = situation;
+  const { entry, home, named, own, shared, gatewayHome, inherits, isSandboxed, sharesSignIn, signInFolder } = situation;
   const environment: Environment = { HOME: home };
   for (const name of Object.keys(named)) environment[name] = shared[name] ?? join(home, FOLDERS[name] ?? "");
   const plan = { settings: [] as HomeFile[], signIns: [] as HomeFile[], signInFields: [] as SignInFields[] };
@@ -108,7 +118,7 @@ export function planHome(situation: HomeSituation): HomePlan {
     const isShared = (facts.variable in named ? facts.variable : "HOME") in shared;
     if (isShared && sharesSignIn && signInFolder === undefined) continue;
     if (isShared) environment[facts.variable] = join(home, facts.variableFolder);
-    const ofOperator = (path: string) => operatorFile(facts, path, named, inherits ? gatewayHome : undefined);
+    const ofOperator = (path: string) => operatorFile(facts, path, { ...own, ...named }, inherits ? gatewayHome : undefined);
     const ofSignIn = (path: string) =>
       signInFolder === undefined ? (sharesSignIn ? ofOperator(path) : undefined) : { folder: signInFolder, path };
     plan.settings.push(...withSources(facts.settings, ofOperator), ...withSources(facts.keyFiles ?? [], ofSignIn));

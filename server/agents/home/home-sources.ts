@@ -1,23 +1,25 @@
-import { readdir, realpath } from "node:fs/promises";
-import { basename, dirname, join, relative } from "node:path";
+import { readdir, realpath, stat } from "node:fs/promises";
+import { basename, dirname, join, matchesGlob, relative } from "node:path";
 import { isWithin, nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { HomeFile } from "../process/isolation.ts";
+import { folderEntries } from "../sandbox/mounts/resolve-path.ts";
 import { readHomeFile } from "./home-files.ts";
 import { type HomePlan, type HomeSituation, planHome, type SignInFields } from "./home-plan.ts";
 import { hasTokens } from "./refreshed-tokens.ts";
 
 /** Completes `planHome` by what the gateway's home and the folder of a sign-in contain. */
 export async function findHomeSources(situation: HomeSituation): Promise<HomePlan> {
-  const { entry, gatewayHome, signInFolder } = situation;
+  const { entry, gatewayHome, own = {}, signInFolder } = situation;
+  const isOperators = (folder = "") => folder === gatewayHome || Object.values(own).includes(folder);
   const plan = planHome(situation);
   // Only the operator writes to the gateway's home, whose files are often links to a repository of settings.
   const resolved = async <File extends Pick<SignInFields, "source">>(file: File) =>
-    file.source?.folder === gatewayHome ? { ...file, source: await followLinks(file.source) } : file;
+    file.source !== undefined && isOperators(file.source.folder) ? { ...file, source: await followLinks(file.source) } : file;
   const signIns: HomeFile[] = [];
   for (const file of plan.signIns) {
     const { source } = await resolved(file);
     // A key that the agent has stored by `authMethod` may be outdated, or that of another tenant.
-    const mayHaveKey = file.source.folder === gatewayHome && entry.runtime === "acp" && entry.authMethod !== undefined;
+    const mayHaveKey = isOperators(file.source.folder) && entry.runtime === "acp" && entry.authMethod !== undefined;
     if (!mayHaveKey || hasTokens((await readHomeFile(source.folder, source.path)) ?? "")) signIns.push({ ...file, source });
   }
   const known = [...plan.signIns, ...plan.signInFields].map(({ path }) => path);
@@ -25,7 +27,7 @@ export async function findHomeSources(situation: HomeSituation): Promise<HomePla
   return {
     ...plan,
     signIns: [...signIns, ...ofUnknownAgent],
-    settings: await Promise.all(plan.settings.map(resolved)),
+    settings: await Promise.all((await withMatches(plan.settings)).map(resolved)),
     signInFields: await Promise.all(plan.signInFields.map(resolved)),
   };
 }
@@ -38,6 +40,32 @@ export async function formerAgentFolders(gatewayHome: string, hidden: readonly s
   return entries
     .flatMap((entry) => (entry.isDirectory() && entry.name.startsWith(".") ? join(gatewayHome, entry.name) : []))
     .filter(isFree);
+}
+
+/** Returns the files that exist, without their links. No session may be able to write to their folders. */
+export async function existingFiles(files: readonly HomeFile[]): Promise<HomeFile[]> {
+  const found = (await withMatches(files)).map(async ({ path, source }) => {
+    const facts = await stat(join(source.folder, source.path)).catch(() => null);
+    return facts?.isFile() ? [{ path, source: await followLinks(source) }] : [];
+  });
+  return (await Promise.all(found)).flat();
+}
+
+/** Returns the paths of all entries below a subfolder that are no folders, relative to the outer folder. */
+export async function filesBelow(folder: string, path: string): Promise<string[]> {
+  const entries = await readdir(join(folder, path), { recursive: true, withFileTypes: true }).catch(() => []);
+  return entries.flatMap((entry) => (entry.isDirectory() ? [] : relative(folder, join(entry.parentPath, entry.name)))).sort();
+}
+
+/** Replaces each file whose name has a `*` by those that match it. */
+async function withMatches(files: readonly HomeFile[]): Promise<HomeFile[]> {
+  const found = files.map(async ({ path, source }) => {
+    if (!path.includes("*")) return [{ path, source }];
+    const entries = await folderEntries(join(source.folder, dirname(source.path)));
+    const names = entries.flatMap((entry) => (!entry.isDirectory() && matchesGlob(entry.name, basename(path)) ? entry.name : []));
+    return names.map((name) => ({ path: join(dirname(path), name), source: { ...source, path: join(dirname(source.path), name) } }));
+  });
+  return (await Promise.all(found)).flat();
 }
 
 async function followLinks(source: HomeFile["source"]): Promise<HomeFile["source"]> {

@@ -20,6 +20,8 @@ const INSTALLATIONS = [
 const TOOL_SETTINGS = [
   ...[".tool-versions", ".config/mise", ".local/state/mise", ".cargo/env", ".cargo/config.toml", ".config/pip", ".config/uv", ".pip"],
   ...[".yarnrc", ".yarnrc.yml", ".m2/settings.xml", ".config/git", ".git-credentials", ".netrc", ".ssh", ".gnupg", ".config/gh"],
+  ...[".bunfig.toml", ".config/pypoetry", ".condarc", ".mambarc", ".config/go/env", ".gemrc", ".bundle/config"],
+  ...[".m2/settings-security.xml", ".gradle/gradle.properties", ".gradle/init.gradle", ".gradle/init.gradle.kts", ".gradle/init.d"],
   ...[".docker", ".config/containers", ".local/share/containers", ".kube", ".aws", ".azure", ".config/gcloud"],
 ];
 

@@ -8,7 +8,7 @@ import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { moveToWorkspace, removeFromWorkspace, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { nullIfMissing, withFolder } from "../../files/workspace/workspace-path.ts";
 import type { Environment } from "../process/process-environment.ts";
-import { writeHomeFile } from "./home-files.ts";
+import { readHomeFile, writeHomeFile } from "./home-files.ts";
 import { linkInHome } from "./home-tools.ts";
 
 /** Folders of a cache, by the variable that names them. */
@@ -107,7 +107,14 @@ export async function linkCache(home: string, cache: string): Promise<void> {
     await removeFromWorkspace(home, `.cargo/${name}`, "link", "none");
     await linkInHome(home, `.cargo/${name}`, join(cache, "cargo", name));
   }
-  await writeHomeFile(home, ".config/pnpm/rc", `store-dir=${join(cache, "pnpm")}\n`);
+}
+
+/** Leads versions of pnpm that ignore its variable to a cache, and keeps their other settings. */
+export async function setPnpmStore(home: string, cache: string): Promise<void> {
+  const before = (await readHomeFile(home, ".config/pnpm/rc")) ?? "";
+  const others = before.split("\n").filter((line) => line !== "" && !/^\s*store-dir\s*=/.test(line));
+  const after = [...others, `store-dir=${join(cache, "pnpm")}\n`].join("\n");
+  if (after !== before) await writeHomeFile(home, ".config/pnpm/rc", after);
 }
 
 /** Returns the name of the folder in which `npx` installs the packages of an entry; undefined for other entries. Pure. */

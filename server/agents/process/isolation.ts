@@ -53,14 +53,16 @@ export interface HomeFile {
   readonly source: { readonly folder: string; readonly path: string };
 }
 
-/** Something that a hook needs in a sandbox. */
+/** Something that a hook or an MCP server of the user needs in a sandbox. */
 export interface HookNeed {
   /** Event, origin and script of the hook, for messages. */
   readonly hook: string;
+  /** Set if `hook` is the name of an MCP server. The agent also starts without it. */
+  readonly isServer?: boolean;
   /** The needed thing as the hook names it. */
   readonly name: string;
-  /** A `command` is not on the gateway's `PATH`. An `output` needs a writable folder. A `host` is known to be rejected, and an `event` never occurs. */
-  readonly test: "program" | "command" | "file" | "output" | "host" | "event";
+  /** A `command` is not on the gateway's `PATH`. An `output` needs a writable folder. A `host` is known to be rejected, an `event` never occurs, and a `variable` or an `engine` of containers stays outside. */
+  readonly test: "program" | "command" | "file" | "output" | "host" | "event" | "variable" | "engine";
   /** Path in the sandbox, or name of a program on `PATH`. For a host, the remedy. */
   readonly value: string;
 }
@@ -73,7 +75,7 @@ export interface PrivateHome {
   readonly mounts: readonly Mount[];
   /** Paths of the user's set-up, to which its links and settings lead. A sandbox shows them like those of `Isolation.read`. */
   readonly readable?: readonly string[];
-  /** The agent starts only if its sandbox meets these needs. */
+  /** The agent starts only if its sandbox meets the needs of its hooks. */
   readonly hookNeeds?: readonly HookNeed[];
   /** Sign-in files that it has while programs run, in place of those that known agents have stored. Absent if it stays as it is. */
   readonly signIns?: readonly HomeFile[];

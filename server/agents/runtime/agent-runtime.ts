@@ -156,6 +156,12 @@ export interface AgentLaunchSettings {
   readonly placeholderFile?: string | undefined;
   /** Absolute path of the folder for attachments and skills, if the workspace is a user's project. */
   readonly supportFolder?: string | undefined;
+  /** The developer's folder that the workspace is a clone of. Set only in development mode. */
+  readonly sourceFolder?: string | undefined;
+  /** Additions to `KnownAgent.sessionMeta`. */
+  readonly sessionMeta?: Readonly<Record<string, unknown>> | undefined;
+  /** Events for the first turn, about what the agent lacks. */
+  readonly notices?: readonly AgentEvent[] | undefined;
 }
 
 export const NO_LAUNCH_SETTINGS: AgentLaunchSettings = { environment: {}, apiKey: null, secrets: [], instructions: "" };

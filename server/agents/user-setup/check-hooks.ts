@@ -1,11 +1,12 @@
 import { text } from "node:stream/consumers";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
+import type { McpFailure } from "../mcp/mcp-failure.ts";
 import type { HookNeed, Isolation } from "../process/isolation.ts";
 import type { Environment } from "../process/process-environment.ts";
 import { missingProgramAdvice } from "../process/sandbox.ts";
 import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
 
-/** Prints the index of the first pair of a test and a value in its arguments that fails, or else the number of pairs. */
+/** Prints the index of each pair of a test and a value in its arguments that fails, and then the number of pairs. */
 const CHECK = `n=0
 while [ $# -gt 0 ]; do
   case $1:$2 in
@@ -14,7 +15,7 @@ while [ $# -gt 0 ]; do
     file:*) [ -r "$2" ];;
     output:*) [ -w "$2" ];;
     *) false;;
-  esac || break
+  esac || echo $n
   n=$((n + 1)); shift 2
 done
 echo $n`;
@@ -23,21 +24,27 @@ echo $n`;
  * Tests inside of the sandbox that the agent's hooks have what they need. Agents continue without a hook that fails to start.
  *
  * @param env the agent's environment
+ * @returns the MCP servers of the user that lack something
  * @throws AgentError that names the hook, what it lacks, and the remedy
  */
 export async function checkHooks(
   { sandbox, workspace, launchSettings: { home, isolation } }: Pick<AgentContext, "sandbox" | "workspace" | "launchSettings">,
   env: Environment,
-): Promise<void> {
+): Promise<McpFailure[]> {
   const needs = home?.hookNeeds ?? [];
-  if (isolation === undefined || needs.length === 0) return;
+  if (isolation === undefined || needs.length === 0) return [];
   const args = ["-c", CHECK, "sh", ...needs.flatMap(({ test, value }) => [test, value])];
   const output = await sandbox.start({ command: "/bin/sh", args, cwd: workspace, env, shell: false }).then(
     (program) => text(program.stdout),
     (error: unknown) => (error instanceof AgentError ? Promise.reject(error) : ""),
   );
-  if (output.trim() === String(needs.length)) return;
-  const need = needs[Number.parseInt(output, 10)];
+  const indexes = output.match(/\d+/g)?.map(Number) ?? [];
+  const unmet = indexes.flatMap((index) => needs[index] ?? []);
+  const need = unmet.find(({ isServer }) => !isServer);
+  if (need === undefined && (indexes.at(-1) === needs.length || needs.every(({ isServer }) => isServer))) {
+    const servers = unmet.filter((one) => one === unmet.find(({ hook }) => hook === one.hook));
+    return servers.map((one) => ({ type: "mcp_server.failed", name: one.hook, reason: unmetNeedText(one, isolation, workspace) }));
+  }
   const message =
     need === undefined
       ? "The agent's hooks could not be checked, because /bin/sh has failed in the sandbox."
@@ -45,14 +52,17 @@ export async function checkHooks(
   throw new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
 }
 
-function unmetNeedText({ name, test, value }: HookNeed, isolation: Isolation, workspace: string): string {
+function unmetNeedText({ name, test, value, isServer }: HookNeed, isolation: Isolation, workspace: string): string {
   if (test === "host") return `It connects to ${name}, which the sandbox rejects. ${value}`;
   if (test === "event") return `The agent skips ${name} hooks over ACP. Remove the hook, or give the agent's entry other settings.`;
+  if (test === "variable") return `It needs the variable ${name}, which the sandbox lacks. Add it to passEnv of the agent's entry.`;
+  if (test === "engine") return `It needs ${name}, which does not work in a sandbox. Run the server outside, and give the agent its URL.`;
   if (test === "output") return `It writes to ${name}, which is not writable there. Let it write to a path that starts with ~/.`;
   if (test === "command") {
     const remedy =
       isolation.launcher.kind === "bubblewrap" ? "Install it, put its folder on the gateway's PATH" : "Install it in the image";
-    return `It needs ${name}, which is not on the gateway's PATH. ${remedy}, or add \`|| true\` to the command if the hook is optional.`;
+    const otherwise = isServer ? "or remove the server" : "or add `|| true` to the command if the hook is optional";
+    return `It needs ${name}, which is not on the gateway's PATH. ${remedy}, ${otherwise}.`;
   }
   const ofClone = "A new session gets an untracked file with includeUncommitted, and an ignored one with copyFiles of the repository.";
   const ofFile =
@@ -60,5 +70,5 @@ function unmetNeedText({ name, test, value }: HookNeed, isolation: Isolation, wo
   const ofMachine = test === "file" ? ofFile : missingProgramAdvice(isolation);
   const advice = value.startsWith("/") && isWithin(workspace, value) ? ofClone : ofMachine;
   const state = test === "program" ? "missing or not executable" : "missing";
-  return `It needs ${name}, which is ${state} there. Correct or remove the hook, or provide what it needs. ${advice}`;
+  return `It needs ${name}, which is ${state} there. Correct or remove the ${isServer ? "server" : "hook"}, or provide what it needs. ${advice}`;
 }

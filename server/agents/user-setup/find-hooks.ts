@@ -9,6 +9,7 @@ import { type Fields, fieldsOf } from "../sandbox/keys/model-apis.ts";
 import { SCRIPT } from "../sandbox/mounts/installations.ts";
 import type { ResolvedPath } from "../sandbox/mounts/resolve-path.ts";
 import type { SetupFacts } from "../setup-facts.ts";
+import { mainFolderOf } from "./project.ts";
 import { isConditional, type Reference, shellReferences } from "./shell-references.ts";
 
 /** Events whose hooks can stop an action of the agent. */
@@ -28,6 +29,8 @@ export interface Hook {
   /** Its event, origin and script, for messages. */
   readonly name: string;
   readonly isGuard: boolean;
+  /** Set for an MCP server, whose name is in `name`: the variables that its settings use. */
+  readonly usedVariables?: readonly string[];
   /** Whether it needs even the programs that the gateway's `PATH` lacks, which that of the user's shell may have. */
   readonly guardsTools?: boolean;
   /** Whether its command expects that programs may be missing. */
@@ -45,6 +48,8 @@ export interface HookPlaces {
   readonly workspace: string;
   /** Whether sessions may read managed settings, which can contain keys. */
   readonly showsManaged: boolean;
+  /** Set for a session of the gateway's user, whose MCP servers are examined too. `folder` is the user's folder of the project. */
+  readonly personal: { readonly folder: string | undefined } | undefined;
   /** Returns the original of a path of the home. */
   readonly originalOf: (path: string) => HomeFile["source"];
   /** Resolves a path of the machine. Returns null if it is missing, or if sessions can change it. */
@@ -61,6 +66,8 @@ type HookSource = Pick<Hook, "name" | "isTrusted" | "variables">;
 /** Reads the hooks of an agent from its settings, its plugins and the workspace. */
 export class HookFinder {
   readonly hooks: Hook[] = [];
+  /** MCP servers, by name. */
+  readonly servers = new Map<string, Hook>();
   /** Plugins and their lists, which the agent reads at their paths on the machine. */
   readonly sources: string[] = [];
   readonly #places: HookPlaces;
@@ -79,7 +86,7 @@ export class HookFinder {
   async #findAll(): Promise<void> {
     const { facts, workspace, showsManaged } = this.#places;
     const files: SettingsFile[] = [];
-    for (const path of facts.hookFiles.flatMap((pattern) => this.#matches(pattern))) files.push(await this.#readSettings(path));
+    for (const path of facts.hookFiles.flatMap((pattern) => this.matches(pattern))) files.push(await this.#readSettings(path));
     const settings = files.map(({ fields }) => fields).reduce(merge, {});
     const set = files.flatMap(({ fields, isTrusted }) => (isTrusted ? Object.entries(fieldsOf(fields["env"])) : []));
     const variables = Object.fromEntries(set.map(([name, value]) => [name, String(value)]));
@@ -91,8 +98,41 @@ export class HookFinder {
       if (this.#addSettings(fields, path, origin) && isAbsolute(path)) this.#addModule(path, { ...origin, isTrusted: showsManaged });
     }
     for (const { path, fields } of ofProject) this.#addEvents(fields["hooks"], { name: `in ${path}`, isTrusted: false, variables });
+    if (this.#places.personal !== undefined) await this.#findServers(files, variables);
     const { hooksOff } = facts;
     if (hooksOff !== undefined && valueAt(settings, hooksOff.field) === hooksOff.value) this.hooks.length = 0;
+  }
+
+  /** Later declarations of a name replace earlier ones. */
+  async #findServers(files: readonly SettingsFile[], variables: Environment): Promise<void> {
+    const { facts, workspace, personal } = this.#places;
+    if (facts.project !== "claude") {
+      for (const { fields, isTrusted } of files) this.#addServers(fields[facts.serverField], { isTrusted, variables });
+      return;
+    }
+    const { fields, isTrusted } = await this.#readSettings(".claude.json").catch(() => ({ fields: fieldsOf({}), isTrusted: false }));
+    const decided = fieldsOf(personal?.folder && valueAt(fields, ["projects", mainFolderOf(personal.folder)]));
+    const ofWorkspace = await readUntrusted({ folder: workspace, path: ".mcp.json" });
+    this.#addServers(fields[facts.serverField], { isTrusted, variables });
+    this.#addServers(ofWorkspace[facts.serverField], { isTrusted: false, variables });
+    this.#addServers(decided[facts.serverField], { isTrusted, variables });
+    for (const name of [decided["disabledMcpServers"], decided["disabledMcpjsonServers"]].flatMap(asList))
+      this.servers.delete(String(name));
+  }
+
+  #addServers(servers: unknown, origin: Omit<HookSource, "name">): void {
+    for (const [name, given] of Object.entries(fieldsOf(servers)).slice(0, MAX_HOOKS)) {
+      const { command, args, cwd, url, httpUrl = url, enabled, env_vars, bearer_token_env_var } = fieldsOf(given);
+      if (enabled === false) continue;
+      const words = [...asList(command), ...asList(args)];
+      const folder = cwd ?? words.find((_, index) => words[index - 1] === "--directory");
+      const text = `${typeof folder === "string" ? `cd ${quoted([folder])}; ` : ""}${quoted(words)}`.slice(0, MAX_COMMAND_LENGTH);
+      const references: Reference[] = typeof httpUrl === "string" ? [{ role: "url", word: httpUrl }] : shellReferences(text);
+      const used = [...JSON.stringify(given).matchAll(/\$\{?([A-Z]\w*)|\{env:(\w+)/g)].map(([, plain, other]) => plain ?? other);
+      const usedVariables = [...used, ...asList(env_vars), ...asList(bearer_token_env_var)].map(String);
+      const needed = { references: references.slice(0, MAX_REFERENCES), usedVariables };
+      this.servers.set(name, { ...origin, ...needed, name: name.slice(0, 64), isGuard: true, guardsTools: true, isConditional: false });
+    }
   }
 
   /** Returns whether a file of settings has hooks. */
@@ -127,7 +167,7 @@ export class HookFinder {
     const hook = { ...origin, name: `${event} ${origin.name}`, isGuard: GUARD_EVENT.test(event), guardsTools: TOOL_EVENT.test(event) };
     if (typeof url === "string") this.hooks.push({ ...hook, isConditional: false, references: [{ role: "url", word: url }] });
     if (typeof command !== "string") return;
-    const whole = Array.isArray(args) ? [command, ...args].map((word) => `"${String(word).replace(/["\\]/g, "\\$&")}"`).join(" ") : command;
+    const whole = Array.isArray(args) ? quoted([command, ...args]) : command;
     const text = (origin.isTrusted ? whole : whole.slice(0, MAX_COMMAND_LENGTH)).replace(/\$\{\/\}/g, "/");
     const references = shellReferences(text)
       .map((reference) => (isAsync === true ? { ...reference, isBackground: true } : reference))
@@ -153,7 +193,7 @@ export class HookFinder {
       const isUnknown = trusted(folder) === null && namesIn(folder).length > 0;
       if (isUnknown) this.#addModule(folder, { name: "of a plugin", isTrusted: false, variables });
     }
-    for (const path of facts.pluginPaths.flatMap((pattern) => this.#matches(pattern))) {
+    for (const path of facts.pluginPaths.flatMap((pattern) => this.matches(pattern))) {
       const [folder, name] = [this.#absolute(path), basename(facts.plugins === "versions" ? dirname(path) : path)];
       const id = `${name}@${basename(dirname(dirname(path)))}`;
       if (valueAt(settings.at(-1) ?? {}, ["plugins", id, "enabled"]) === false) continue;
@@ -198,15 +238,17 @@ export class HookFinder {
       this.#addEvents(fields["hooks"] ?? fields, origin);
     }
     this.sources.push(folder);
+    const withServers = this.#places.personal === undefined ? [] : [await this.#read(join(folder, ".mcp.json")), ...manifests];
+    for (const { mcpServers } of withServers) this.#addServers(mcpServers, origin);
     if (this.hooks.length > before) this.#addModule(folder, origin);
   }
 
   /** Returns the paths for a pattern in which a name may be `*`. Lists no folder that sessions can change. */
-  #matches(pattern: string): string[] {
+  matches(pattern: string): string[] {
     const [, folder, rest] = /^(.*?)\/\*(.*)$/.exec(pattern) ?? [];
     if (folder === undefined) return [pattern];
     const names = namesIn(this.#places.trusted(this.#absolute(folder))?.real ?? "").filter((name) => !/^\.|\*/.test(name));
-    return names.flatMap((name) => this.#matches(`${folder}/${name}${rest}`));
+    return names.flatMap((name) => this.matches(`${folder}/${name}${rest}`));
   }
 
   #absolute(path: string): string {
@@ -260,6 +302,10 @@ async function parseHookFile(text: string | null, path: string): Promise<Fields>
   if (hooks === undefined) return {};
   // Few sessions need this parser. It would read a matcher `*` as an alias.
   return fieldsOf((await import("yaml")).parseDocument(hooks.replace(/(?<=[:,[-] ?)\*/g, "all")).toJS());
+}
+
+function quoted(words: readonly unknown[]): string {
+  return words.map((word) => `"${String(word).replace(/["\\]/g, "\\$&")}"`).join(" ");
 }
 
 function asList(value: unknown): unknown[] {

@@ -1,4 +1,4 @@
-import { realpathSync } from "node:fs";
+import { existsSync, realpathSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { basename, delimiter, dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
@@ -7,12 +7,15 @@ import { ancestry, installationOf, SCRIPT } from "../sandbox/mounts/installation
 import { type ResolvedPath, resolvePath } from "../sandbox/mounts/resolve-path.ts";
 import { SYSTEM_FOLDERS } from "../sandbox/mounts/system-files.ts";
 import { type Hook, namesIn } from "./find-hooks.ts";
+import { importsIn, readInstructions } from "./instruction-imports.ts";
 import { codeReferences, expandWord, type Reference, shellReferences, variablesIn } from "./shell-references.ts";
 
 /** Length of the part of a script in which further files are looked for. */
 const SCRIPT_BYTES = 64 * 1024;
 /** Maximum number of scripts that are examined. */
 const MAX_SCRIPTS = 400;
+/** Maximum number of imported files that are shown. Each mount delays the start. */
+const MAX_IMPORTS = 200;
 /** Variables that shells, commands and agents set while they run. */
 const RUNTIME_VARIABLE = /^(CLAUDE|CODEX|GEMINI|PLUGIN|BASH)_|^[^A-Z]/;
 const PROJECT_VARIABLES = ["PWD", "CLAUDE_PROJECT_DIR", "GEMINI_PROJECT_DIR", "GEMINI_CWD", "workspacePath"];
@@ -59,6 +62,7 @@ export class SetupBuilder {
   readonly #whole: string[] = [];
   /** Links of the machine that lead to readable paths. */
   readonly #passed = new Set<string>();
+  readonly #imported = new Set<string>();
 
   constructor(surroundings: SetupSurroundings) {
     this.#around = surroundings;
@@ -94,6 +98,47 @@ export class SetupBuilder {
   async addHook(hook: Hook): Promise<void> {
     const isRequired = hook.isGuard && !hook.isConditional;
     for (const reference of hook.references) if (reference.role !== "url") await this.#add(hook, reference, isRequired);
+  }
+
+  /** Adds all that an MCP server names, except for its URL. */
+  async addServer(server: Hook): Promise<void> {
+    const { machine, session, workspace } = this.#around;
+    const before = this.needs.length;
+    for (const name of server.usedVariables ?? []) {
+      const isOutside = machine[name] !== undefined && session[name] === undefined && server.variables[name] === undefined;
+      if (isOutside && !PROJECT_VARIABLES.includes(name)) this.needs.push({ hook: server.name, name, test: "variable", value: name });
+    }
+    for (const { role, word } of server.references) {
+      const name = basename(word);
+      if (role === "program" && /^(docker|podman)$/.test(name)) this.needs.push({ hook: server.name, name, test: "engine", value: name });
+      // A server has many modules. The root of its package may have keys.
+      const path = (role === "script" && server.isTrusted && this.#placeOf(server, word)?.original) || workspace;
+      const script = isWithin(workspace, resolve(path)) ? undefined : this.trusted(path)?.real;
+      if (script !== undefined && existsSync(join(script, "../../package.json"))) this.show(dirname(script));
+    }
+    await this.addHook(server);
+    this.needs.push(...this.needs.splice(before).map((need) => ({ ...need, isServer: true })));
+  }
+
+  /** Adds the texts that instructions import. Other files may be secrets. */
+  async addImports({ original, seen }: MappedPath): Promise<void> {
+    const { machine, home } = this.#around;
+    const real = this.trusted(original)?.real;
+    if (real === undefined || !/\.(mdx?|txt)$/.test(real)) return;
+    for (const word of importsIn((await readInstructions(real)) ?? "")) {
+      const from = (folder: string, top = "") =>
+        resolve(
+          folder,
+          word.replace(/^~(?=\/)/, () => top),
+        );
+      const place = { original: from(dirname(real), machine["HOME"]), seen: from(dirname(seen), home) };
+      const isText = /\.(mdx?|txt)$/.test(this.trusted(place.original)?.real ?? "");
+      if (!isText || this.#imported.has(place.seen) || this.#imported.size >= MAX_IMPORTS) continue;
+      this.#imported.add(place.seen);
+      this.show(place.original);
+      this.#link(place);
+      await this.addImports(place);
+    }
   }
 
   /** @param isRequired whether a program or a script is needed even if the machine lacks it too */

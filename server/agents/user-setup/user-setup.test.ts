@@ -26,7 +26,16 @@ async function machineWith(files: Record<string, string | object>, command = "cl
   }
   const short = (path: string) => path.replace(user, "@").replace(home, "~").replace(workspace, ".");
   const find = async (changes: Partial<SetupSituation> = {}) => {
-    const places = { workspace, home, environment: { HOME: home }, named: {}, gatewayHome: user, inherits: true, shared: [] };
+    const places = {
+      workspace,
+      home,
+      environment: { HOME: home },
+      named: {},
+      gatewayHome: user,
+      inherits: true,
+      shared: [],
+      personal: undefined,
+    };
     const entry = { runtime: "acp" as const, command, env: { ANTHROPIC_API_KEY: "secret" } };
     const setup = await findUserSetup({ ...places, entry, isolation: testIsolation(), env: { PATH: `${user}/path` }, ...changes });
     return { setup, readable: setup.readable.map(short).sort(), needs: setup.needs.map(({ value }) => short(value)) };
@@ -197,4 +206,31 @@ test.each([
   await expect(check()).rejects.toThrow(/^The hook PreToolUse in ~\/.claude\/settings.json \(a.sh\) cannot run.* It needs ~\/a.sh,/);
   await linkSetup(home, setup, [], () => undefined);
   await (error === undefined ? check() : expect(check()).rejects.toThrow(error));
+});
+
+test("the user's MCP servers and imported texts are shown to the user's sessions only, and a server that lacks something is reported", async () => {
+  const mcpServers = {
+    works: { command: "sh", args: ["@/mcp/dist/a.sh"] },
+    key: { url: "https://example.com", headers: { a: `\${TOKEN}` } },
+    near: { url: "http://localhost:1" },
+    boxed: { command: "docker" },
+    off: { command: "absent" },
+  };
+  const { user, home, workspace, find } = await machineWith({
+    ...{
+      ".claude.json": { mcpServers, projects: { "@/shop": { disabledMcpServers: ["off"] } } },
+      "mcp/dist/a.sh": "",
+      "mcp/package.json": "",
+    },
+    ...{ ".claude/CLAUDE.md": "@~/a.md @~/token", "a.md": "@b.md", "b.md": "", token: "" },
+  });
+  expect(await find()).toMatchObject({ readable: [], needs: [] });
+  const { setup, readable } = await find({ personal: { folder: join(user, "shop") }, env: { TOKEN: "secret", PATH: "/bin" } });
+  expect([readable.filter((path) => path.startsWith("@")), [...setup.links.keys()]]).toEqual([
+    ["@/a.md", "@/b.md", "@/mcp/dist"],
+    ["a.md", "b.md"],
+  ]);
+  const launchSettings = { ...NO_LAUNCH_SETTINGS, isolation: testIsolation(), home: { path: home, mounts: [], hookNeeds: setup.needs } };
+  const failures = await checkHooks({ sandbox: new NoSandbox(), workspace, launchSettings }, { PATH: "/bin" });
+  expect(failures.map(({ name, reason }) => `${name}: ${reason}`).join()).toMatch(/^key: .*TOKEN.*boxed: .*docker.*near: .*SANDBOX_HOSTS/);
 });

@@ -14,20 +14,20 @@ import { resolveAll } from "../sandbox/mounts/resolve-path.ts";
 import { namedEndpoints } from "../sandbox/network/named-endpoints.ts";
 import { NetworkPolicy } from "../sandbox/network/network-policy.ts";
 import { HostRejectedError } from "../sandbox/network/rejected-host.ts";
-import { type Hook, HookFinder, namesIn } from "./find-hooks.ts";
+import { type Hook, HookFinder, type HookPlaces, namesIn } from "./find-hooks.ts";
 import { SetupBuilder } from "./setup-builder.ts";
 
-/** Entries that hooks write beside their scripts. A link would make them read-only. */
-const HOOK_LOG_PATH = /\.(log|jsonl)$|\/hooks\/logs?$/;
+/** Entries that hooks write beside their scripts, and the skills that Codex installs by itself. A link would make them read-only. */
+const WRITTEN_PATH = /\.(log|jsonl)$|\/hooks\/logs?$|\/skills\/\.system$/;
 
-export interface SetupSituation {
+export interface SetupSituation extends Pick<HookPlaces, "personal"> {
   readonly entry: AcpAgent;
   readonly workspace: string;
   /** Path of the private home. */
   readonly home: string;
   /** See `HomePlan.environment`. */
   readonly environment: Readonly<Environment>;
-  /** See `namedFolders`. */
+  /** See `namedFolders` and `ownFolders`. */
   readonly named: Readonly<Environment>;
   readonly gatewayHome: string;
   /** Whether sessions receive the settings in the gateway's home. */
@@ -72,7 +72,7 @@ export const NO_SETUP: UserSetup = {
  * @throws what `parseSettings` throws
  */
 export async function findUserSetup(situation: SetupSituation): Promise<UserSetup> {
-  const { entry, workspace, home, named, gatewayHome, inherits, isolation } = situation;
+  const { entry, workspace, home, named, gatewayHome, inherits, isolation, personal } = situation;
   const builder = builderFor(situation);
   const replacements = new Map<string, [string, string][]>();
   const environment: Environment = {};
@@ -85,15 +85,21 @@ export async function findUserSetup(situation: SetupSituation): Promise<UserSetu
       const original = sourcePath(originalOf(path));
       if (original !== pathInSession(situation, facts, path)) builder.addFolder(path, original);
     }
-    const { hooks, sources } = await HookFinder.find({
+    const finder = await HookFinder.find({
       facts: setup,
       workspace,
       showsManaged: inherits,
+      personal,
       originalOf,
       trusted: builder.trusted,
     });
+    const [{ hooks, sources }, servers] = [finder, [...finder.servers.values()]];
+    if (personal !== undefined) builder.show(setup.managed);
     for (const path of sources) builder.show(path);
     for (const hook of hooks) await builder.addHook(hook);
+    for (const server of servers) await builder.addServer(server);
+    for (const path of personal === undefined ? [] : setup.importingFiles.flatMap((pattern) => finder.matches(pattern)))
+      await builder.addImports({ original: sourcePath(originalOf(path)), seen: pathInSession(situation, facts, path) });
     if (setup.trustFile !== undefined) {
       const folder = dirname(setup.trustFile);
       replacements.set(
@@ -102,13 +108,14 @@ export async function findUserSetup(situation: SetupSituation): Promise<UserSetu
       );
     }
     if (isolation === undefined) continue;
-    builder.needs.push(...skippedGuards(hooks, entry), ...(await unreachableHosts(hooks, isolation, situation)));
+    builder.needs.push(...skippedGuards(hooks, entry), ...(await unreachableHosts([...hooks, ...servers], isolation, situation)));
     // A workspace must not make itself trusted, and the entry's own value has priority.
     const variables = hooks.some(({ isTrusted }) => isTrusted) ? Object.entries(setup.hookEnvironment ?? {}) : [];
     for (const [name, value] of variables) environment[name] = entry.env?.[name] ?? value;
   }
   const { readable, folders, outputs, links } = builder;
-  const needs = [...new Map(builder.needs.toReversed().map((need) => [`${need.test} ${need.value}`, need])).values()].toReversed();
+  const keyOf = ({ test, value, isServer, hook }: HookNeed) => `${test} ${value} ${isServer ? hook : ""}`;
+  const needs = [...new Map(builder.needs.toReversed().map((need) => [keyOf(need), need])).values()].toReversed();
   const userHome = named["HOME"] ?? gatewayHome;
   const shortened = (name: string) =>
     isAbsolute(name) && isWithin(userHome, name) ? `~/${relative(userHome, name)}` : name.replace(/^\$HOME\b/, "~");
@@ -163,16 +170,22 @@ function skippedGuards(hooks: readonly Hook[], entry: AcpAgent): HookNeed[] {
 async function unreachableHosts(hooks: readonly Hook[], isolation: Isolation, { entry, env }: SetupSituation): Promise<HookNeed[]> {
   const needs: HookNeed[] = [];
   const policy = new NetworkPolicy({ ...isolation, named: namedEndpoints(entry, env), servers: [], proxySources: [env] });
-  for (const { name, references, isTrusted, isGuard } of isolation.sharesNetwork ? [] : hooks) {
+  for (const { name, references, isTrusted, isGuard, usedVariables } of isolation.sharesNetwork ? [] : hooks) {
     for (const { word } of references.filter(({ role }) => role === "url" && (isTrusted || isGuard))) {
       const url = URL.parse(word.startsWith("http") ? word : `http://${word}`);
       if (url === null || url.host.includes("$")) continue;
       const endpoint = endpointOf(url);
-      // The session shows other hosts when its proxy rejects them, so that those of a workspace need no look-up here.
-      if (!endpoint || !(isTrusted || isLoopbackHost(endpoint.host))) continue;
+      // The session shows other hosts when its proxy rejects them, so that those of a workspace or a server need no look-up here.
+      if (!endpoint || !((isTrusted && usedVariables === undefined) || isLoopbackHost(endpoint.host))) continue;
       const error = await policy.route(endpoint, url.protocol === "http:" ? "http" : "https").catch((thrown: unknown) => thrown);
       if (error instanceof HostRejectedError)
-        needs.push({ hook: name, name: url.host, test: "host", value: error.notice.description ?? "" });
+        needs.push({
+          hook: name,
+          name: url.host,
+          test: "host",
+          value: error.notice.description ?? "",
+          isServer: usedVariables !== undefined,
+        });
     }
   }
   return needs;
@@ -201,7 +214,7 @@ export async function linkSetup(
       return false;
     }).catch(warn);
   const linkEntries = async (folder: string, original: string): Promise<void> => {
-    for (const name of namesIn(original).filter((one) => !HOOK_LOG_PATH.test(join(folder, one)))) {
+    for (const name of namesIn(original).filter((one) => !WRITTEN_PATH.test(join(folder, one)))) {
       const [path, target] = [join(folder, name), join(original, name)];
       if (await link(path, target, true)) await linkEntries(path, target);
     }

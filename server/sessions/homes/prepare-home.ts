@@ -5,7 +5,7 @@ import { copyConversations } from "../../agents/home/conversation-files.ts";
 import { removeFromHome } from "../../agents/home/home-files.ts";
 import type { HomePlan } from "../../agents/home/home-plan.ts";
 import { linkTools, unlinkTools } from "../../agents/home/home-tools.ts";
-import { linkCache } from "../../agents/home/package-caches.ts";
+import { linkCache, setPnpmStore } from "../../agents/home/package-caches.ts";
 import { copySettings, copySignInFields } from "../../agents/home/settings-files.ts";
 import type { Isolation } from "../../agents/process/isolation.ts";
 import { linkSetup, NO_SETUP, type UserSetup } from "../../agents/user-setup/user-setup.ts";
@@ -53,6 +53,7 @@ export async function prepareHome(preparation: HomePreparation): Promise<void> {
   const settings = [...plan.settings.filter((_, index) => copied[index]), ...plan.signIns].map(({ path }) => path);
   for (const path of before?.settings ?? []) if (!settings.includes(path)) await removeFromHome(home, path).catch(warn);
   await Promise.all(plan.signInFields.map((fields) => copySignInFields(home, fields).catch(warn)));
+  await setPnpmStore(home, cache).catch(warn);
   const copies = [...plan.settings, ...plan.signIns, ...plan.signInFields].map(({ path }) => path);
   settings.push(...(await linkSetup(home, setup, copies, warn)));
   const hadOutsideCopies = before?.hasOutsideCopies ?? (await readStoredSession(memory)) !== null;

@@ -8,6 +8,7 @@ const env = { SANDBOX: "required" };
 const FILES = {
   ".claude/.credentials.json": '{"accessToken":"old"}',
   ".gitconfig": "[user]\nname = Ada\n[credential]\nhelper = store\n",
+  ".m2/settings.xml": "mirror",
   ".npmrc": "registry=http://127.0.0.1:1",
 };
 
@@ -17,7 +18,7 @@ test("sessions of a tenant share a package cache, and of the gateway's home they
   const cache = await first.run(
     "echo private > ~/note; mkdir $npm_config_cache; echo cached > $npm_config_cache/a; echo $npm_config_cache",
   );
-  const show = `cat ~/note ~/.npmrc ~/.claude/.credentials.json ${cache}/a; git config --global --list`;
+  const show = `cat ~/note ~/.npmrc ~/.m2/settings.xml ~/.claude/.credentials.json ${cache}/a; git config --global --list`;
   const author = "user.name=Ada\nuser.email=agent@diminuendo.invalid";
   expect(await Promise.all([second.run(show), other.run(show)])).toEqual([`cached\n${author}`, author]);
 });
@@ -46,6 +47,11 @@ test("where sandboxes are required, the home of an entry only supplies settings"
   await (await open("acme~ada")).run(`echo changed | tee ~/.codex/config.toml ~/note ${named}/note`);
   const other = await open("globex~bob");
   expect(await other.run(`cat ~/.codex/config.toml ~/note ${named}/note ~/.claude/.credentials.json`)).toBe("settings");
+});
+
+test("the developer has the mirrors of the gateway's home", async () => {
+  const { open } = await startHomeGateway(await folderWith(FILES), { env });
+  expect(await (await open()).run("cat ~/.m2/settings.xml")).toBe("mirror");
 });
 
 test("a hook of the developer runs in the sandbox, or the turn does not start", async () => {

@@ -10,19 +10,23 @@ import {
   hasModelKey,
   namedFolders,
   outermostFolders,
+  ownFolders,
   planHome,
   shareableFolders,
   withoutSettingsFolders,
 } from "../../agents/home/home-plan.ts";
 import { findHomeSources, formerAgentFolders } from "../../agents/home/home-sources.ts";
 import { cacheEnvironment, PackageCaches } from "../../agents/home/package-caches.ts";
+import { findPackageMirrors, NO_MIRRORS, type PackageMirrors } from "../../agents/home/package-mirrors.ts";
 import { knownAgentNamed, knownAgentOf } from "../../agents/known-agents.ts";
-import type { Environment } from "../../agents/process/process-environment.ts";
+import { type Environment, minimalEnvironment } from "../../agents/process/process-environment.ts";
 import type { AgentLaunchSettings } from "../../agents/runtime/agent-runtime.ts";
 import { prefersSignIn } from "../../agents/sandbox/keys/inherited-config.ts";
 import { hasProxiedKey, operatorEnvironment } from "../../agents/sandbox/keys/key-plan.ts";
 import { mountsOtherFolders } from "../../agents/sandbox/launchers/command-words.ts";
+import { resolvePath } from "../../agents/sandbox/mounts/resolve-path.ts";
 import { EXCEPTIONS } from "../../agents/sandbox/policy/explanations.ts";
+import { provideProjectSetup } from "../../agents/user-setup/project-setup.ts";
 import { findUserSetup, NO_SETUP, type SetupSituation, type UserSetup } from "../../agents/user-setup/user-setup.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
@@ -74,7 +78,10 @@ export class SessionHomes {
     const cache = hasMounts ? await this.#openCache(entry, starting, earlier) : join(home, ".cache");
     const ofEntries = [...catalogue.entries.values()].flatMap((one) => Object.values(this.#shareable(one, starting, earlier)));
     const setup = await this.#setup(entry, { home, environment: plan.environment, shared: ofEntries }, starting, earlier);
-    const preparation = { layout, sessionId: session.id, plan, setup, cache, isolation, gatewayHome, env, warn };
+    const mirrors = await this.#mirrors(entry, starting, earlier);
+    const settings = [...plan.settings.filter(({ path }) => !mirrors.files.some((file) => file.path === path)), ...mirrors.files];
+    const readable = [...setup.readable, ...mirrors.readable];
+    const preparation = { layout, sessionId: session.id, plan: { ...plan, settings }, setup, cache, isolation, gatewayHome, env, warn };
     if (deletesIn === undefined) await (starting.isTerminal ? prepareHomeForTerminal : prepareHome)(preparation);
     const shared = outermostFolders(plan.sharedFolders, ofEntries);
     if (isolation !== undefined) for (const folder of shared) await mkdir(folder, { recursive: true }).catch(warn);
@@ -87,16 +94,38 @@ export class SessionHomes {
     const otherSettings = all.filter(({ path }) => !operatorSettings.some((file) => file.path === path));
     return {
       // These replace the entry's own variables: all tenants would share a cache that it names.
-      environment: { ...cacheEnvironment(cache, home), ...setup.environment, ...plan.environment },
+      environment: { ...mirrors.environment, ...cacheEnvironment(cache, home), ...setup.environment, ...plan.environment },
+      secrets: mirrors.secrets,
       home: {
         path: home,
         mounts: folders.map((path) => ({ source: path, target: path, isWritable: true })),
-        ...(setup.readable.length > 0 && { readable: setup.readable }),
+        ...(readable.length > 0 && { readable }),
         ...(setup.needs.length > 0 && { hookNeeds: setup.needs }),
         ...(entry.runtime === "acp" && deletesIn === undefined ? { signIns: plan.signIns, operatorSettings, otherSettings } : {}),
         ...(deletesIn === "shared" && hasMounts && isOfOperator ? { mountsGatewayHome: true } : {}),
       },
     };
+  };
+
+  /** Gives the developer's agent what belongs to the folder of its project. Follows `provide`. */
+  readonly provideProject: LaunchSettingsSource = async (starting, earlier) => {
+    const { layout, catalogue, env } = this.#options;
+    const { session, workspace, isTerminal, tenantCatalogue } = starting;
+    // An agent that the developer has added has that user's settings if it has no private home.
+    if (isTerminal || !this.#isDeveloper(starting, earlier.home === undefined ? {} : earlier)) return {};
+    const { entry } = (tenantCatalogue ?? catalogue).driven(session.agentType);
+    if (entry?.runtime !== "acp") return {};
+    return provideProjectSetup(entry, {
+      folder: projectFolder(starting, earlier),
+      workspace: resolvePath(workspace)?.real ?? workspace,
+      sessionFolder: resolve(layout.session(session.id)),
+      userHome: this.#gatewayHome,
+      home: earlier.home?.path,
+      isSandboxed: earlier.isolation !== undefined,
+      named: namedFolders(entry, env),
+      own: ownFolders(entry, earlier.home === undefined ? earlier.environment : env),
+      environment: { ...minimalEnvironment(env, entry.passEnv), ...entry.env, ...earlier.environment },
+    });
   };
 
   /**
@@ -158,6 +187,22 @@ export class SessionHomes {
     return deletesIn !== "shared" && hasProxiedKey(entry, this.#options.env, null) ? withoutSettingsFolders(entry, folders) : folders;
   }
 
+  /** Whether a session works for the gateway's user. Only then does it receive that user's mirrors, MCP servers and memory. */
+  #isDeveloper({ tenantId, deletesIn }: StartingSession, { tenantLimits }: Partial<AgentLaunchSettings>): boolean {
+    return tenantId === this.#options.developerTenant && tenantLimits === undefined && deletesIn === undefined;
+  }
+
+  #own(entry: AgentConfig): Environment {
+    return this.#options.developerTenant === null ? {} : ownFolders(entry, this.#options.env);
+  }
+
+  async #mirrors(entry: AgentConfig, starting: StartingSession, earlier: AgentLaunchSettings): Promise<PackageMirrors> {
+    if (earlier.isolation === undefined || !this.#isDeveloper(starting, earlier)) return NO_MIRRORS;
+    const { env } = this.#options;
+    const ofEntry = entry.runtime === "acp" ? entry.env : {};
+    return findPackageMirrors(this.#gatewayHome, env, { ...minimalEnvironment(env), ...ofEntry, ...earlier.environment });
+  }
+
   #inherits(entry: AgentConfig, isRequired: boolean): boolean {
     return this.#options.inheritsHome || (!isRequired && namedFolders(entry, this.#options.env)["HOME"] === this.#gatewayHome);
   }
@@ -170,6 +215,7 @@ export class SessionHomes {
       home: "/",
       gatewayHome,
       named,
+      own: this.#own(entry),
       shared: {},
       inherits,
       isSandboxed: true,
@@ -193,7 +239,7 @@ export class SessionHomes {
     if (earlier.tenantLimits !== undefined)
       return findHomeSources({ ...situation, inherits: false, sharesSignIn: false, signInFolder: undefined });
     const sharesSignIn = (inheritsHome || !isolation?.isRequired) && !hasModelKey(earlier.environment);
-    if (deletesIn !== "shared") return findHomeSources({ ...situation, sharesSignIn, signInFolder });
+    if (deletesIn !== "shared") return findHomeSources({ ...situation, own: this.#own(entry), sharesSignIn, signInFolder });
     const plan = planHome({ ...situation, sharesSignIn: true, signInFolder: undefined });
     // No program of a member runs during a deletion, unless a session has left one in a folder of the entry.
     if (plan.sharedFolders.length > 0) return plan;
@@ -204,13 +250,15 @@ export class SessionHomes {
   async #setup(
     entry: AgentConfig,
     places: Pick<SetupSituation, "home" | "environment" | "shared">,
-    { workspace, deletesIn }: StartingSession,
-    { isolation, tenantLimits }: AgentLaunchSettings,
+    starting: StartingSession,
+    earlier: AgentLaunchSettings,
   ): Promise<UserSetup> {
+    const [{ workspace, deletesIn }, { isolation, tenantLimits }] = [starting, earlier];
     if (entry.runtime !== "acp" || deletesIn !== undefined || tenantLimits !== undefined) return NO_SETUP;
     const { env } = this.#options;
-    const [named, inherits] = [namedFolders(entry, env), this.#inherits(entry, isolation?.isRequired === true)];
-    return findUserSetup({ ...places, entry, workspace, named, inherits, gatewayHome: this.#gatewayHome, isolation, env });
+    const [named, inherits] = [{ ...this.#own(entry), ...namedFolders(entry, env) }, this.#inherits(entry, isolation?.isRequired === true)];
+    const personal = this.#isDeveloper(starting, earlier) ? { folder: projectFolder(starting, earlier) } : undefined;
+    return findUserSetup({ ...places, personal, entry, workspace, named, inherits, gatewayHome: this.#gatewayHome, isolation, env });
   }
 
   async #openCache(
@@ -236,4 +284,10 @@ export class SessionHomes {
   #warning(sessionId: string): (error: unknown) => void {
     return (error) => this.#options.logger.warn({ sessionId, error }, "changing the home of a session failed");
   }
+}
+
+/** Returns the real path of the user's folder that a session works in, or has a clone of. */
+function projectFolder({ workspace }: StartingSession, { sourceFolder, supportFolder }: AgentLaunchSettings): string | undefined {
+  const folder = supportFolder === undefined ? sourceFolder : workspace;
+  return folder === undefined ? undefined : resolvePath(folder)?.real;
 }

@@ -15,6 +15,7 @@ import { ownVersion } from "../../../core/util/own-version.ts";
 import type { ForkFacts, KnownAgent } from "../../known-agents.ts";
 import { sessionMcpServers } from "../../mcp/agent-servers.ts";
 import { type AgentContext, AgentError } from "../../runtime/agent-runtime.ts";
+import { merge } from "../../sandbox/keys/config-fields.ts";
 import { agentErrorOf } from "../agent-failure.ts";
 import { objectsIn, textField } from "../json-fields.ts";
 import { announcesSteering } from "../steering.ts";
@@ -83,7 +84,7 @@ export async function openSession(
     const { fork = {}, sessionMeta } = knownAgent() ?? {};
     const canFork = announcesSessionMethod(initialized, "fork") && fork.staysInFolder !== true;
     const abilities = { promptCapabilities, canSteer: announcesSteering(initialized), canFork };
-    const meta = sessionMeta === undefined ? {} : { _meta: sessionMeta };
+    const meta = sessionMeta === undefined ? {} : { _meta: merge(sessionMeta, launchSettings.sessionMeta ?? {}) };
     const servers = usableServers({ launchSettings, mcpServers, warn }, initialized);
     const opening = { cwd: root, mcpServers: servers.map((server) => sandbox.adaptServer?.(server) ?? server), ...meta };
     const stored = await readStoredSession(memory);

@@ -12,7 +12,7 @@ export const SYSTEM_FOLDERS = ["/usr", "/opt", "/bin", "/sbin", "/lib", "/lib32"
 
 /** Entries of `/etc` that programs need, or that name the machine's package mirrors. */
 const SETTINGS =
-  /^(alternatives|ld\.so\..*|ld-musl-.*|ca-certificates(\.conf)?|crypto-policies|localtime|timezone|os-release|\w+[-_](release|version)|locale\.(alias|conf)|nsswitch\.conf|gai\.conf|protocols|services|mime\.types|shells|terminfo|fonts|bash\.bashrc|bashrc|inputrc|zsh|gitconfig|npmrc|pip\.conf|python[\d.]*|perl|php|ruby|maven|java.*|chromium(\.d)?)$/;
+  /^(alternatives|ld\.so\..*|ld-musl-.*|ca-certificates(\.conf)?|crypto-policies|localtime|timezone|os-release|\w+[-_](release|version)|locale\.(alias|conf)|nsswitch\.conf|gai\.conf|protocols|services|mime\.types|shells|terminfo|fonts|bash\.bashrc|bashrc|inputrc|zsh|gitconfig|npmrc|yarnrc|pip\.conf|uv|conda|gemrc|python[\d.]*|perl|php|ruby|maven|java.*|chromium(\.d)?)$/;
 
 /** Trusted certificates, without the private keys beside them. */
 const CERTIFICATES = [
@@ -31,7 +31,13 @@ const CERTIFICATES = [
 /** Returns the paths of the machine's settings that a sandbox shows. */
 export async function systemSettings(sharesNetwork: boolean): Promise<string[]> {
   const entries = (await folderEntries("/etc")).filter(({ name }) => SETTINGS.test(name));
-  return [...entries.map(({ name }) => `/etc/${name}`), ...CERTIFICATES, ...(sharesNetwork ? ["/etc/hosts", "/etc/resolv.conf"] : [])];
+  return [
+    ...entries.map(({ name }) => `/etc/${name}`),
+    "/etc/xdg/pip",
+    "/etc/xdg/uv",
+    ...CERTIFICATES,
+    ...(sharesNetwork ? ["/etc/hosts", "/etc/resolv.conf"] : []),
+  ];
 }
 
 /** Returns files of `/etc` that describe the sandbox instead of the machine. */

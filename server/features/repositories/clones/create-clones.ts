@@ -40,6 +40,7 @@ export function createClones(
     resumeAll().catch((error: unknown) => logger.warn({ error }, "continuing with repositories failed"));
   });
   launchSettings.add((starting) => clones.provide(starting));
+  if (isDevelopment) launchSettings.add(clones.provideFolder);
   launchSettings.add(readOnlyGit);
   launchSettings.addLast(clones.complete);
   return {

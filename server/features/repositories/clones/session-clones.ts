@@ -113,6 +113,15 @@ export class SessionClones implements SessionRepositories {
     return access === null ? {} : { environment: access.environment, secrets: access.secrets, gitProxy: access.gitProxy };
   }
 
+  /** Names the folder that the session's clone is from, while its repository is registered. */
+  readonly provideFolder: LaunchSettingsSource = async ({ tenantId, session }) => {
+    if (session.source === null) return {};
+    const remote = await this.#options.remotes
+      .ofSession(tenantId, session)
+      .catch((error: unknown) => (error instanceof GatewayError ? null : Promise.reject(error)));
+    return remote?.kind === "folder" ? { sourceFolder: remote.location } : {};
+  };
+
   /** Mounts the mirror, and runs the set-up command. Follows all other sources, because the command needs the home and the credentials. */
   readonly complete: LaunchSettingsSource = async (starting, earlier) => {
     const home = await this.#homeWithMirror(starting, earlier);

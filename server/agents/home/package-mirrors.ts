@@ -1,0 +1,93 @@
+import { isAbsolute, join, relative } from "node:path";
+import { isWithin } from "../../files/workspace/workspace-path.ts";
+import type { HomeFile } from "../process/isolation.ts";
+import type { Environment } from "../process/process-environment.ts";
+import { readHomeFile } from "./home-files.ts";
+import { hasModelKey } from "./home-plan.ts";
+import { existingFiles } from "./home-sources.ts";
+
+/** Settings of package managers. Files that have only logins, such as `.netrc` and Cargo's, also open other doors, and are not listed. */
+const FILES = [
+  ...[".npmrc", ".config/pnpm/rc", ".config/pnpm/auth.ini", ".config/pnpm/config.yaml", ".yarnrc", ".yarnrc.yml", ".bunfig.toml"],
+  ...[".config/pip/pip.conf", ".pip/pip.conf", ".config/uv/uv.toml", ".config/pypoetry/config.toml", ".config/pypoetry/auth.toml"],
+  ...[".condarc", ".conda/.condarc", ".config/conda/.condarc", ".config/conda/condarc", ".mambarc"],
+  ...[".cargo/config.toml", ".cargo/config", ".config/go/env", ".gemrc", ".config/gem/gemrc", ".bundle/config"],
+  ...[".m2/settings.xml", ".m2/settings-security.xml", ".gradle/gradle.properties", ".gradle/init.gradle*", ".gradle/init.d/*"],
+];
+
+/** Variables that move one of these files or a folder with them, and the usual path. The first that is set counts. */
+const LOCATIONS = Object.entries({
+  npm_config_userconfig: ".npmrc",
+  NPM_CONFIG_USERCONFIG: ".npmrc",
+  PIP_CONFIG_FILE: ".config/pip/pip.conf",
+  UV_CONFIG_FILE: ".config/uv/uv.toml",
+  POETRY_CONFIG_DIR: ".config/pypoetry",
+  CONDARC: ".condarc",
+  CARGO_HOME: ".cargo",
+  GOENV: ".config/go/env",
+  GEMRC: ".gemrc",
+  BUNDLE_USER_CONFIG: ".bundle/config",
+  GRADLE_USER_HOME: ".gradle",
+  XDG_CONFIG_HOME: ".config",
+});
+
+/** Variables that name a mirror, its certificate or the login for it. */
+const VARIABLES = [
+  /^p?npm_config_((@.+:)?registry|\/\/.+|cafile|strict.ssl)$/i,
+  /^(YARN_(REGISTRY|NPM_(REGISTRY_SERVER|AUTH_\w+|ALWAYS_AUTH))|BUN_CONFIG_(REGISTRY|TOKEN)|COREPACK_NPM_\w+)$/,
+  /^(PIP|UV)_((EXTRA_|DEFAULT_)?INDEX\w*|(TRUSTED|INSECURE)_HOST|CERT|NATIVE_TLS|PYTHON_INSTALL_MIRROR)$/,
+  /^(POETRY_(REPOSITORIES|HTTP_BASIC)_\w+|CONDA_(CHANNELS|DEFAULT_CHANNELS|CHANNEL_ALIAS|SSL_VERIFY))$/,
+  /^(CARGO_(REGISTRIES_\w+|REGISTRY_DEFAULT)|RUSTUP_(DIST_SERVER|UPDATE_ROOT)|GO(PROXY|PRIVATE|NOPROXY|SUMDB|NOSUMDB|INSECURE))$/,
+  /^(MVNW_(REPOURL|USERNAME|PASSWORD)|BUNDLE_MIRROR__.+)$/,
+];
+/** A variable that a file of settings uses. */
+const REFERENCE = /(?:\$\{?(?:env\.)?|getenv\(["'])([A-Z][A-Z\d_]*)/g;
+const SECRET_NAME = /TOKEN|PASS|SECRET|KEY|_PAT$|AUTH(_IDENT)?$/i;
+const CERTIFICATE = /(?<=^|[\s"'=>])\/[^\s"'<]+\.(?:pem|crt|cer)\b/gm;
+
+/** The settings by which the user's package managers reach their mirrors. */
+export interface PackageMirrors {
+  readonly files: readonly HomeFile[];
+  readonly environment: Readonly<Environment>;
+  /** Passwords and tokens in these variables. */
+  readonly secrets: readonly string[];
+  /** Certificates that the settings name. */
+  readonly readable: readonly string[];
+}
+
+export const NO_MIRRORS: PackageMirrors = { files: [], environment: {}, secrets: [], readable: [] };
+
+/**
+ * Finds the mirrors of the gateway's user, for a sandbox.
+ *
+ * @param gateway the gateway's environment
+ * @param given variables that the session has already
+ */
+export async function findPackageMirrors(
+  gatewayHome: string,
+  gateway: Readonly<NodeJS.ProcessEnv>,
+  given: Readonly<Environment>,
+): Promise<PackageMirrors> {
+  const sourceOf = (path: string) => {
+    const [name = "", usual = ""] = LOCATIONS.find(([one, place]) => isAbsolute(gateway[one] ?? "") && isWithin(place, path)) ?? [];
+    return { folder: "/", path: join(gateway[name] ?? gatewayHome, relative(usual, path)) };
+  };
+  const files = await existingFiles(FILES.map((path) => ({ path, source: sourceOf(path) })));
+  const texts = await Promise.all(files.map(({ source }) => readHomeFile(source.folder, source.path).catch(() => null)));
+  const used = new Set([...texts.join("\n").matchAll(REFERENCE)].map(([, name]) => name));
+  const variables = Object.entries(gateway).flatMap(([name, value = ""]) => {
+    // A path of the machine leads nowhere in a sandbox.
+    const isWanted = VARIABLES.some((pattern) => pattern.test(name)) || (used.has(name) && !isAbsolute(value));
+    return isWanted && !(name in given) && !hasModelKey({ [name]: value }) ? [[name, value] as const] : [];
+  });
+  const secrets = variables.flatMap(([name, value]) =>
+    SECRET_NAME.test(name) ? value : (value.match(/(?<=\/\/[^\s/:]*:)[^\s/@]+(?=@)/g) ?? []),
+  );
+  const readable: string[] = [];
+  for (const path of new Set([...texts, ...variables.map(([, value]) => value)].join("\n").match(CERTIFICATE))) {
+    const [file] = await existingFiles([{ path, source: { folder: "/", path } }]);
+    const text = file && (await readHomeFile(file.source.folder, file.source.path).catch(() => null));
+    if (text && !text.includes("PRIVATE KEY")) readable.push(path);
+  }
+  return { files, environment: Object.fromEntries(variables), secrets, readable };
+}

@@ -1,0 +1,174 @@
+import { existsSync, realpathSync } from "node:fs";
+import { mkdir, rmdir, stat } from "node:fs/promises";
+import { basename, dirname, isAbsolute, join, matchesGlob, relative, resolve } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { isDeepStrictEqual } from "node:util";
+import { omitUndefined } from "../../core/util/objects.ts";
+import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
+import { isWithin } from "../../files/workspace/workspace-path.ts";
+import { readHomeFile, removeFromHome, writeHomeFile } from "../home/home-files.ts";
+import { filesBelow } from "../home/home-sources.ts";
+import { parseSettings } from "../home/settings-files.ts";
+import type { AgentLaunchSettings } from "../runtime/agent-runtime.ts";
+import { nested, valueAt } from "../sandbox/keys/config-fields.ts";
+import { type Fields, fieldsOf } from "../sandbox/keys/model-apis.ts";
+import { ancestry } from "../sandbox/mounts/installations.ts";
+import { resolvePath } from "../sandbox/mounts/resolve-path.ts";
+import { importsIn, readInstructions } from "./instruction-imports.ts";
+import { mainFolderOf, type Project, type ProjectPlaces } from "./project.ts";
+
+const STATE_FILE = ".claude.json";
+const PLUGINS_FILE = ".claude/plugins/installed_plugins.json";
+/** Fields of a project in the state file that hold decisions of the user. */
+const DECISIONS = [
+  ...["mcpServers", "enabledMcpServers", "disabledMcpServers", "enabledMcpjsonServers", "disabledMcpjsonServers"],
+  ...["enableAllProjectMcpServers", "hasTrustDialogAccepted", "hasClaudeMdExternalIncludesApproved"],
+];
+/** Folder for copies of instructions. Claude Code reads it in the home, and in each parent of the workspace. */
+const COPIED_RULES = ".claude/rules/diminuendo";
+const MAX_INSTRUCTION_FILES = 200;
+/** Age in ms at which Claude Code takes a lock for that of a killed process. */
+const STALE_LOCK_MS = 10_000;
+const LOCK_PAUSE_MS = 25;
+
+/** Gives Claude Code the user's MCP servers, and the decisions, plugins, instructions and memory that belong to the user's folder. */
+export async function provideClaudeProject(project: Project, places: ProjectPlaces): Promise<Partial<AgentLaunchSettings>> {
+  const { folder, workspace, home } = project;
+  if (home === undefined && (folder ?? workspace) === workspace) return {};
+  const state = await places.read(STATE_FILE);
+  const decided = folder === undefined ? {} : fieldsOf(valueAt(state, ["projects", mainFolderOf(folder)]));
+  const ofProject = ["settings.json", "settings.local.json"].map((name) => readFields(workspace, `.claude/${name}`));
+  const settings = await Promise.all([places.read(".claude/settings.json"), ...ofProject]);
+  await changeFile(project, places, STATE_FILE, (before) => {
+    const servers = places.ofAgent(STATE_FILE).folder === home ? state["mcpServers"] : before["mcpServers"];
+    return withDecisions(project, omitUndefined({ ...before, mcpServers: servers }), decided);
+  });
+  if (folder === undefined) return {};
+  if (folder !== workspace) await changeFile(project, places, PLUGINS_FILE, (list) => withPlugins(project, folder, list));
+  const excluded = settings.flatMap(({ claudeMdExcludes }) => [claudeMdExcludes ?? []].flat().map(String));
+  await copyInstructions(project, folder, decided["hasClaudeMdExternalIncludesApproved"] === true, excluded);
+  return provideMemory(project, places, folder, settings);
+}
+
+async function readFields(folder: string, path: string): Promise<Fields> {
+  return (await parseSettings((await readHomeFile(folder, path)) ?? "")) ?? {};
+}
+
+/** Claude Code reads a project's trust and servers only from its state file, so the workspace gets an entry there. */
+function withDecisions(project: Project, state: Fields, decided: Fields): Fields {
+  const key = mainFolderOf(project.workspace);
+  const projects = fieldsOf(state["projects"]);
+  const entry = omitUndefined({ ...fieldsOf(projects[key]), ...Object.fromEntries(DECISIONS.map((name) => [name, decided[name]])) });
+  if (isDeepStrictEqual(entry, projects[key] ?? {})) return state;
+  const kept = Object.entries(projects).filter(([path]) => !isDeletedWorkspace(project, path));
+  return { ...state, projects: { ...Object.fromEntries(kept), [key]: entry } };
+}
+
+/** Installs the plugins for the workspace that the user has installed for the folder. */
+function withPlugins(project: Project, folder: string, list: Fields): Fields {
+  const plugins = Object.entries(fieldsOf(list["plugins"])).map(([id, given]) => {
+    if (!Array.isArray(given)) return [id, given];
+    const pathOf = (installation: unknown) => String(fieldsOf(installation)["projectPath"]);
+    const added = given.filter((one) => pathOf(one) === folder).map((one) => ({ ...one, projectPath: project.workspace }));
+    const isOutdated = (path: string) => (added.length > 0 && path === project.workspace) || isDeletedWorkspace(project, path);
+    return [id, [...given.filter((one) => !isOutdated(pathOf(one))), ...added]];
+  });
+  return plugins.length === 0 ? list : { ...list, plugins: Object.fromEntries(plugins.filter(([, left]) => left?.length !== 0)) };
+}
+
+function isDeletedWorkspace({ sessionFolder }: Project, path: string): boolean {
+  return isWithin(dirname(realpathSync(sessionFolder)), path) && !existsSync(path);
+}
+
+/** Changes a JSON file that the session's agent reads. One of the user stays as it is if it is missing or invalid. */
+async function changeFile({ home }: Project, places: ProjectPlaces, name: string, change: (fields: Fields) => Fields): Promise<void> {
+  const { folder, path } = places.ofAgent(name);
+  const changed = async () => {
+    const before = (await parseSettings((await readHomeFile(folder, path)) ?? "")) ?? (folder === home ? {} : null);
+    const after = before && change(before);
+    return isDeepStrictEqual(before, after) ? null : JSON.stringify(after, null, 2);
+  };
+  const write = async () => {
+    const text = await changed();
+    if (text !== null) await writeHomeFile(folder, path, text);
+  };
+  if (folder === home) await write();
+  else if ((await changed()) !== null) await withLock(`${places.pathOf(name)}.lock`, write);
+}
+
+/** Holds the lock that Claude Code takes while it changes a file. */
+async function withLock(lock: string, work: () => Promise<void>): Promise<void> {
+  const take = () =>
+    mkdir(lock).then(
+      () => true,
+      (error: NodeJS.ErrnoException) => (error.code === "EEXIST" ? false : Promise.reject(error)),
+    );
+  while (!(await take())) {
+    const takenAt = (await stat(lock).catch(() => null))?.mtimeMs;
+    if (takenAt !== undefined && Math.abs(Date.now() - takenAt) > STALE_LOCK_MS) await rmdir(lock);
+    else await delay(LOCK_PAUSE_MS);
+  }
+  await work().finally(() => rmdir(lock));
+}
+
+/** Returns the files of instructions that Claude Code reads in a folder. */
+async function instructionsIn(folder: string, userHome: string): Promise<string[]> {
+  // In the home, that folder has the user's own instructions.
+  const inner = folder === userHome ? [] : [".claude/CLAUDE.md", ...(await filesBelow(folder, ".claude/rules"))];
+  return ["CLAUDE.md", ...inner, "CLAUDE.local.md"].filter((path) => path.endsWith(".md")).map((path) => join(folder, path));
+}
+
+/**
+ * Copies the instructions that the agent does not find from its workspace: those above the user's folder, and imports.
+ *
+ * @param isApproved whether the user has approved imports from outside of the folder
+ * @param excluded patterns of `claudeMdExcludes`
+ */
+async function copyInstructions(project: Project, folder: string, isApproved: boolean, excluded: readonly string[]): Promise<void> {
+  const { workspace, home, userHome, sessionFolder, isSandboxed } = project;
+  const parents = ancestry(dirname(folder)).filter((parent) => isSandboxed || !ancestry(workspace).includes(parent));
+  // A session that works in the folder itself must not choose what is copied.
+  const folders = [...parents.toReversed(), ...(folder === workspace ? [] : [folder])];
+  const found = (await Promise.all(folders.map((one) => instructionsIn(one, userHome)))).flat();
+  const paths = new Set(found);
+  const target = (isSandboxed && home) || sessionFolder;
+  await removeFromHome(target, COPIED_RULES);
+  let count = 0;
+  for (const path of paths) {
+    const text = excluded.some((pattern) => matchesGlob(path, pattern)) ? null : await readInstructions(path);
+    if (text === null) continue;
+    if (++count > MAX_INSTRUCTION_FILES) throw new Error(`The instructions exceed ${MAX_INSTRUCTION_FILES} files.`);
+    const isPresent = isWithin(folder, path) && (found.includes(path) || existsSync(join(workspace, relative(folder, path))));
+    if (!isPresent) await writeHomeFile(target, `${COPIED_RULES}/${String(count).padStart(3, "0")}-${basename(path, ".md")}.md`, text);
+    for (const word of importsIn(text)) {
+      const imported = resolvePath(
+        resolve(
+          dirname(realpathSync(path)),
+          word.replace(/^~(?=\/)/, () => userHome),
+        ),
+      )?.real;
+      const isFound = home === undefined && /^~?\//.test(word);
+      if (imported !== undefined && (isWithin(folder, imported) ? folder !== workspace : isApproved && !isFound)) paths.add(imported);
+    }
+  }
+}
+
+/** Leads the agent to its memory of the user's folder. A private home gets a copy, so that a sandbox cannot instruct later agents. */
+async function provideMemory({ workspace, home, userHome }: Project, places: ProjectPlaces, folder: string, settings: readonly Fields[]) {
+  const memoryOf = (path: string) =>
+    `.claude/projects/${mainFolderOf(path)
+      .replace(/[^a-zA-Z0-9]/g, "-")
+      .slice(0, 200)}/memory`;
+  const option = (path: string) => ({ sessionMeta: nested(["claudeCode", "options", "settings", "autoMemoryDirectory"], path) });
+  if (places.ofAgent(STATE_FILE).folder !== home || home === undefined)
+    return settings.some((fields) => "autoMemoryDirectory" in fields) ? {} : option(places.pathOf(memoryOf(folder)));
+  const chosen = settings[0]?.["autoMemoryDirectory"];
+  const own = typeof chosen === "string" && places.isTrusted ? chosen.replace(/^~(?=\/)/, () => userHome) : "";
+  const source = isAbsolute(own) ? { folder: own, path: "." } : places.ofUser(memoryOf(folder));
+  for (const path of await filesBelow(source.folder, source.path)) {
+    const copy = join(memoryOf(workspace), relative(source.path, path));
+    const text = (await statWorkspaceEntry(home, copy)) === null ? await readHomeFile(source.folder, path) : null;
+    if (text !== null) await writeHomeFile(home, copy, text);
+  }
+  return option(join(home, memoryOf(workspace)));
+}

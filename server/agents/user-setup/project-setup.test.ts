@@ -1,0 +1,119 @@
+import { existsSync } from "node:fs";
+import { mkdir, readFile, realpath, symlink, utimes, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { expect, test } from "vitest";
+import { filesBelow } from "../home/home-sources.ts";
+import { folderWith } from "../home/testing/folder-with.ts";
+import { mainFolderOf, type Project } from "./project.ts";
+import { provideProjectSetup } from "./project-setup.ts";
+
+/** Creates a user's home with the folder `code/shop` and a session. In its files, `%` stands for its path. */
+async function machineWith(files: Record<string, string | object>, isSandboxed = false) {
+  const userHome = await realpath(await folderWith());
+  const [folder, sessionFolder] = [join(userHome, "code/shop"), join(userHome, "sessions/one")];
+  const [workspace, home] = [join(sessionFolder, "workspace"), join(sessionFolder, "home")];
+  for (const path of [folder, workspace, home]) await mkdir(path, { recursive: true });
+  for (const [name, value] of Object.entries(files)) {
+    const path = join(userHome, name.replace("%", folder.replace(/[^a-z\d]/gi, "-")));
+    await mkdir(dirname(path), { recursive: true });
+    await writeFile(path, (typeof value === "string" ? value : JSON.stringify(value)).replaceAll("%", userHome));
+  }
+  const places = { folder, workspace, sessionFolder, userHome, home: isSandboxed ? home : undefined };
+  const provide = (command: string, changes: Partial<Project> = {}) =>
+    provideProjectSetup({ runtime: "acp", command }, { ...places, isSandboxed, named: {}, own: {}, environment: {}, ...changes });
+  const textsIn = async (path: string) => {
+    const top = isSandboxed ? home : sessionFolder;
+    return Promise.all((await filesBelow(top, path)).map((file) => readFile(join(top, file), "utf8")));
+  };
+  return { ...places, home, provide, textsIn };
+}
+
+const readJson = async (folder: string) => JSON.parse(await readFile(join(folder, ".claude.json"), "utf8"));
+const DECIDED = { hasTrustDialogAccepted: true, mcpServers: { local: { command: "a" } }, disabledMcpjsonServers: ["b"] };
+const STATE = {
+  theme: "dark",
+  mcpServers: { own: {} },
+  projects: { "%/code/shop": { ...DECIDED, lastCost: 1 }, "%/sessions/gone/workspace": {} },
+};
+
+test("the user's state gets an entry for the clone, and loses those of deleted sessions and a stale lock", async () => {
+  const { userHome, folder, workspace, provide } = await machineWith({ "dotfiles/state": STATE });
+  await symlink("dotfiles/state", join(userHome, ".claude.json"));
+  const lock = join(userHome, ".claude.json.lock");
+  await mkdir(lock).then(() => utimes(lock, 1, 1));
+  const { sessionMeta } = await provide("claude");
+  const projects = { [folder]: { ...DECIDED, lastCost: 1 }, [workspace]: DECIDED };
+  expect(JSON.parse(await readFile(join(userHome, "dotfiles/state"), "utf8"))).toEqual({ ...STATE, projects });
+  expect([JSON.stringify(sessionMeta), existsSync(lock)]).toEqual([expect.stringContaining('-code-shop/memory"'), false]);
+});
+
+test("a plugin of the folder is installed once for the clone, also by concurrent starts", async () => {
+  const path = ".claude/plugins/installed_plugins.json";
+  const plugins = { own: [{ projectPath: "%/code/shop" }], gone: [{ projectPath: "%/sessions/gone/workspace" }], all: [{ scope: "user" }] };
+  const { userHome, folder, workspace, provide } = await machineWith({ [path]: { plugins } });
+  await Promise.all([provide("claude"), provide("claude")]);
+  const own = [{ projectPath: folder }, { projectPath: workspace }];
+  expect(JSON.parse(await readFile(join(userHome, path), "utf8"))).toEqual({ plugins: { own, all: plugins.all } });
+});
+
+test("a sandbox gets the servers and a copy of the memory, and keeps what it has added to that", async () => {
+  const files = { ".claude.json": STATE, ".claude/projects/%/memory/MEMORY.md": "mine" };
+  const { userHome, home, workspace, provide, textsIn } = await machineWith(files, true);
+  const before = await readJson(userHome);
+  await provide("claude");
+  expect([await readJson(home), await readJson(userHome)]).toEqual([
+    { mcpServers: { own: {} }, projects: { [workspace]: DECIDED } },
+    before,
+  ]);
+  expect(await textsIn(".claude/projects")).toEqual(["mine"]);
+  await writeFile(join(home, ...(await filesBelow(home, ".claude/projects"))), "added");
+  await provide("claude");
+  expect(await textsIn(".claude/projects")).toEqual(["added"]);
+});
+
+test.each([
+  ["without a sandbox", false, true, false, ["parent", "ignored", "outside"]],
+  ["in a sandbox", true, true, false, ["top", "parent", "ignored", "outside"]],
+  ["without approval of imports", true, false, false, ["top", "parent", "ignored"]],
+  ["in the folder itself", true, true, true, ["top", "parent"]],
+])("instructions that the agent cannot find are copied %s", async (_, isSandboxed, isApproved, isInPlace, expected) => {
+  const { folder, workspace, provide, textsIn } = await machineWith(
+    {
+      ...{ "CLAUDE.md": "top", ".claude/CLAUDE.md": "user", "code/CLAUDE.md": "\ufeffparent", "code/CLAUDE.local.md": "excluded" },
+      ...{ "code/shop/CLAUDE.md": "@own.md\r\n@../out.md `@../code.md` a@b.md", "code/shop/own.md": "ignored", "code/out.md": "outside" },
+      ...{ "code/code.md": "code", ".claude/settings.json": { claudeMdExcludes: ["%/code/*.local.md"] } },
+      ".claude.json": { projects: { "%/code/shop": { hasClaudeMdExternalIncludesApproved: isApproved } } },
+    },
+    isSandboxed,
+  );
+  await provide("claude", { workspace: isInPlace ? folder : workspace });
+  expect(await textsIn(".claude/rules")).toEqual(expected);
+});
+
+test("Codex trusts the hooks of the clone as those of the folder, or the session says why not", async () => {
+  const text = ["shop", "other"].map((name) => `[hooks.state."%/code/${name}/.codex/hooks.json:stop"]\nenabled = true\n`).join("");
+  const { workspace, provide } = await machineWith({ ".codex/config.toml": text });
+  const environment = { CODEX_CONFIG: '{"model":"a"}' };
+  const config = { hooks: { state: { [`${workspace}/.codex/hooks.json:stop`]: { enabled: true } } }, model: "a" };
+  expect(await provide("codex", { environment })).toEqual({ environment: { CODEX_CONFIG: JSON.stringify(config) }, notices: [] });
+  expect((await provide("codex", { environment, isSandboxed: true })).notices).toMatchObject([{ description: /CODEX_CONFIG/ }]);
+});
+
+test.each([
+  [{ "%/code/other": "TRUST_PARENT" }, "true"],
+  [{ "%/code": "TRUST_FOLDER", "%/code/shop": "DO_NOT_TRUST" }, undefined],
+  [{}, undefined],
+])("Gemini CLI with the rules %j trusts the clone: %s", async (rules, value) => {
+  const { provide } = await machineWith({ ".gemini/trustedFolders.json": rules });
+  expect((await provide("gemini")).environment?.["GEMINI_CLI_TRUST_WORKSPACE"]).toBe(value);
+});
+
+test("a worktree belongs to the project that lists it", async () => {
+  const link = "gitdir: %/main/.git/worktrees/a\n";
+  const { userHome, folder } = await machineWith({
+    "code/shop/.git": link,
+    "other/.git": link,
+    "main/.git/worktrees/a/gitdir": "%/code/shop/.git",
+  });
+  expect([folder, join(userHome, "other")].map(mainFolderOf)).toEqual([join(userHome, "main"), join(userHome, "other")]);
+});

@@ -1,0 +1,53 @@
+import type { AgentConfig } from "../../../generated/gateway/types.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
+import { isWithin } from "../../files/workspace/workspace-path.ts";
+import { homeFactsOf } from "../known-agents.ts";
+import type { AgentEvent, AgentLaunchSettings } from "../runtime/agent-runtime.ts";
+import { merge, parseConfig, valueAt } from "../sandbox/keys/config-fields.ts";
+import { fieldsOf } from "../sandbox/keys/model-apis.ts";
+import { provideClaudeProject } from "./claude-project.ts";
+import { mainFolderOf, type Project, ProjectPlaces } from "./project.ts";
+
+type Provided = Partial<AgentLaunchSettings>;
+
+const PROVIDERS = { claude: provideClaudeProject, codex: provideCodexProject, gemini: provideGeminiProject };
+
+/** Gives the agent of the gateway's user what it would have in the user's folder. A failure becomes a notice. */
+export async function provideProjectSetup(entry: AgentConfig, project: Project): Promise<Provided> {
+  let all: Provided = {};
+  const notices: AgentEvent[] = [];
+  for (const facts of homeFactsOf(entry)) {
+    if (facts.setup.project === undefined) continue;
+    try {
+      const provided = await PROVIDERS[facts.setup.project](project, new ProjectPlaces(project, facts));
+      all = { ...all, ...provided, environment: { ...all.environment, ...provided.environment } };
+    } catch (error) {
+      const description = safeMessage(error instanceof Error ? error.message : String(error));
+      notices.push({ type: "agent.notice", severity: "warning", title: "The agent lacks a part of your set-up.", description });
+    }
+  }
+  return { ...all, notices };
+}
+
+/** Codex skips the hooks of a project unless the user has trusted them at that path. Its adapter trusts the project itself. */
+async function provideCodexProject({ folder, workspace, environment, isSandboxed }: Project, places: ProjectPlaces): Promise<Provided> {
+  if (folder === undefined || folder === workspace) return {};
+  const states = Object.entries(fieldsOf(valueAt(await places.read(".codex/config.toml"), ["hooks", "state"])));
+  const moved = [mainFolderOf(folder), folder].flatMap((root) =>
+    states.flatMap(([key, state]) => (key.startsWith(`${root}/.codex/`) ? [[workspace + key.slice(root.length), state]] : [])),
+  );
+  if (moved.length === 0) return {};
+  const given = environment["CODEX_CONFIG"];
+  // The key proxy trusts the base URLs in that variable only while it has the operator's value.
+  if (given && isSandboxed) throw new Error("Codex skips the project's hooks. Move CODEX_CONFIG of the agent's entry into config.toml.");
+  const config = merge({ hooks: { state: Object.fromEntries(moved) } }, (await parseConfig(given || "{}")) ?? {});
+  return { environment: { CODEX_CONFIG: JSON.stringify(config) } };
+}
+
+/** Gemini CLI ignores the settings, skills and MCP servers of a folder that it does not trust. The longest rule decides. */
+async function provideGeminiProject({ folder, environment }: Project, places: ProjectPlaces): Promise<Provided> {
+  if (folder === undefined || "GEMINI_CLI_TRUST_WORKSPACE" in environment) return {};
+  const rules = Object.entries(await places.read(".gemini/trustedFolders.json")).toSorted(([left], [right]) => right.length - left.length);
+  const [, level] = rules.find(([path, one]) => isWithin(one === "TRUST_PARENT" ? path.replace(/\/[^/]+\/?$/, "") : path, folder)) ?? [];
+  return level === "TRUST_FOLDER" || level === "TRUST_PARENT" ? { environment: { GEMINI_CLI_TRUST_WORKSPACE: "true" } } : {};
+}
