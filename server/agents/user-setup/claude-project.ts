@@ -9,12 +9,13 @@ import { isWithin } from "../../files/workspace/workspace-path.ts";
 import { readHomeFile, removeFromHome, writeHomeFile } from "../home/home-files.ts";
 import { filesBelow } from "../home/home-sources.ts";
 import { parseSettings } from "../home/settings-files.ts";
-import type { AgentLaunchSettings } from "../runtime/agent-runtime.ts";
+import type { AgentEvent, AgentLaunchSettings } from "../runtime/agent-runtime.ts";
 import { nested, valueAt } from "../sandbox/keys/config-fields.ts";
 import { type Fields, fieldsOf } from "../sandbox/keys/model-apis.ts";
 import { ancestry } from "../sandbox/mounts/installations.ts";
 import { resolvePath } from "../sandbox/mounts/resolve-path.ts";
-import { importsIn, readInstructions } from "./instruction-imports.ts";
+import { CLAUDE_SETUP } from "../setup-facts.ts";
+import { importsIn, readInstructions, withHome } from "./instruction-imports.ts";
 import { mainFolderOf, type Project, type ProjectPlaces } from "./project.ts";
 
 const STATE_FILE = ".claude.json";
@@ -43,11 +44,22 @@ export async function provideClaudeProject(project: Project, places: ProjectPlac
     const servers = places.ofAgent(STATE_FILE).folder === home ? state["mcpServers"] : before["mcpServers"];
     return withDecisions(project, omitUndefined({ ...before, mcpServers: servers }), decided);
   });
-  if (folder === undefined) return {};
+  const notices = await managedUrlNotices(project);
+  if (folder === undefined) return { notices };
   if (folder !== workspace) await changeFile(project, places, PLUGINS_FILE, (list) => withPlugins(project, folder, list));
   const excluded = settings.flatMap(({ claudeMdExcludes }) => [claudeMdExcludes ?? []].flat().map(String));
   await copyInstructions(project, folder, decided["hasClaudeMdExternalIncludesApproved"] === true, excluded);
-  return provideMemory(project, places, folder, settings);
+  return { ...(await provideMemory(project, places, folder, settings)), notices };
+}
+
+/** Managed variables override those that lead to the key proxy, and the agent has only a placeholder of its key. */
+async function managedUrlNotices({ isSandboxed, environment }: Project): Promise<AgentEvent[]> {
+  if (!isSandboxed || !["ANTHROPIC_API_KEY", "ANTHROPIC_AUTH_TOKEN"].some((name) => environment[name])) return [];
+  const managed = await readFields(CLAUDE_SETUP.managed, "managed-settings.json").catch(() => ({}));
+  if (valueAt(managed, ["env", "ANTHROPIC_BASE_URL"]) === undefined) return [];
+  const title = "Your key stays outside of the sandbox, so the server that the managed settings name does not receive it.";
+  const description = "Move the key to `env` of ~/.claude/settings.json, or turn the sandbox off.";
+  return [{ type: "agent.notice", severity: "warning", title, description }];
 }
 
 async function readFields(folder: string, path: string): Promise<Fields> {
@@ -141,12 +153,7 @@ async function copyInstructions(project: Project, folder: string, isApproved: bo
     const isPresent = isWithin(folder, path) && (found.includes(path) || existsSync(join(workspace, relative(folder, path))));
     if (!isPresent) await writeHomeFile(target, `${COPIED_RULES}/${String(count).padStart(3, "0")}-${basename(path, ".md")}.md`, text);
     for (const word of importsIn(text)) {
-      const imported = resolvePath(
-        resolve(
-          dirname(realpathSync(path)),
-          word.replace(/^~(?=\/)/, () => userHome),
-        ),
-      )?.real;
+      const imported = resolvePath(resolve(dirname(realpathSync(path)), withHome(word, userHome)))?.real;
       const isFound = home === undefined && /^~?\//.test(word);
       if (imported !== undefined && (isWithin(folder, imported) ? folder !== workspace : isApproved && !isFound)) paths.add(imported);
     }
@@ -155,15 +162,12 @@ async function copyInstructions(project: Project, folder: string, isApproved: bo
 
 /** Leads the agent to its memory of the user's folder. A private home gets a copy, so that a sandbox cannot instruct later agents. */
 async function provideMemory({ workspace, home, userHome }: Project, places: ProjectPlaces, folder: string, settings: readonly Fields[]) {
-  const memoryOf = (path: string) =>
-    `.claude/projects/${mainFolderOf(path)
-      .replace(/[^a-zA-Z0-9]/g, "-")
-      .slice(0, 200)}/memory`;
+  const memoryOf = (path: string) => join(".claude/projects", mainFolderOf(path).replace(/[^a-zA-Z0-9]/g, "-"), "memory");
   const option = (path: string) => ({ sessionMeta: nested(["claudeCode", "options", "settings", "autoMemoryDirectory"], path) });
   if (places.ofAgent(STATE_FILE).folder !== home || home === undefined)
     return settings.some((fields) => "autoMemoryDirectory" in fields) ? {} : option(places.pathOf(memoryOf(folder)));
   const chosen = settings[0]?.["autoMemoryDirectory"];
-  const own = typeof chosen === "string" && places.isTrusted ? chosen.replace(/^~(?=\/)/, () => userHome) : "";
+  const own = typeof chosen === "string" && places.isTrusted ? withHome(chosen, userHome) : "";
   const source = isAbsolute(own) ? { folder: own, path: "." } : places.ofUser(memoryOf(folder));
   for (const path of await filesBelow(source.folder, source.path)) {
     const copy = join(memoryOf(workspace), relative(source.path, path));

@@ -15,3 +15,8 @@ export function importsIn(text: string): string[] {
   const prose = text.replace(/^[ \t]*```.*?^[ \t]*```/gms, "").replace(/`[^`\n]*`/g, "");
   return [...prose.matchAll(/(?<!\S)@((?:\\ |[^\s\\#])+)/g)].map(([, path = ""]) => path.replaceAll("\\ ", " "));
 }
+
+/** Replaces the `~` with which a path starts. Pure. */
+export function withHome(path: string, home: string): string {
+  return path.startsWith("~/") ? home + path.slice(1) : path;
+}

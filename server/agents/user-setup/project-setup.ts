@@ -21,6 +21,7 @@ export async function provideProjectSetup(entry: AgentConfig, project: Project):
     try {
       const provided = await PROVIDERS[facts.setup.project](project, new ProjectPlaces(project, facts));
       all = { ...all, ...provided, environment: { ...all.environment, ...provided.environment } };
+      notices.push(...(provided.notices ?? []));
     } catch (error) {
       const description = safeMessage(error instanceof Error ? error.message : String(error));
       notices.push({ type: "agent.notice", severity: "warning", title: "The agent lacks a part of your set-up.", description });

@@ -7,7 +7,7 @@ import { ancestry, installationOf, SCRIPT } from "../sandbox/mounts/installation
 import { type ResolvedPath, resolvePath } from "../sandbox/mounts/resolve-path.ts";
 import { SYSTEM_FOLDERS } from "../sandbox/mounts/system-files.ts";
 import { type Hook, namesIn } from "./find-hooks.ts";
-import { importsIn, readInstructions } from "./instruction-imports.ts";
+import { importsIn, readInstructions, withHome } from "./instruction-imports.ts";
 import { codeReferences, expandWord, type Reference, shellReferences, variablesIn } from "./shell-references.ts";
 
 /** Length of the part of a script in which further files are looked for. */
@@ -126,11 +126,7 @@ export class SetupBuilder {
     const real = this.trusted(original)?.real;
     if (real === undefined || !/\.(mdx?|txt)$/.test(real)) return;
     for (const word of importsIn((await readInstructions(real)) ?? "")) {
-      const from = (folder: string, top = "") =>
-        resolve(
-          folder,
-          word.replace(/^~(?=\/)/, () => top),
-        );
+      const from = (folder: string, top = "") => resolve(folder, withHome(word, top));
       const place = { original: from(dirname(real), machine["HOME"]), seen: from(dirname(seen), home) };
       const isText = /\.(mdx?|txt)$/.test(this.trusted(place.original)?.real ?? "");
       if (!isText || this.#imported.has(place.seen) || this.#imported.size >= MAX_IMPORTS) continue;

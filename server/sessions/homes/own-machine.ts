@@ -43,11 +43,12 @@ export class OwnMachine {
     const user = starting.tenantId === developerTenant ? this.#user : null;
     const { entry } = (starting.tenantCatalogue ?? catalogue).driven(starting.session.agentType);
     if (user === null || entry === undefined || entry.runtime === "podium") return homes.provide(starting, earlier);
-    if (earlier.isolation !== undefined) return this.#withShell(user, starting, await homes.provide(starting, earlier));
+    // The user has also added the agents of this tenant.
+    const asOwn = { ...earlier, tenantLimits: undefined };
+    if (earlier.isolation !== undefined) return this.#withShell(user, starting, await homes.provide(starting, asOwn));
     // Only an agent program can need a private home: for a stored key or sign-in, or because its conversation is there.
     const program = entry.runtime === "acp" && !starting.isTerminal ? entry : undefined;
-    // The user has also added the agents of this tenant.
-    const given = program === undefined ? {} : await homes.provide(starting, { ...earlier, tenantLimits: undefined });
+    const given = program === undefined ? {} : await homes.provide(starting, asOwn);
     const inherited = inheritedVariables(user, program, earlier, given.home !== undefined);
     return { ...given, environment: { ...inherited, ...given.environment }, secrets: [...(given.secrets ?? []), ...secretsByName(user)] };
   };

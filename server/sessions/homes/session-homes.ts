@@ -19,7 +19,7 @@ import { findHomeSources, formerAgentFolders } from "../../agents/home/home-sour
 import { cacheEnvironment, PackageCaches } from "../../agents/home/package-caches.ts";
 import { findPackageMirrors, NO_MIRRORS, type PackageMirrors } from "../../agents/home/package-mirrors.ts";
 import { knownAgentNamed, knownAgentOf } from "../../agents/known-agents.ts";
-import { type Environment, minimalEnvironment } from "../../agents/process/process-environment.ts";
+import { type Environment, isOwnMachine, minimalEnvironment } from "../../agents/process/process-environment.ts";
 import type { AgentLaunchSettings } from "../../agents/runtime/agent-runtime.ts";
 import { prefersSignIn } from "../../agents/sandbox/keys/inherited-config.ts";
 import { hasProxiedKey, operatorEnvironment } from "../../agents/sandbox/keys/key-plan.ts";
@@ -111,8 +111,7 @@ export class SessionHomes {
   readonly provideProject: LaunchSettingsSource = async (starting, earlier) => {
     const { layout, catalogue, env } = this.#options;
     const { session, workspace, isTerminal, tenantCatalogue } = starting;
-    // An agent that the developer has added has that user's settings if it has no private home.
-    if (isTerminal || !this.#isDeveloper(starting, earlier.home === undefined ? {} : earlier)) return {};
+    if (isTerminal || !this.#isDeveloper(starting, earlier)) return {};
     const { entry } = (tenantCatalogue ?? catalogue).driven(session.agentType);
     if (entry?.runtime !== "acp") return {};
     return provideProjectSetup(entry, {
@@ -188,8 +187,9 @@ export class SessionHomes {
   }
 
   /** Whether a session works for the gateway's user. Only then does it receive that user's mirrors, MCP servers and memory. */
-  #isDeveloper({ tenantId, deletesIn }: StartingSession, { tenantLimits }: Partial<AgentLaunchSettings>): boolean {
-    return tenantId === this.#options.developerTenant && tenantLimits === undefined && deletesIn === undefined;
+  #isDeveloper({ tenantId, deletesIn }: StartingSession, { tenantLimits }: AgentLaunchSettings): boolean {
+    const { developerTenant, env } = this.#options;
+    return tenantId === developerTenant && (tenantLimits === undefined || isOwnMachine(env)) && deletesIn === undefined;
   }
 
   #own(entry: AgentConfig): Environment {
