@@ -2,7 +2,6 @@ import { readdir, realpath, stat } from "node:fs/promises";
 import { basename, dirname, join, matchesGlob, relative } from "node:path";
 import { isWithin, nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { HomeFile } from "../process/isolation.ts";
-import { folderEntries } from "../sandbox/mounts/resolve-path.ts";
 import { readHomeFile } from "./home-files.ts";
 import { type HomePlan, type HomeSituation, planHome, type SignInFields } from "./home-plan.ts";
 import { hasTokens } from "./refreshed-tokens.ts";
@@ -61,7 +60,7 @@ export async function filesBelow(folder: string, path: string): Promise<string[]
 async function withMatches(files: readonly HomeFile[]): Promise<HomeFile[]> {
   const found = files.map(async ({ path, source }) => {
     if (!path.includes("*")) return [{ path, source }];
-    const entries = await folderEntries(join(source.folder, dirname(source.path)));
+    const entries = await readdir(join(source.folder, dirname(source.path)), { withFileTypes: true }).catch(() => []);
     const names = entries.flatMap((entry) => (!entry.isDirectory() && matchesGlob(entry.name, basename(path)) ? entry.name : []));
     return names.map((name) => ({ path: join(dirname(path), name), source: { ...source, path: join(dirname(source.path), name) } }));
   });
