@@ -4,6 +4,7 @@ import { basename, dirname, isAbsolute, join, matchesGlob, relative, resolve } f
 import { setTimeout as delay } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { omitUndefined } from "../../core/util/objects.ts";
+import { excludeFiles } from "../../files/workspace/git-exclusions.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
 import { readHomeFile, removeFromHome, writeHomeFile } from "../home/home-files.ts";
@@ -25,7 +26,7 @@ const DECISIONS = [
   ...["mcpServers", "enabledMcpServers", "disabledMcpServers", "enabledMcpjsonServers", "disabledMcpjsonServers"],
   ...["enableAllProjectMcpServers", "hasTrustDialogAccepted", "hasClaudeMdExternalIncludesApproved"],
 ];
-/** Folder for copies of instructions. Claude Code reads it in the home, and in each parent of the workspace. */
+/** Folder for copies of instructions. Claude Code reads it in the home, in the workspace and in each parent of that. */
 const COPIED_RULES = ".claude/rules/diminuendo";
 const MAX_INSTRUCTION_FILES = 200;
 /** Age in ms at which Claude Code takes a lock for that of a killed process. */
@@ -88,8 +89,15 @@ function withPlugins(project: Project, folder: string, list: Fields): Fields {
   return plugins.length === 0 ? list : { ...list, plugins: Object.fromEntries(plugins.filter(([, left]) => left?.length !== 0)) };
 }
 
-function isDeletedWorkspace({ sessionFolder }: Project, path: string): boolean {
-  return isWithin(dirname(realpathSync(sessionFolder)), path) && !existsSync(path);
+function isDeletedWorkspace({ sessionFolder, workspace }: Project, path: string): boolean {
+  const isSeparate = basename(workspace) === basename(sessionFolder);
+  return isWithin(dirname(isSeparate ? workspace : realpathSync(sessionFolder)), path) && !existsSync(path);
+}
+
+/** Returns a folder whose rules the agent reads. A clone outside of its session's folder has to take them itself. */
+function folderForRules({ folder, workspace, home, sessionFolder, isSandboxed }: Project): string {
+  if (isSandboxed && home !== undefined) return home;
+  return folder === workspace || isWithin(realpathSync(sessionFolder), workspace) ? sessionFolder : workspace;
 }
 
 /** Changes a JSON file that the session's agent reads. One of the user stays as it is if it is missing or invalid. */
@@ -137,13 +145,13 @@ async function instructionsIn(folder: string, userHome: string): Promise<string[
  * @param excluded patterns of `claudeMdExcludes`
  */
 async function copyInstructions(project: Project, folder: string, isApproved: boolean, excluded: readonly string[]): Promise<void> {
-  const { workspace, home, userHome, sessionFolder, isSandboxed } = project;
+  const { workspace, home, userHome, isSandboxed } = project;
   const parents = ancestry(dirname(folder)).filter((parent) => isSandboxed || !ancestry(workspace).includes(parent));
   // A session that works in the folder itself must not choose what is copied.
   const folders = [...parents.toReversed(), ...(folder === workspace ? [] : [folder])];
   const found = (await Promise.all(folders.map((one) => instructionsIn(one, userHome)))).flat();
   const paths = new Set(found);
-  const target = (isSandboxed && home) || sessionFolder;
+  const target = folderForRules(project);
   await removeFromHome(target, COPIED_RULES);
   let count = 0;
   for (const path of paths) {
@@ -151,6 +159,7 @@ async function copyInstructions(project: Project, folder: string, isApproved: bo
     if (text === null) continue;
     if (++count > MAX_INSTRUCTION_FILES) throw new Error(`The instructions exceed ${MAX_INSTRUCTION_FILES} files.`);
     const isPresent = isWithin(folder, path) && (found.includes(path) || existsSync(join(workspace, relative(folder, path))));
+    if (!isPresent && target === workspace) await excludeFiles(workspace, [COPIED_RULES]);
     if (!isPresent) await writeHomeFile(target, `${COPIED_RULES}/${String(count).padStart(3, "0")}-${basename(path, ".md")}.md`, text);
     for (const word of importsIn(text)) {
       const imported = resolvePath(resolve(dirname(realpathSync(path)), withHome(word, userHome)))?.real;

@@ -90,6 +90,14 @@ test.each([
   expect(await textsIn(".claude/rules")).toEqual(expected);
 });
 
+test("a clone outside of its session's folder gets the instructions itself, hidden from git", async () => {
+  const { userHome, provide } = await machineWith({ "code/CLAUDE.md": "parent", "clones/one/.git/info/exclude": "" });
+  const workspace = join(userHome, "clones/one");
+  await provide("claude", { workspace });
+  expect(await filesBelow(workspace, ".claude")).toEqual([".claude/rules/diminuendo/001-CLAUDE.md"]);
+  expect(await readFile(join(workspace, ".git/info/exclude"), "utf8")).toBe("/.claude/rules/diminuendo\n");
+});
+
 test("Codex trusts the hooks of the clone as those of the folder, or the session says why not", async () => {
   const text = ["shop", "other"].map((name) => `[hooks.state."%/code/${name}/.codex/hooks.json:stop"]\nenabled = true\n`).join("");
   const { workspace, provide } = await machineWith({ ".codex/config.toml": text });
