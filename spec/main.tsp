@@ -60,6 +60,7 @@ import "./rest/session-previews.tsp";
 import "./rest/session-processes.tsp";
 import "./rest/repositories.tsp";
 import "./rest/repository-setup.tsp";
+import "./rest/permission-rules.tsp";
 import "./rest/session-changes.tsp";
 import "./rest/session-pull-requests.tsp";
 import "./rest/comparisons.tsp";

@@ -72,6 +72,8 @@ export const ENTRY_TYPES: readonly (keyof JournalData)[] = [
   "repository.created",
   "repository.changed",
   "repository.deleted",
+  "permission_rule.created",
+  "permission_rule.deleted",
   "pull_request.proposed",
   "comparison.created",
   "comparison.ready",

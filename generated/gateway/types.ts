@@ -354,6 +354,8 @@ export interface Agent {
   model?: string;
   /** Language models that a session can use, `model` first. Absent if the agent chooses its model by itself. */
   models?: AgentModel[];
+  /** Mode that the agent's entry sets for new sessions. Absent if the agent chooses it by itself. */
+  modeId?: string;
   /** Price of the agent's turns: that of the operator, else that of the tenant's budget. Absent if they cost no credits. */
   pricing?: AgentPricing;
   /** Isolation of the agent's sessions. Absent if the agent starts no programs on the gateway's machine. */
@@ -4456,6 +4458,14 @@ export interface JournalData {
   /** A repository was deleted. */
   "repository.deleted": {
   };
+  /** A member has always allowed something in a repository. */
+  "permission_rule.created": {
+    ruleId: Uuid;
+  };
+  /** A member has withdrawn a permission rule. */
+  "permission_rule.deleted": {
+    ruleId: Uuid;
+  };
   /** A commit was proposed in the session's pull request. */
   "pull_request.proposed": {
     /** Number of the pull request within its repository. */
@@ -5829,6 +5839,35 @@ export interface PermissionRequested {
   /** Decisions to choose from. */
   options: PermissionOption[];
 }
+
+/** Something that a member has always allowed to an agent in a repository. */
+export interface PermissionRule {
+  id: Uuid;
+  /** The registered repository. Absent for one of the GitHub integration. */
+  repositoryId?: RepositoryId;
+  /** Name of the repository when the rule was created. */
+  repositoryName: string;
+  agentType: AgentType;
+  scope: PermissionRuleScope;
+  /** The command, prefix, tool or call. `.` stands for the workspace. */
+  pattern: string;
+  /** Time of the answer. */
+  createdAt: Instant;
+}
+
+/** A page of permission rules, newest first. */
+export interface PermissionRulePage {
+  /** Items of this page. */
+  items: PermissionRule[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
+/**
+ * Extent of a permission rule: `command` for exactly one command, `prefix` for the commands that begin with some words, `tool` for a tool,
+ * skill or host, `call` for exactly one call of a tool.
+ */
+export type PermissionRuleScope = string | "command" | "prefix" | "tool" | "call";
 
 /** Hosts that programs can reach, as far as the operator permits them too. An empty list permits none. */
 export type PermittedHosts = HostEntry[];

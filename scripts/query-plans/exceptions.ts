@@ -16,6 +16,8 @@ export const SMALL: ReadonlySet<string> = new Set([
   ...["sqlite_autoindex_mcp_servers_2", "registry_mcp_servers_tenant_id_owner_name_key"],
   // Read by member, who has at most `personalCredentials` rows.
   ...["sqlite_autoindex_personal_credentials_2", "registry_personal_credentials_tenant_id_user_id_name_key"],
+  // Read by member, who has at most `permissionRules` rows.
+  "permission_rules_by_user",
   // A few rows for each person.
   ...["invitations", "members", "memberships", "operator_invitations", "operators"],
   // At most `directoryUsers` and `directoryGroups` rows for each provider, with the pairs of both, and one for each person.

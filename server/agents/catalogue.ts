@@ -106,6 +106,7 @@ export class AgentCatalogue {
       runtime: runtime === "demo" ? "demo" : "acp",
       kind: runtime,
       isDefault: agentType === this.defaultType(),
+      ...(entry.settings?.modeId !== undefined && { modeId: entry.settings.modeId }),
       editable: this.#tenantAgents.has(agentType),
       ...(runtime === "ensemble" ? { model: entry.model, models: offeredModels(entry) } : {}),
       ...(pricing === undefined ? {} : { pricing }),

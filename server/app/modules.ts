@@ -78,6 +78,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     approversOf: (tenantId) => settings.approversOf(tenantId),
     quotaOf: (tenantId) => settings.quotaOf(tenantId),
     permitsProject: (tenantId, folder) => repositories.folders.permits(tenantId, folder),
+    standingApprovals: () => repositories.permissionRules,
     agentsOf: (tenantId) => agents.tenantAgents.read(tenantId),
     onTenantOpened: (tenantId) => sessions.attemptAccess.settle(tenantId),
     onLoaded: (tenantId, session) => sessions.rewinds.repositories.resume(tenantId, session),

@@ -20,6 +20,7 @@ import { COMPARISON_TABLES } from "./comparisons/comparisons-migration.ts";
 import { PERSONAL_CREDENTIAL_TABLES } from "./credentials/personal-migration.ts";
 import { TRANSFER_TABLES } from "./import-export/transfers-migration.ts";
 import { NOTIFICATION_TABLES } from "./notifications/notifications-migration.ts";
+import { PERMISSION_RULE_TABLE } from "./repositories/permission-rules/permission-rules-migration.ts";
 import { SESSION_PUSHES_TABLE } from "./repositories/remotes/session-pushes-migration.ts";
 import { REPOSITORY_SETUP_COLUMNS, REPOSITORY_TABLES } from "./repositories/repositories-migration.ts";
 import { ROOM_AGENT_TABLES } from "./rooms/agents/room-agents-migration.ts";
@@ -44,6 +45,7 @@ export const MIGRATIONS = orderMigrations([
   MCP_SERVER_TABLES,
   NAME_INDEX_TABLES,
   NOTIFICATION_TABLES,
+  PERMISSION_RULE_TABLE,
   PERSONAL_CREDENTIAL_TABLES,
   QUOTA_TABLES,
   REPOSITORY_SETUP_COLUMNS,

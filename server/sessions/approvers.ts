@@ -1,7 +1,10 @@
 import type { SettingValues } from "../../generated/gateway/types.ts";
+import type { AgentPermission } from "../agents/runtime/agent-runtime.ts";
 import type { AgentSettings } from "../agents/runtime/agent-settings.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
+import type { Person } from "../core/request/membership.ts";
 import type { Setting } from "./agent/settings/chosen-settings.ts";
+import type { SessionRecord } from "./session-record.ts";
 
 /** People who may approve the permission requests of agents: `session_creator`, `turn_starter`, and `role:` with the name of a role. */
 export type ApproverList = readonly string[];
@@ -54,6 +57,14 @@ export interface ApproverSources {
   readonly approversOf: (tenantId: string) => Promise<ApproverList | null>;
   /** Returns the name of a member's current role. */
   readonly roleOf: (tenantId: string, userId: string) => Promise<string | undefined>;
+}
+
+/** The rules that people create with "always allow", which are in a higher layer. */
+export interface StandingApprovals {
+  /** Stores the rules of a chosen option, if it has any. */
+  keep(person: Person, record: SessionRecord, request: AgentPermission, optionId: string): Promise<void>;
+  /** See `AgentContext.isAllowed`. */
+  allows(person: Person, record: SessionRecord, request: AgentPermission, optionId?: string): Promise<boolean>;
 }
 
 /** Enforces the tenant's choice of who approves. An API key counts as its owner. */

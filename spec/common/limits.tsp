@@ -227,6 +227,9 @@ enum Limit {
   /** Maximum number of personal credentials of a member. */
   @unit("credentials") personalCredentials: 100,
 
+  /** Maximum number of permission rules of a member. A further one replaces the oldest. */
+  @unit("rules") permissionRules: 500,
+
   /**
    * Maximum amount of earlier conversation that is added to the first prompt of an agent that does not know the session. The
    * newest messages are included first, and only whole ones, unless the newest message alone exceeds the limit.

@@ -460,6 +460,9 @@ model Agent {
   /** Language models that a session can use, `model` first. Absent if the agent chooses its model by itself. */
   models?: AgentModel[];
 
+  /** Mode that the agent's entry sets for new sessions. Absent if the agent chooses it by itself. */
+  modeId?: string;
+
   /** Price of the agent's turns: that of the operator, else that of the tenant's budget. Absent if they cost no credits. */
   pricing?: AgentPricing;
 

@@ -212,6 +212,10 @@ export class AcpInstance implements AgentInstance, RequestContext {
     return this.#context.keepFile;
   }
 
+  get isAllowed(): AgentContext["isAllowed"] {
+    return this.#context.isAllowed;
+  }
+
   get turn(): AcpTurn | null {
     return this.#turn;
   }

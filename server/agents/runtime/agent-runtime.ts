@@ -196,6 +196,12 @@ export interface AgentContext {
   readonly sandbox: Sandbox;
   /** Starts a command on a terminal of the session, where it outlives the agent. Omitted for an agent that ends with the gateway. */
   readonly startInBackground?: ((command: string) => Promise<BackgroundResult>) | undefined;
+  /**
+   * Checks whether the user's permission rules allow a request. Omitted for an agent that ends with the gateway.
+   *
+   * @param optionId option that was just chosen for it. The rules must then also replace the one that the agent would store
+   */
+  readonly isAllowed?: ((request: AgentPermission, optionId?: string) => Promise<boolean>) | undefined;
   /** The agent's working directory. It exists. */
   readonly workspace: string;
   /** Storage that survives restarts of the agent. */

@@ -8,6 +8,7 @@ import { CORE_TABLES, LINEAGE_COLUMN } from "./tables/core.ts";
 import { COUNTER_TABLES } from "./tables/counters.ts";
 import { firstStatistics } from "./tables/first-statistics.ts";
 import { NAME_INDEX_TABLES } from "./tables/name-index.ts";
+import { PERMISSION_RULE_TABLE } from "./tables/permission-rules.ts";
 import { PLATFORM_TABLES } from "./tables/platform.ts";
 import { QUOTA_TABLES } from "./tables/quota.ts";
 import { REGISTRY_TABLES } from "./tables/registries.ts";
@@ -38,7 +39,7 @@ export const MIGRATIONS: readonly string[] = [
   COMPARISON_TABLES,
   NAME_INDEX_TABLES,
   ATTEMPT_ACCESS_COLUMNS,
-  REPOSITORY_SETUP_COLUMNS,
+  [REPOSITORY_SETUP_COLUMNS, PERMISSION_RULE_TABLE].join("\n"),
 ];
 
 /** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */

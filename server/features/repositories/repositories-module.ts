@@ -11,6 +11,7 @@ import { CommitsOperations } from "./deliveries/commits-operations.ts";
 import { GitConventions } from "./deliveries/git-conventions.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { FoldersOperations } from "./folders/folders-operations.ts";
+import { deleteRulesOf, PermissionRules } from "./permission-rules/permission-rules.ts";
 import { pullRequestParts } from "./pull-requests/pull-requests-parts.ts";
 import { unpushedCommits } from "./pull-requests/push/folder-remote.ts";
 import type { ProposalParts } from "./pull-requests/unattended-proposals.ts";
@@ -45,6 +46,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const pullRequests = pullRequestParts(context, parts, { github: integrations.github, remotes, gitAccess, branches, conventions });
   const commits = new CommitsOperations(context, parts, remotes, conventions);
   const registration = new Registration(folders, config.integrationNetworks);
+  const permissionRules = new PermissionRules(context);
 
   const clones = createClones(context, parts, {
     store,
@@ -58,6 +60,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
 
   return {
     folders,
+    permissionRules,
     repositories: clones.service,
     filler: clones.filler,
     registry: { store, registration },
@@ -75,12 +78,14 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
       }),
       repositorySetups: new SetupOperations({ config, store, remotes, mirrors }),
       folders: new FoldersOperations(folders),
+      permissionRules,
       sessionChanges: changes.operations,
       sessionCommits: commits,
       ...pullRequests.operations,
     },
     jobs: [pullRequests.job],
     auditNames: [{ prefix: "repositories/", table: "repositories", id: "id", name: "name" }],
+    onMemberRemoval: async (_tenantId, userId) => [deleteRulesOf(userId)],
     async sweep(tenantIds) {
       for (const tenantId of tenantIds) await removal.removeUnused(tenantId);
     },
@@ -97,6 +102,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     },
   } satisfies Module & {
     folders: FolderAccess;
+    permissionRules: PermissionRules;
     filler: WorkspaceFiller;
     registry: RepositoryRegistry;
     repositories: SessionRepositories;

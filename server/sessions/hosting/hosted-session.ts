@@ -336,6 +336,7 @@ export class HostedSession {
       transcripts: transcriptFiles(layout, sessionId),
       conversation,
       startInBackground: (command) => this.#call("startInBackground", [randomUUID(), command]) as Promise<BackgroundResult>,
+      isAllowed: (...args) => this.#call("isAllowed", args) as Promise<boolean>,
       keepFile: (bytes) => keepFileOfAgent(layout, sessionId, bytes, (message, error) => this.#warn(message, error)),
       warn: (message, detail) => this.#options.send({ type: "warn", sessionId, message, detail }),
     };

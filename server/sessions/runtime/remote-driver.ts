@@ -23,6 +23,7 @@ import type { SessionServices } from "../session-services.ts";
 import type { TurnEventBody } from "../state/session-state.ts";
 import type { SessionLoop } from "./session-loop.ts";
 import type { SessionWorkspace } from "./session-workspace.ts";
+import type { TurnControl } from "./turn-control.ts";
 
 /** Time in which an agent host has to send the output of an agent whose session is closed, in ms. */
 const FLUSH_MS = 2_000;
@@ -37,6 +38,7 @@ export interface RemoteDriverOptions extends Pick<AgentDriverOptions, "mcpServer
   readonly workspace: SessionWorkspace;
   readonly charges: TurnCharges;
   readonly turnHosts: TurnHosts;
+  readonly turn: Pick<TurnControl, "isAllowed">;
   readonly logger: Logger;
   /** See `AgentContext.startInBackground`. A repeated call has the same ID. */
   readonly startInBackground: (processId: string, command: string) => Promise<BackgroundResult>;
@@ -281,6 +283,8 @@ export class RemoteDriver implements SessionDriver, HostListener {
       }
       case "startInBackground":
         return this.#options.startInBackground(...(args as [string, string]));
+      case "isAllowed":
+        return this.#options.turn.isAllowed(...(args as Parameters<TurnControl["isAllowed"]>));
       case "whenFunded":
         return charges.whenFunded(...(args as Parameters<TurnCharges["whenFunded"]>));
       case "cover":

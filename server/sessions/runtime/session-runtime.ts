@@ -41,12 +41,12 @@ import { SessionLoop } from "./session-loop.ts";
 import { SessionProjection } from "./session-projection.ts";
 import { SessionTelemetry } from "./session-telemetry.ts";
 import { SessionWorkspace } from "./session-workspace.ts";
-import { TurnControl } from "./turn-control.ts";
+import { type ApprovalHooks, TurnControl } from "./turn-control.ts";
 import { type AcceptTerms, type TurnAcceptance, TurnIntake } from "./turn-intake.ts";
 import { TurnQueue } from "./turn-queue.ts";
 
 /** The `SessionHooks` that a session calls. */
-export interface RuntimeHooks {
+export interface RuntimeHooks extends ApprovalHooks {
   /** Receives the titles that agents report. */
   readonly onTitle: (title: string, session: SessionRuntime, tenantId: string) => void;
   /** Starts a command that an agent runs in the background. */
@@ -140,15 +140,16 @@ export class SessionRuntime {
     this.#loop = loop;
     const hosts = this.#hosts;
     for (const { turnId } of queued) hosts.open(turnId);
-    this.turn = new TurnControl({ record, loop, log, hosts, approvers });
+    this.turn = new TurnControl({ record, loop, log, hosts, approvers, hooks });
     this.queue = new TurnQueue({ loop, log, control: this.turn, broadcaster });
     this.#intake = new TurnIntake({ services, loop, log, charges, hosts, logger, isNew, change: () => this.#change });
     const workspace = new SessionWorkspace({ services, session: this, files: this.#files, lastSettings: this.lastSettings, logger });
     const mcpServers = () => this.#mcpServers;
     const startInBackground = (processId: string, command: string) => hooks.startInBackground(this, processId, command);
+    const parts = { loop, log, workspace, charges, turnHosts: hosts, turn: this.turn };
     const driver =
       this.#localAgent === null
-        ? new RemoteDriver({ services, agentType, loop, log, workspace, charges, turnHosts: hosts, logger, mcpServers, startInBackground })
+        ? new RemoteDriver({ ...parts, services, agentType, logger, mcpServers, startInBackground })
         : this.#localDriver(this.#localAgent, workspace);
     this.#driver = driver;
     this.agent = new AgentControl({ record, loop, log, driver, approvers });

@@ -1,14 +1,21 @@
+import type { AgentPermission } from "../../agents/runtime/agent-runtime.ts";
 import type { TurnHost } from "../../agents/runtime/turn-host.ts";
 import type { RequestAnswer } from "../../agents/runtime/turn-outcome.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type KeepAnswer, keepNothing } from "../../core/storage/kept-answer.ts";
 import type { TurnHosts } from "../agent/turn-hosts.ts";
-import type { Approval, Approvers } from "../approvers.ts";
+import type { Approval, Approvers, StandingApprovals } from "../approvers.ts";
 import type { SessionLog } from "../log/session-log.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { type OpenRequest, SYSTEM_USER } from "../state/session-state.ts";
 import { checkAnswer, controlRejection, isApproval } from "../state/turn-checks.ts";
 import type { SessionLoop } from "./session-loop.ts";
+import { userOfTurn } from "./turn-access.ts";
+
+/** The `SessionHooks` that approvals need. */
+export interface ApprovalHooks {
+  readonly standingApprovals: () => StandingApprovals;
+}
 
 export interface TurnControlOptions {
   readonly record: SessionRecord;
@@ -16,6 +23,7 @@ export interface TurnControlOptions {
   readonly log: SessionLog;
   readonly hosts: TurnHosts;
   readonly approvers: Approvers;
+  readonly hooks: ApprovalHooks;
 }
 
 /** The commands of users to the turns of a session, and the clients that serve their files and terminals. */
@@ -65,8 +73,15 @@ export class TurnControl {
    * @throws GatewayError QUESTION_NOT_FOUND, INVALID_MESSAGE; otherwise as `admitAnswer`
    */
   async answer(requestId: string, answer: RequestAnswer, userId: string, keep: KeepAnswer<string> = keepNothing): Promise<void> {
-    const { loop, log } = this.#options;
-    if (isApproval(this.#openRequest(requestId), answer)) await this.admitAnswer(requestId, answer, userId);
+    const { record, loop, log, hooks } = this.#options;
+    if (isApproval(this.#openRequest(requestId), answer)) {
+      await this.admitAnswer(requestId, answer, userId);
+      const approved = this.#openRequest(requestId);
+      if (approved.type === "permission_requested" && answer.optionId !== undefined) {
+        log.assertNotStalled();
+        await hooks.standingApprovals().keep({ tenantId: log.tenantId, userId }, record, approved, answer.optionId);
+      }
+    }
     // Somebody else may have answered meanwhile.
     const request = this.#openRequest(requestId);
     checkAnswer(request, answer);
@@ -75,6 +90,21 @@ export class TurnControl {
     loop.dispatch({ kind: "answer", requestId, answer, userId });
     log.keepAnswer(keep(requestId));
     await log.whenPersisted();
+  }
+
+  /**
+   * See `AgentContext.isAllowed`. Applies the rules of the user of the running turn, as long as they may approve.
+   *
+   * @throws as `admitAnswer`
+   */
+  async isAllowed(request: AgentPermission, optionId?: string): Promise<boolean> {
+    const { record, loop, log, hooks } = this.#options;
+    const { active } = loop.state;
+    if (active === null || active.phase === "stopping") return false;
+    const userId = userOfTurn(active.turn);
+    if (!(await hooks.standingApprovals().allows({ tenantId: log.tenantId, userId }, record, request, optionId))) return false;
+    await this.admitApprover(userId);
+    return true;
   }
 
   /** Checks that a user may give an answer. Everybody may reject a request. @throws GatewayError FORBIDDEN, CONFIG_UNAVAILABLE */

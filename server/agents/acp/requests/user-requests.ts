@@ -10,7 +10,7 @@ import type { PermissionOption } from "../../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../../generated/runtime/validation.ts";
 import { truncate } from "../../../core/security/error-message.ts";
 import { isRecord } from "../../../core/util/objects.ts";
-import type { AgentContext } from "../../runtime/agent-runtime.ts";
+import type { AgentContext, AgentPermission } from "../../runtime/agent-runtime.ts";
 import type { RequestAnswer } from "../../runtime/turn-outcome.ts";
 import type { AcpTurn } from "../acp-turn.ts";
 import { keepLargeMedia } from "../updates/content-blocks.ts";
@@ -23,6 +23,8 @@ const OPTION_ID_LENGTH = SCALARS.OptionId.maxLength;
 const MAX_OPTIONS = 50;
 /** Maximum size of a form as JSON, in bytes. */
 const FORM_BYTES = 64 * 1024;
+/** Maximum size of a tool's input to which permission rules apply, as JSON in bytes. */
+const RULE_INPUT_BYTES = 64 * 1024;
 
 const CANCELLED: RequestPermissionResponse = { outcome: { outcome: "cancelled" } };
 
@@ -31,6 +33,7 @@ export interface PermissionContext {
   /** The running turn. */
   readonly turn: AcpTurn | null;
   readonly keepFile: AgentContext["keepFile"];
+  readonly isAllowed: AgentContext["isAllowed"];
 }
 
 /**
@@ -39,7 +42,7 @@ export interface PermissionContext {
  * @param withdrawn aborted when the agent cancels its request
  */
 export async function requestPermission(
-  { turn, keepFile }: PermissionContext,
+  { turn, keepFile, isAllowed }: PermissionContext,
   { toolCall, options }: RequestPermissionRequest,
   withdrawn: AbortSignal,
 ): Promise<RequestPermissionResponse> {
@@ -48,12 +51,35 @@ export async function requestPermission(
   const asked = turn.mapper.toolCall({ ...toolCall });
   const offered = options.slice(0, MAX_OPTIONS).map(offer);
   if (offered.length === 0) return CANCELLED;
+  const request = { title: "The agent asks for permission.", ...asked, options: offered };
   const answer = await turn.askUser(withdrawn, (signal) =>
-    turn.output.requestPermission({ title: "The agent asks for permission.", ...asked, options: offered }, signal),
+    answerWithRules(request, isAllowed, () => turn.output.requestPermission(request, signal)),
   );
   const chosen = answer === null ? -1 : selectedIndex(offered, answer);
   const option = options[chosen];
   return option === undefined ? CANCELLED : { outcome: { outcome: "selected", optionId: option.optionId } };
+}
+
+/**
+ * Asks the user, unless their permission rules allow the request. The agent gets a single approval for what a rule allows. A rule that it
+ * stored itself could not be withdrawn, and would hold for other users or repositories.
+ */
+async function answerWithRules(
+  { content: _, ...request }: AgentPermission,
+  isAllowed: AgentContext["isAllowed"],
+  ask: () => Promise<RequestAnswer>,
+): Promise<RequestAnswer> {
+  const [once] = request.options.filter(({ kind }) => kind === "allow_once");
+  const always = request.options.filter(({ kind }) => kind === "allow_always");
+  if (isAllowed === undefined || once === undefined || always.length === 0) return ask();
+  if (request.input === undefined || jsonBytes(request.input) > RULE_INPUT_BYTES) return ask();
+  // Rules that cannot be read, or whose user may no longer approve, allow nothing.
+  const hasRule = (optionId?: string) => isAllowed(request, optionId).catch(() => false);
+  const allowed = { dismissed: false, optionId: once.optionId };
+  if (await hasRule()) return allowed;
+  const answer = await ask();
+  const isAlways = !answer.dismissed && always.some(({ optionId }) => optionId === answer.optionId);
+  return isAlways && (await hasRule(answer.optionId)) ? allowed : answer;
 }
 
 /**

@@ -224,6 +224,9 @@ AGENT_SIGN_IN_TIMEOUT: Final = 600000
 PERSONAL_CREDENTIALS: Final = 100
 """Maximum number of personal credentials of a member. In credentials."""
 
+PERMISSION_RULES: Final = 500
+"""Maximum number of permission rules of a member. A further one replaces the oldest. In rules."""
+
 RETOLD_BYTES: Final = 262144
 """Maximum amount of earlier conversation that is added to the first prompt of an agent that does not know the session. The
 newest messages are included first, and only whole ones, unless the newest message alone exceeds the limit. In bytes.

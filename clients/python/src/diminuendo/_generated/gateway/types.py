@@ -1145,6 +1145,8 @@ class Agent(TypedDict):
     """Name of the language model. Absent if the agent chooses it by itself."""
     models: NotRequired[list[AgentModel]]
     """Language models that a session can use, `model` first. Absent if the agent chooses its model by itself."""
+    modeId: NotRequired[str]
+    """Mode that the agent's entry sets for new sessions. Absent if the agent chooses it by itself."""
     pricing: NotRequired[AgentPricing]
     """Price of the agent's turns: that of the operator, else that of the tenant's budget. Absent if they cost no credits."""
     sandbox: NotRequired[AgentSandbox]
@@ -6635,6 +6637,42 @@ class PathMatches(TypedDict):
 
 PathQuery: TypeAlias = str
 """Part of a path. A path matches if it contains these characters in this order, in upper or lower case."""
+
+PermissionRuleScope: TypeAlias = Union[
+    str,
+    Literal["command"],
+    Literal["prefix"],
+    Literal["tool"],
+    Literal["call"],
+]
+"""Extent of a permission rule: `command` for exactly one command, `prefix` for the commands that begin with some words, `tool` for a tool,
+skill or host, `call` for exactly one call of a tool.
+"""
+
+
+class PermissionRule(TypedDict):
+    """Something that a member has always allowed to an agent in a repository."""
+
+    id: Uuid
+    repositoryId: NotRequired[RepositoryId]
+    """The registered repository. Absent for one of the GitHub integration."""
+    repositoryName: str
+    """Name of the repository when the rule was created."""
+    agentType: AgentType
+    scope: PermissionRuleScope
+    pattern: str
+    """The command, prefix, tool or call. `.` stands for the workspace."""
+    createdAt: Instant
+    """Time of the answer."""
+
+
+class PermissionRulePage(TypedDict):
+    """A page of permission rules, newest first."""
+
+    items: list[PermissionRule]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
 
 
 class Ping(TypedDict):

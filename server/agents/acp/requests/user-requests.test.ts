@@ -1,0 +1,34 @@
+import { expect, test } from "vitest";
+import { stub } from "../../../core/request/testing/access-checks.ts";
+import type { AgentContext } from "../../runtime/agent-runtime.ts";
+import { requestPermission } from "./user-requests.ts";
+
+const OPTIONS = [
+  { optionId: "once", name: "Yes", kind: "allow_once" },
+  { optionId: "always", name: "Always allow", kind: "allow_always" },
+];
+
+test.each<[string, AgentContext["isAllowed"], number, string]>([
+  ["a rule allows a request once, without the user", async () => true, 0, "once"],
+  ["the agent gets a single approval for what has become a rule", async (_request, optionId) => optionId === "always", 1, "once"],
+  ["the agent keeps what no rule replaces", async () => false, 1, "always"],
+  ["rules that fail allow nothing", () => Promise.reject(new Error("FORBIDDEN")), 1, "always"],
+])("%s", async (_name, isAllowed, questions, optionId) => {
+  let asked = 0;
+  const turn = {
+    mapper: { toolCall: () => ({ input: { command: "make" } }) },
+    askUser: (signal: AbortSignal, ask: (signal: AbortSignal) => unknown) => ask(signal),
+    output: {
+      async requestPermission() {
+        asked++;
+        return { dismissed: false, optionId: "always" };
+      },
+    },
+  };
+  const { outcome } = await requestPermission(
+    stub({ turn, isAllowed }),
+    stub({ toolCall: {}, options: OPTIONS }),
+    new AbortController().signal,
+  );
+  expect([asked, outcome]).toEqual([questions, { outcome: "selected", optionId }]);
+});
