@@ -1,4 +1,5 @@
 import { DiminuendoClient, type Identity, type JoinedSession } from "#sdk";
+import { sessionChoice } from "../shared/sandbox-notes.ts";
 import { checkUrl } from "./arguments.ts";
 import { Conversation } from "./chat/conversation.ts";
 import { type ChatOptions, readChatOptions } from "./chat/options.ts";
@@ -11,6 +12,7 @@ import { connect } from "./gateway/connection.ts";
 import { guardLocalGateway, withLocalGateway } from "./gateway/local-gateway.ts";
 import { clientOptions } from "./gateway/logins.ts";
 import { obeyProxyVariables } from "./gateway/proxy.ts";
+import { noteMissingSandbox } from "./options/agent-settings.ts";
 import { defaultAgent } from "./options/default-agent.ts";
 import { readMcpConfig } from "./options/mcp-config.ts";
 import { readSource } from "./options/repository-options.ts";
@@ -38,6 +40,11 @@ async function main(): Promise<number> {
     await connect(client, options.url);
     const identity = await authenticated;
     const session = await enter(client, options);
+    const {
+      session: { agentType },
+      settings,
+    } = session.snapshot;
+    await noteMissingSandbox(clientsOf(options).rest, [sessionChoice(agentType, settings, options.settings)]);
     return (await talk(client, session, identity, options)) ? 0 : EXIT_FAILURE;
   } catch (error) {
     console.error(failureOf(error, options).message);

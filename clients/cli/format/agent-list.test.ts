@@ -58,6 +58,7 @@ test("each note about sandboxes appears once, with the agents that it concerns",
   const list = agentList(Object.entries(states).map(([agentType, sandbox]) => ({ ...agent, agentType, sandbox })));
   expect(list.split("\n\n")[1]?.split("\n")).toEqual([
     "d: Sessions run in a sandbox.",
+    "e: No sandbox. To turn the sandbox on, start with diminuendo --sandbox, or set SANDBOX=auto.",
     "a, c: No sandbox. It starts docker.",
     "  Start it directly.",
     "b: Sandbox with an exception. It shares the network.",

@@ -1,7 +1,7 @@
 import type { Agent, AgentPricing, TokenPricing } from "#sdk";
 import { columns } from "../../../packages/text-files/columns.ts";
 import { isFree } from "../../shared/price-amounts.ts";
-import { sandboxNotes } from "../../shared/sandbox-notes.ts";
+import { SANDBOX_SWITCH, sandboxNotes } from "../../shared/sandbox-notes.ts";
 import { oneLine } from "../style.ts";
 
 const MODEL_LENGTH = 24;
@@ -46,6 +46,7 @@ function meteringLines(agents: readonly Agent[]): string[] {
 function sandboxLines(agents: readonly Agent[]): string[] {
   const names = (some: readonly Pick<Agent, "agentType">[]) => some.map(({ agentType }) => agentType).join(", ");
   const isolated = agents.filter(({ sandbox }) => sandbox?.state === "active" && sandbox.exceptions.length === 0);
+  const switchedOff = agents.filter(({ sandbox }) => sandbox?.state === "off" && sandbox.cause === undefined);
   const notes = agents.flatMap(({ agentType, sandbox }) =>
     sandboxNotes(sandbox).map(({ title, cause, remedy }) => ({
       agentType,
@@ -54,6 +55,7 @@ function sandboxLines(agents: readonly Agent[]): string[] {
   );
   return [
     ...(isolated.length === 0 ? [] : [`${names(isolated)}: Sessions run in a sandbox.`]),
+    ...(switchedOff.length === 0 ? [] : [`${names(switchedOff)}: No sandbox. ${SANDBOX_SWITCH}`]),
     ...[...Map.groupBy(notes, ({ text }) => text)].map(([text, concerned]) => `${names(concerned)}: ${text}`),
   ];
 }

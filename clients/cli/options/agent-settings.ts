@@ -1,6 +1,9 @@
-import type { SettingValues } from "#sdk";
+import type { RestClient, SettingValues } from "#sdk";
+import { type AgentChoice, actsUnasked, lacksSandbox, unsandboxedText } from "../../shared/sandbox-notes.ts";
 import type { Options } from "../arguments.ts";
+import { collect } from "../collect.ts";
 import { UsageError } from "../errors.ts";
+import { harmless } from "../style.ts";
 
 /** Options that choose the settings of an agent. */
 export const SETTING_OPTIONS = {
@@ -25,6 +28,17 @@ export function readSettings({ mode, model, option = [] }: SettingArguments): { 
       ...(options.length === 0 ? {} : { options: Object.fromEntries(options) }),
     },
   };
+}
+
+/**
+ * Writes a line to standard error if agents without a sandbox are about to act without asking. Never rejects.
+ *
+ * @param approves whether their requests get approved without a person
+ */
+export async function noteMissingSandbox(rest: RestClient, choices: readonly AgentChoice[], approves = false): Promise<void> {
+  const agents = await collect(rest.agents.list()).catch(() => []);
+  const unasked = agents.filter((agent) => lacksSandbox(agent) && actsUnasked(agent, choices, approves));
+  if (unasked.length > 0) process.stderr.write(`${harmless(unsandboxedText(unasked, true))} To turn it on, see: diminuendo agents\n`);
 }
 
 function readOption(written: string): readonly [string, string | boolean] {

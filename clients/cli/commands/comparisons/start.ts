@@ -5,6 +5,7 @@ import type { OptionValues } from "../../command-line.ts";
 import { isConfirmed } from "../../confirmation.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { ATTACH_OPTION, uploadAttachments } from "../../local-file.ts";
+import { noteMissingSandbox } from "../../options/agent-settings.ts";
 import { NEW_SESSION_OPTIONS } from "../../options/new-session.ts";
 import { readSource } from "../../options/repository-options.ts";
 import { SOURCE_OPTIONS } from "../../options/shared-options.ts";
@@ -79,6 +80,7 @@ export async function startComparison(
   const { attempts, estimate, sessionId, newSession } = await planComparison(rest, options);
   const position = sessionId === undefined || turn === undefined ? {} : { seq: await endOfTurn(rest, sessionId, turn) };
   process.stderr.write(`${formatEstimate(estimate)}\n`);
+  await noteMissingSandbox(rest, attempts, options.approve);
   const asks = !options.yes && !isPiped && process.stdin.isTTY && process.stderr.isTTY;
   if (asks && !(await isConfirmed("Start?"))) return null;
   const attachments = await uploadAttachments(rest, options.attach);

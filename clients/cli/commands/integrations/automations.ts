@@ -9,11 +9,12 @@ import type {
   RestClient,
   RunHold,
 } from "#sdk";
+import { agentChoicesOf } from "../../../shared/sandbox-notes.ts";
 import type { Options } from "../../arguments.ts";
 import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import type { OptionValues } from "../../command-line.ts";
-import { readSettings, SETTING_OPTIONS } from "../../options/agent-settings.ts";
+import { noteMissingSandbox, readSettings, SETTING_OPTIONS } from "../../options/agent-settings.ts";
 import { readJson } from "../../options/json-file.ts";
 import { COMMON } from "../../options/shared-options.ts";
 import { listing, type Result } from "../../output.ts";
@@ -103,7 +104,7 @@ export const COMMANDS = [
           ...(projectId === undefined ? {} : { projectId }),
         },
       });
-      return defined(body, "Created");
+      return defined(rest, body, "Created");
     },
   }),
   command({
@@ -118,8 +119,9 @@ export const COMMANDS = [
       const { automations } = rest;
       const definition = readJson(file);
       const automationId = options.id;
-      if (automationId === undefined) return defined((await automations.create({ body: definition as NewAutomation })).body, "Created");
-      return defined((await automations.update({ automationId, body: definition as AutomationPatch })).body, "Changed");
+      if (automationId === undefined)
+        return defined(rest, (await automations.create({ body: definition as NewAutomation })).body, "Created");
+      return defined(rest, (await automations.update({ automationId, body: definition as AutomationPatch })).body, "Changed");
     },
   }),
   command({
@@ -261,7 +263,10 @@ async function decide(
 }
 
 /** Reports the ID of an automation, when it runs and where its requests go. */
-function defined(automation: Automation, done: "Created" | "Changed"): Result {
+async function defined(rest: RestClient, automation: Automation, done: "Created" | "Changed"): Promise<Result> {
+  const { projectId, policy } = automation;
+  const project = projectId ? await rest.projects.read({ projectId }).catch(() => undefined) : undefined;
+  await noteMissingSandbox(rest, agentChoicesOf(automation, project?.body), policy?.permissions === "allow");
   const { id, nextRunAt, webhookUrl } = automation;
   const next = nextRunAt === undefined ? "" : ` It runs next at ${utc(nextRunAt)} UTC.`;
   const url = webhookUrl === undefined ? "" : ` Requests go to ${webhookUrl}`;

@@ -2,7 +2,7 @@ import type { Project } from "#sdk";
 import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import { valuesTable } from "../../format/settings-table.ts";
-import { readSettings, SETTING_OPTIONS } from "../../options/agent-settings.ts";
+import { noteMissingSandbox, readSettings, SETTING_OPTIONS } from "../../options/agent-settings.ts";
 import { readRepository, readSource } from "../../options/repository-options.ts";
 import { COMMON, REPOSITORY_OPTION, SOURCE_OPTIONS } from "../../options/shared-options.ts";
 import { listing } from "../../output.ts";
@@ -69,6 +69,7 @@ export const COMMANDS = [
         const kept = options.reset ? undefined : project.settings;
         const settings = given === undefined ? null : { ...kept, ...given, options: { ...kept?.options, ...given.options } };
         project = (await rest.projects.update({ projectId, body: { settings } })).body;
+        await noteMissingSandbox(rest, [project]);
       }
       const { settings } = project;
       return settings === undefined ? { json: {}, note: "The project has no settings." } : { json: settings, text: valuesTable(settings) };

@@ -1,10 +1,11 @@
 import { fstatSync } from "node:fs";
 import { text as textOf } from "node:stream/consumers";
+import { sessionChoice } from "../../../shared/sandbox-notes.ts";
 import type { Options } from "../../arguments.ts";
 import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
 import { ATTACH_OPTION, uploadAttachments } from "../../local-file.ts";
-import { readSettings } from "../../options/agent-settings.ts";
+import { noteMissingSandbox, readSettings } from "../../options/agent-settings.ts";
 import { NEW_SESSION_OPTIONS, newSession } from "../../options/new-session.ts";
 import { COMMON } from "../../options/shared-options.ts";
 import { CONTINUE_OPTION, latestSession, sessionOptionOf } from "../../session-reference.ts";
@@ -65,6 +66,8 @@ export const COMMANDS = [
         if (sessionId !== undefined && settings !== undefined) await rest.sessionSettings.update({ sessionId, body: settings });
         const create = async () => client.createSession({ ...(await newSession(rest, options)), ...branchHintOf(prompt, options) });
         const session = await client.join(sessionId ?? (await create()).session.id);
+        const choice = sessionChoice(session.snapshot.session.agentType, session.snapshot.settings, settings);
+        await noteMissingSandbox(rest, [choice], options.approve);
         const turn = new ScriptedTurn(client, session, { isJson: options.json, approves: options.approve });
         const exitCode = await Promise.race([
           turn.play(text, attachments.length === 0 ? {} : { attachments }),

@@ -11,7 +11,7 @@ import { EXIT } from "../../exit-codes.ts";
 import { formatHistory } from "../../format/listings.ts";
 import { memberNames } from "../../format/member-names.ts";
 import { settingsTable } from "../../format/settings-table.ts";
-import { readSettings, SETTING_OPTIONS } from "../../options/agent-settings.ts";
+import { noteMissingSandbox, readSettings, SETTING_OPTIONS } from "../../options/agent-settings.ts";
 import { NEW_SESSION_OPTIONS, newSession } from "../../options/new-session.ts";
 import { readSource } from "../../options/repository-options.ts";
 import { COMMON, OUTPUT_OPTION, SESSION, SOURCE_OPTIONS } from "../../options/shared-options.ts";
@@ -96,6 +96,9 @@ export const COMMANDS = [
     },
     async run({ args: [sessionId], options, rest }) {
       const body = { ...readSettings(options).settings, ...(options.reset ? { reset: true } : {}) };
+      if ((body.modeId ?? body.options?.["mode"]) !== undefined) {
+        await noteMissingSandbox(rest, [{ agentType: (await rest.sessions.read({ sessionId })).body.agentType, settings: body }]);
+      }
       const { body: settings } = await (Object.keys(body).length === 0
         ? rest.sessionSettings.read({ sessionId })
         : rest.sessionSettings.update({ sessionId, body }));
