@@ -3,6 +3,7 @@ import { App } from "./app.tsx";
 import { loadSessionPage } from "./conversation/lazy-session-page.tsx";
 import { loadAgents } from "./gateway/agents.ts";
 import { client, identity } from "./gateway/client.ts";
+import { loadOthers, loadRooms } from "./gateway/features-in-use.ts";
 import { followInbox } from "./gateway/inbox.ts";
 import { watchComparisons } from "./gateway/open-comparisons.ts";
 import { loadGithub } from "./gateway/repositories.ts";
@@ -44,6 +45,7 @@ onRequest.add((session, request) => {
 });
 // A new role applies at once, also on this connection.
 client.on("member_updated", async ({ userId, role }) => {
+  void loadOthers();
   if (userId !== identity.value?.userId || role === null) return;
   const { readOwnRole } = await import("./gateway/own-role.ts");
   await readOwnRole().catch(() => undefined);
@@ -60,6 +62,8 @@ const stop = client.on("state", async ({ state }) => {
   stop();
   loadAgents().catch(() => undefined);
   loadGithub().catch(() => undefined);
+  void loadOthers();
+  void loadRooms();
   // Safari has no idle callbacks.
   if (typeof requestIdleCallback === "function") requestIdleCallback(preloadSessionPage, { timeout: LATER_MS });
   else setTimeout(preloadSessionPage);

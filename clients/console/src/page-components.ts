@@ -32,6 +32,7 @@ export const PAGE_COMPONENTS = {
   settings: async () => (await import("./settings/settings-page.tsx")).SettingsPage,
   setup: async () => (await import("./setup/setup-page.tsx")).SetupPage,
   editAgent: async () => (await import("./setup/setup-page.tsx")).EditAgentPage,
+  permissionRules: async () => (await import("./repositories/permission-rules-page.tsx")).PermissionRulesPage,
   privateSessions: async () => (await import("./sharing/private-sessions-page.tsx")).PrivateSessionsPage,
   singleSignOn: async () => (await import("./single-sign-on/single-sign-on-page.tsx")).SingleSignOnPage,
   skills: async () => (await import("./skills/skills-page.tsx")).SkillsPage,

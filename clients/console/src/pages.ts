@@ -75,6 +75,14 @@ export const myKeys = page({
   position: 120,
 });
 
+export const permissionRules = page({
+  paths: ["settings/allowed"],
+  title: "Always allowed",
+  permission: "session:read",
+  group: "Personal",
+  position: 130,
+});
+
 export const file = page({ paths: ["s/:sessionId/files", "s/:sessionId/files/*path"] });
 
 export const gateways = page({

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import type { Agent, AgentCheck, AgentPricing, TokenPricing } from "#sdk";
 import { accountText } from "../../../shared/account-text.ts";
 import { isFree } from "../../../shared/price-amounts.ts";
-import { sandboxNotes } from "../../../shared/sandbox-notes.ts";
+import { SANDBOX_SWITCH, sandboxNotes } from "../../../shared/sandbox-notes.ts";
 import { loadAgents } from "../gateway/agents.ts";
 import { may } from "../gateway/client.ts";
 import { usesMcp } from "../gateway/mcp-servers.ts";
@@ -215,6 +215,9 @@ function priceText(
 function SandboxNotes({ agent }: { agent: Agent }): JSX.Element {
   return (
     <>
+      {agent.sandbox?.state === "off" && agent.sandbox.cause === undefined && (
+        <p class="soft">No sandbox: it works with your rights. {SANDBOX_SWITCH}</p>
+      )}
       {sandboxNotes(agent.sandbox).map(({ title, cause, remedy }) => (
         <p key={cause} class="soft">
           <span class={agent.sandbox?.state === "active" ? "caution" : "bad"}>{title}.</span> {cause} {remedy}

@@ -1,6 +1,8 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Automation } from "#sdk";
+import { agentChoicesOf } from "../../../shared/sandbox-notes.ts";
+import { SandboxNote } from "../composer/sandbox-note.tsx";
 import { CopyButton } from "../content/code-block.tsx";
 import { identity, may } from "../gateway/client.ts";
 import { nameInSentence } from "../gateway/names.ts";
@@ -14,6 +16,7 @@ import { Problem, useAction } from "../ui/form.tsx";
 import { Menu, MenuItem } from "../ui/menu.tsx";
 import { requested } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
+import { useProjects } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { PlannedTimes } from "./planned-times.tsx";
 import { RunHistory } from "./run-history.tsx";
@@ -51,6 +54,7 @@ interface DetailsProps {
 function Details({ automation, changes, onChanged }: DetailsProps): JSX.Element {
   const { id: automationId, name, triggers, state, problem: reason, createdBy, webhookUrl } = automation;
   const isPaused = state === "paused";
+  const project = useProjects().value?.find(({ id }) => id === automation.projectId);
   return (
     <PageFrame
       title={name}
@@ -65,6 +69,7 @@ function Details({ automation, changes, onChanged }: DetailsProps): JSX.Element 
     >
       {reason !== undefined && <p class="banner bad">{reason}</p>}
       {createdBy !== identity.value?.userId && <p class="soft">Acts for {nameInSentence(createdBy)}</p>}
+      <SandboxNote choices={agentChoicesOf(automation, project)} approves={automation.policy?.permissions === "allow"} />
       {webhookUrl !== undefined && <WebhookAddress automationId={automationId} url={webhookUrl} onChanged={onChanged} />}
       {!isPaused && triggers.some(({ type }) => type === "schedule" || type === "interval") && <NextRuns automation={automation} />}
       <RunHistory automationId={automationId} createdBy={createdBy} isWorkflow={automation.steps !== undefined} changes={changes} />

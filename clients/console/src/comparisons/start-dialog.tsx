@@ -5,9 +5,11 @@ import type { NewComparison } from "#sdk";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { Composer, type Message } from "../composer/composer.tsx";
 import type { FindFiles } from "../composer/find-files.ts";
+import { SandboxNote } from "../composer/sandbox-note.tsx";
 import { SettingFields, settingsIn } from "../composer/setting-fields.tsx";
 import { keepOffer, taskSettings } from "../composer/task-choices.ts";
 import { agents } from "../gateway/agents.ts";
+import { offeredAgents } from "../gateway/features-in-use.ts";
 import { rest } from "../gateway/rest.ts";
 import { open } from "../page/router.ts";
 import { Button } from "../ui/button.tsx";
@@ -65,6 +67,7 @@ export function StartDialog({ draft, agentType, origin, repositoryId, findFiles,
         choices={entriesOf(PERMISSION_CHOICES)}
         onChange={setPermissions}
       />
+      <SandboxNote choices={attempts} approves={permissions === "allow"} />
       {estimate !== null && estimate.testCommand === undefined && (
         <TestCommandHint repositoryId={repositoryId} onSaved={() => setEdits(edits + 1)} />
       )}
@@ -116,11 +119,11 @@ function withSuggestion(rows: readonly AttemptRow[]): AttemptRow[] {
 /** Agent, model and settings of each attempt. */
 function AttemptFields({ rows, onChange }: { rows: readonly AttemptRow[]; onChange: (rows: AttemptRow[]) => void }): JSX.Element {
   const add = useRef<HTMLButtonElement>(null);
-  const choices = (agents.value ?? []).map(({ agentType, title }) => [agentType, title] as const);
   const isFull = rows.length === LIMITS.comparisonAttempts;
   return (
     <div class="attempt-fields">
       {rows.map(({ key, attempt: { agentType, settings } }, index) => {
+        const choices = offeredAgents(agentType).map((agent) => [agent.agentType, agent.title] as const);
         const replace = (attempt: AttemptRow["attempt"]) => onChange(rows.with(index, { key, attempt }));
         const read = (form: HTMLFormElement) =>
           settingsIn(Object.fromEntries([...new FormData(form)].map(([name, value]) => [name, String(value)])));

@@ -3,11 +3,19 @@ import { useId, useState } from "preact/hooks";
 import type { SessionOption } from "#sdk";
 import { type AgentSettings, distinctOptions } from "#sdk/view";
 import { accountText } from "../../../shared/account-text.ts";
+import { isAutomaticMode, lacksSandbox } from "../../../shared/sandbox-notes.ts";
+import { agents } from "../gateway/agents.ts";
 import { client } from "../gateway/client.ts";
 import { Menu } from "../ui/menu.tsx";
 
+interface AgentControlsProps {
+  readonly sessionId: string;
+  readonly agentType: string | undefined;
+  readonly settings: AgentSettings;
+}
+
 /** Mode and options of a session's agent. Changes are shown once the agent has confirmed them. */
-export function AgentControls({ sessionId, settings }: { sessionId: string; settings: AgentSettings }): JSX.Element {
+export function AgentControls({ sessionId, agentType, settings }: AgentControlsProps): JSX.Element {
   const [isChanging, setChanging] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
   const { modes, account } = settings;
@@ -20,6 +28,7 @@ export function AgentControls({ sessionId, settings }: { sessionId: string; sett
     await request.catch((error: Error) => setProblem(error.message));
     setChanging(false);
   };
+  const isExposed = agents.value?.some((agent) => agent.agentType === agentType && lacksSandbox(agent)) ?? false;
   const hasModes = modes !== null && modes.available.length > 1;
   const mode = hasModes && (
     <SmallChoice
@@ -27,6 +36,7 @@ export function AgentControls({ sessionId, settings }: { sessionId: string; sett
       hint={modes.available.find(({ modeId }) => modeId === modes.currentModeId)?.description}
       value={modes.currentModeId}
       choices={modes.available.map(({ modeId, name }) => ({ value: modeId, name }))}
+      warns={isExposed}
       isDisabled={isChanging}
       onChange={(modeId) => void change(client.setMode({ sessionId, modeId }))}
     />
@@ -52,6 +62,7 @@ export function AgentControls({ sessionId, settings }: { sessionId: string; sett
               key={option.optionId}
               option={option}
               isBesideMenu={option === model}
+              warns={isExposed && option.category === "mode"}
               isDisabled={isChanging}
               onChange={(value) => void change(client.setOption({ sessionId, optionId: option.optionId, value }))}
             />
@@ -74,11 +85,13 @@ interface SmallChoiceProps {
   readonly hint: string | undefined;
   readonly value: string;
   readonly choices: readonly { readonly value: string; readonly name: string }[];
+  /** Whether the choices are modes of an agent without a sandbox. */
+  readonly warns?: boolean;
   readonly isDisabled: boolean;
   readonly onChange: (value: string) => void;
 }
 
-function SmallChoice({ label, hint, value, choices, isDisabled, onChange }: SmallChoiceProps): JSX.Element {
+function SmallChoice({ label, hint, value, choices, warns = false, isDisabled, onChange }: SmallChoiceProps): JSX.Element {
   return (
     <span class="small-choice">
       <select
@@ -88,17 +101,30 @@ function SmallChoice({ label, hint, value, choices, isDisabled, onChange }: Smal
         disabled={isDisabled}
         onChange={({ currentTarget }) => onChange(currentTarget.value)}
       >
-        {choices.map((choice) => (
-          <option key={choice.value} value={choice.value}>
-            {choice.name}
-          </option>
-        ))}
+        <Choices choices={choices} warns={warns} />
       </select>
     </span>
   );
 }
 
-interface OptionProps {
+/** The options of a list. A mode applies as soon as it is chosen, so the list itself says which ones act unasked without a sandbox. */
+function Choices({ choices, warns }: Pick<SmallChoiceProps, "choices" | "warns">): JSX.Element {
+  const unasked = choices.filter(({ value }) => warns && isAutomaticMode(value));
+  const options = (some: typeof choices) =>
+    some.map(({ value, name }) => (
+      <option key={value} value={value}>
+        {name}
+      </option>
+    ));
+  return (
+    <>
+      {options(choices.filter((choice) => !unasked.includes(choice)))}
+      {unasked.length > 0 && <optgroup label="No sandbox: can act without asking">{options(unasked)}</optgroup>}
+    </>
+  );
+}
+
+interface OptionProps extends Pick<SmallChoiceProps, "warns"> {
   readonly option: SessionOption;
   /** Whether the option has its own control, except on a phone. */
   readonly isBesideMenu: boolean;
@@ -106,7 +132,7 @@ interface OptionProps {
   readonly onChange: (value: string | boolean) => void;
 }
 
-function Option({ option, isBesideMenu, isDisabled, onChange }: OptionProps): JSX.Element {
+function Option({ option, isBesideMenu, warns = false, isDisabled, onChange }: OptionProps): JSX.Element {
   const { name, description, value, choices = [] } = option;
   const id = useId();
   return (
@@ -126,11 +152,7 @@ function Option({ option, isBesideMenu, isDisabled, onChange }: OptionProps): JS
         />
       ) : (
         <select id={id} class="input" value={value} disabled={isDisabled} onChange={({ currentTarget }) => onChange(currentTarget.value)}>
-          {choices.map((choice) => (
-            <option key={choice.value} value={choice.value}>
-              {choice.name}
-            </option>
-          ))}
+          <Choices choices={choices} warns={warns} />
         </select>
       )}
     </div>

@@ -1,4 +1,5 @@
 import type { JSX } from "preact";
+import { useState } from "preact/hooks";
 import type { AgentSettings, SettingValues } from "#sdk";
 import { distinctOptions } from "#sdk/view";
 import { rest } from "../gateway/rest.ts";
@@ -6,11 +7,13 @@ import { Problem } from "../ui/form.tsx";
 import { SelectField } from "../ui/select-field.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { defaultLabel } from "./main-settings.ts";
+import { SandboxNote } from "./sandbox-note.tsx";
 
 const MODE_FIELD = "modeId";
 /** Prefixes of the names of fields, before the ID of an option. */
 const SELECT_PREFIX = "select:";
 const BOOLEAN_PREFIX = "boolean:";
+const MODE_FIELDS = [MODE_FIELD, `${SELECT_PREFIX}mode`];
 const BOOLEAN_CHOICES = [
   ["true", "On"],
   ["false", "Off"],
@@ -30,18 +33,23 @@ interface SettingFieldsProps {
   readonly values: SettingValues | undefined;
   /** Values that replace the agent's defaults, for example those of a project. */
   readonly defaults?: SettingValues | undefined;
+  /** Whether the fields have their own `SandboxNote`, because the form does not follow their values. */
+  readonly hasNote?: boolean;
   /** Called with the modes and options that the agent offers. */
   readonly onLoad?: (offered: AgentSettings) => void;
 }
 
 /** Fields of a form for the mode and the options that an agent offers. `settingsIn` reads them. */
-export function SettingFields({ agentType, values, defaults, onLoad }: SettingFieldsProps): JSX.Element {
+export function SettingFields({ agentType, values, defaults, hasNote = false, onLoad }: SettingFieldsProps): JSX.Element {
   const { value: offered, problem } = useLoaded(async () => {
     const { body } = await rest.agents.settings({ agentType });
     onLoad?.(body);
     return body;
   }, [agentType]);
   const [chosen, usuals] = [byFieldName(values), byFieldName(defaults)];
+  const [changedMode, setChangedMode] = useState<string>();
+  const modeField = MODE_FIELDS.find((name) => chosen.has(name) || usuals.has(name)) ?? MODE_FIELD;
+  const modeId = (changedMode ?? chosen.get(modeField)) || usuals.get(modeField) || offered?.modes?.currentModeId;
   const known = offered === null ? [] : settingFields(offered);
   const others = [...chosen.keys()].filter((name) => !known.some((field) => field.name === name));
   const fields = [...known, ...others.map((name): SettingField => ({ name, label: optionIdOf(name) ?? "Mode", choices: [] }))];
@@ -63,9 +71,11 @@ export function SettingFields({ agentType, values, defaults, onLoad }: SettingFi
             name={name}
             value={chosen.get(name) ?? ""}
             choices={[["", defaultLabel(usualName)], ...choices]}
+            onChange={(value) => MODE_FIELDS.includes(name) && setChangedMode(value)}
           />
         );
       })}
+      {hasNote && <SandboxNote choices={[{ agentType, settings: modeId === undefined ? null : { modeId } }]} />}
     </>
   );
 }

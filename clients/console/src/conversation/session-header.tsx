@@ -5,6 +5,7 @@ import type { SessionView } from "#sdk/view";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { agents, agentTitle } from "../gateway/agents.ts";
 import { client, identity, may } from "../gateway/client.ts";
+import { showsSharing } from "../gateway/features-in-use.ts";
 import { usesMcp } from "../gateway/mcp-servers.ts";
 import { deliverySlot, isWide } from "../page/layout.ts";
 import { attempt } from "../page/problems.ts";
@@ -65,6 +66,7 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
         <p>
           <span class="soft cut">{agentTitle(agentType)}</span> {session.visibility === "private" && <span class="soft">Private </span>}
           {archived ? <span class="soft">Archived</span> : <State view={view} />}
+          <SandboxState agentType={agentType} />
           {hasRepository(session) && <RepositoryLine session={session} view={view} />}
         </p>
       </div>
@@ -78,7 +80,7 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
       )}
       <Menu label="More actions" icon="more">
         {may("session:write") && <MenuItem onClick={() => setRenaming(true)}>Rename</MenuItem>}
-        <MenuItem onClick={() => setSharing(true)}>Who can see it</MenuItem>
+        {(showsSharing.value || session.visibility === "private") && <MenuItem onClick={() => setSharing(true)}>Who can see it</MenuItem>}
         {may("skill:read") && <MenuItem onClick={() => setShowingSkills(true)}>Skills</MenuItem>}
         {!archived && may("session:write") && (
           <MenuItem onClick={() => attempt(resetSettings(session))}>Reset the agent's settings</MenuItem>
@@ -112,6 +114,17 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
       {isSharing && <Lazy load={loadSharing} properties={{ session, onClose: () => setSharing(false) }} />}
       {isShowingMcp && <Lazy load={loadMcp} properties={{ owner: { sessionId }, onClose: () => setShowingMcp(false) }} />}
     </header>
+  );
+}
+
+/** Says whether the agent has a sandbox, and leads to the details. */
+function SandboxState({ agentType }: { agentType: string }): JSX.Element | null {
+  const sandbox = agents.value?.find((agent) => agent.agentType === agentType)?.sandbox;
+  if (sandbox === undefined) return null;
+  return (
+    <Link to={{ page: "agents" }} class="soft sandbox-state">
+      {sandbox.state === "active" ? "Sandbox" : "No sandbox"}
+    </Link>
   );
 }
 

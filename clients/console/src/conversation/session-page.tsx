@@ -2,11 +2,13 @@ import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { type ContextSize, GatewayError, type TurnStarted } from "#sdk";
 import type { SessionView, TurnView } from "#sdk/view";
+import { sessionChoice } from "../../../shared/sandbox-notes.ts";
 import { comparedTurn } from "../comparisons/compared-turn.ts";
 import { AgentControls } from "../composer/agent-controls.tsx";
 import { ArchivedNote } from "../composer/archived-note.tsx";
 import { Composer, type Message } from "../composer/composer.tsx";
 import { findInWorkspace } from "../composer/find-files.ts";
+import { SandboxNote } from "../composer/sandbox-note.tsx";
 import { fileChanges } from "../files/changed-files.ts";
 import { client, may } from "../gateway/client.ts";
 import { isForeign, mayChange } from "../gateway/may-change.ts";
@@ -90,7 +92,13 @@ export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
             </ErrorBoundary>
           )}
           {opened.wasReplaced.value && <Replaced opened={opened} />}
-          <Dock opened={opened} view={view} isArchived={session?.archived ?? false} isForeign={isForeign(session)} />
+          <Dock
+            opened={opened}
+            view={view}
+            isArchived={session?.archived ?? false}
+            isForeign={isForeign(session)}
+            agentType={session?.agentType}
+          />
         </div>
       )}
       {isBeside && <Splitter label="Width of the workspace" orientation="vertical" share={paneWidth} />}
@@ -176,10 +184,11 @@ interface DockProps {
   readonly isArchived: boolean;
   /** See `isForeign`. */
   readonly isForeign: boolean;
+  readonly agentType: string | undefined;
 }
 
 /** What stands below the conversation: the running step, open requests, and the text field. */
-function Dock({ opened, view, isArchived, isForeign }: DockProps): JSX.Element {
+function Dock({ opened, view, isArchived, isForeign, agentType }: DockProps): JSX.Element {
   const { id: sessionId } = opened;
   const isWorking = view !== null && view.activeTurn !== null;
   const lastEscape = useRef(Number.NEGATIVE_INFINITY);
@@ -235,12 +244,19 @@ function Dock({ opened, view, isArchived, isForeign }: DockProps): JSX.Element {
           autoFocus={!isStepping && (view?.requests ?? []).length === 0}
           {...(isWorking ? { onStop: stop } : {})}
         >
-          {view?.settings != null && <AgentControls sessionId={sessionId} settings={view.settings} />}
+          {view?.settings != null && <AgentControls sessionId={sessionId} agentType={agentType} settings={view.settings} />}
           {view?.context !== undefined && <ContextMeter context={view.context} />}
         </Composer>
       )}
+      {!isArchived && <ModeNote agentType={agentType} view={view} />}
     </div>
   );
+}
+
+/** Says that the session's agent may act unasked without a sandbox. An open request has its own note. */
+function ModeNote({ agentType, view }: Pick<DockProps, "agentType" | "view">): JSX.Element | null {
+  if (agentType === undefined || view === null || view.requests.length > 0 || !may("session:write")) return null;
+  return <SandboxNote choices={[sessionChoice(agentType, view.settings)]} />;
 }
 
 /** Takes the place of a part of the page that cannot be drawn. */

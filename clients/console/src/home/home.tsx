@@ -4,18 +4,20 @@ import { useState } from "preact/hooks";
 import type { Agent } from "#sdk";
 import { Composer, type Message } from "../composer/composer.tsx";
 import { findInChosenRepository } from "../composer/find-files.ts";
+import { SandboxNote } from "../composer/sandbox-note.tsx";
 import { startTask, type TaskOptions } from "../composer/start-task.ts";
-import { taskSettings } from "../composer/task-choices.ts";
+import { projectDefaults, taskSettings } from "../composer/task-choices.ts";
 import { loadSessionPage } from "../conversation/lazy-session-page.tsx";
 import { agents, loadAgents } from "../gateway/agents.ts";
 import { identity, may } from "../gateway/client.ts";
+import { offeredAgents, showsSharing } from "../gateway/features-in-use.ts";
 import { decisions } from "../gateway/inbox.ts";
 import { chosenMcpNames, chosenMcpServers, usesMcp } from "../gateway/mcp-servers.ts";
 import { connected } from "../gateway/reconnection.ts";
 import { chosenProject, chosenRepository } from "../gateway/repositories.ts";
 import { runTurn } from "../gateway/run-turn.ts";
 import { groups, sessions } from "../gateway/sessions.ts";
-import { draftOf, focusComposer } from "../page/drafts.ts";
+import { draftOf } from "../page/drafts.ts";
 import { prefer, preferences } from "../page/preferences.ts";
 import { open } from "../page/router.ts";
 import { DecisionCard } from "../requests/decision-card.tsx";
@@ -26,17 +28,7 @@ import { Button } from "../ui/button.tsx";
 import { ChipSelect } from "../ui/chip-select.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { Lazy, lazy } from "../ui/lazy.tsx";
-import { Link } from "../ui/link.tsx";
-import { useLoaded } from "../ui/use-loaded.ts";
 import { TaskSettings, TaskSettingsControls } from "./task-settings.tsx";
-
-const DEMO_TASKS = ["Write a program that greets people", "/plan a program for a party", "/hello Grace Hopper"];
-
-const MODEL_TASKS = [
-  "Write a program that greets people",
-  "Explain the files in this workspace",
-  "Write tests for a function that I paste",
-];
 
 /** Name of the draft of a new task. */
 const DRAFT = "new";
@@ -46,6 +38,7 @@ const loadSources = () => import("../repositories/source-bar.tsx");
 const SourceBar = lazy(async () => (await loadSources()).SourceBar, true);
 const WorkplaceNote = lazy(async () => (await loadSources()).WorkplaceNote, true);
 const RepositorySetupCard = lazy(async () => (await import("../repositories/setup-card.tsx")).RepositorySetupCard, true);
+const FirstSteps = lazy(async () => (await import("./first-steps.tsx")).FirstSteps, true);
 const CompareTask = lazy(async () => (await import("../comparisons/compare-task.tsx")).CompareTask, true);
 const OpenComparisons = lazy(async () => (await import("../comparisons/open-comparisons.tsx")).OpenComparisons, true);
 const SetupOffer = lazy(async () => (await import("../setup/setup-offer.tsx")).SetupOffer, true);
@@ -93,7 +86,7 @@ export function Home(): JSX.Element {
           {identity.value !== null && !may("session:create") && (
             <p class="soft">You can read all sessions. Members can give tasks to agents.</p>
           )}
-          {isNew && may("session:create") && <FirstSteps />}
+          {isNew && may("session:create") && <FirstSteps agent={chosenAgent()} draft={DRAFT} />}
           {hasOnlyDemos && may("session:create") && sessions.value !== null && <SetupOffer isFirstVisit={isNew} />}
         </div>
         {sessions.value !== null && !isNew && <OpenComparisons />}
@@ -103,7 +96,6 @@ export function Home(): JSX.Element {
 }
 
 function NewTask(): JSX.Element {
-  const known = agents.value ?? [];
   const chosen = chosenAgent();
   const [isPrivate, setPrivate] = useState(false);
   const [isComparing, setComparing] = useState(false);
@@ -156,7 +148,7 @@ function NewTask(): JSX.Element {
               label="Agent"
               title={chosen.description}
               value={chosen.agentType}
-              choices={known.map(({ agentType, title }) => [agentType, title])}
+              choices={offeredAgents(chosen.agentType).map(({ agentType, title }) => [agentType, title])}
               onChange={(agent) => prefer({ agent })}
             >
               <span class="soft label">Agent</span>
@@ -169,16 +161,18 @@ function NewTask(): JSX.Element {
               {project.name} <Icon name="close" size={12} />
             </Button>
           )}
-          <Button
-            variant={isPrivate ? "plain" : "icon"}
-            class={isPrivate ? "agent-choice" : undefined}
-            aria-label="Private session"
-            title="Private session"
-            aria-pressed={isPrivate}
-            onClick={() => setPrivate(!isPrivate)}
-          >
-            <Drawing node={Lock} size={14} /> {isPrivate && "Private"}
-          </Button>
+          {(isPrivate || showsSharing.value) && (
+            <Button
+              variant={isPrivate ? "plain" : "icon"}
+              class={isPrivate ? "agent-choice" : undefined}
+              aria-label="Private session"
+              title="Private session"
+              aria-pressed={isPrivate}
+              onClick={() => setPrivate(!isPrivate)}
+            >
+              <Drawing node={Lock} size={14} /> {isPrivate && "Private"}
+            </Button>
+          )}
           <McpChoice agent={chosen} onClick={() => setChoosingMcp(true)} />
           <Button variant="plain" class="choice-chip" onClick={() => setComparing(true)}>
             <Icon name="plus" size={14} /> Compare
@@ -189,9 +183,9 @@ function NewTask(): JSX.Element {
         <CompareTask draft={DRAFT} agentType={chosen.agentType} optionsOf={optionsOf} onClose={() => setComparing(false)} />
       )}
       <WorkplaceNote isSandboxed={chosen?.sandbox?.state === "active"} />
+      {chosen !== undefined && <TaskSandboxNote agent={chosen} />}
       <RepositorySetupCard />
       {chosen !== undefined && <TaskSettings agent={chosen} />}
-      {chosen?.sandbox?.cause !== undefined && <SandboxNotice agent={chosen} />}
       {isChoosingMcp && chosen !== undefined && (
         <Lazy
           load={loadMcp}
@@ -202,44 +196,16 @@ function NewTask(): JSX.Element {
   );
 }
 
-/** Returns the agent for new tasks: the last one that the person chose, else the gateway's default. */
+/** Returns the agent for new tasks: the last one that the person chose, else the gateway's default if it is offered. */
 function chosenAgent(): Agent | undefined {
-  const known = agents.value ?? [];
+  const known = offeredAgents(preferences.value.agent);
   return known.find(({ agentType }) => agentType === preferences.value.agent) ?? known.find(({ isDefault }) => isDefault) ?? known[0];
 }
 
-/** Tasks for a first try, and the agent that takes them. */
-function FirstSteps(): JSX.Element {
-  const chosen = chosenAgent();
-  const isDemo = chosen?.kind === "demo";
-  return (
-    <>
-      <Examples tasks={isDemo ? DEMO_TASKS : MODEL_TASKS} />
-      {chosen !== undefined && !isDemo && chosen.description !== "" && (
-        <p class="soft">
-          {chosen.title} takes the task. {chosen.description}
-        </p>
-      )}
-    </>
-  );
-}
-
-function Examples({ tasks }: { tasks: readonly string[] }): JSX.Element {
-  const choose = (example: string) => {
-    draftOf(DRAFT).value = example;
-    focusComposer();
-  };
-  return (
-    <ul class="examples" aria-label="Tasks to try">
-      {tasks.map((example) => (
-        <li key={example}>
-          <Button variant="plain" onClick={() => choose(example)}>
-            {example}
-          </Button>
-        </li>
-      ))}
-    </ul>
-  );
+function TaskSandboxNote({ agent: { agentType } }: { agent: Agent }): JSX.Element {
+  const [usual, chosen] = [projectDefaults(agentType), taskSettings.all.value.get(agentType)];
+  const settings = { ...usual, ...chosen, options: { ...usual?.options, ...chosen?.options } };
+  return <SandboxNote choices={[{ agentType, settings }]} isPermanent />;
 }
 
 /** Button for the MCP servers of a new task. Chosen servers stay visible for every agent, so that they can be removed. */
@@ -250,16 +216,5 @@ function McpChoice({ agent, onClick }: { agent: Agent | undefined; onClick: () =
     <Button variant="plain" class="agent-choice" title="MCP servers" onClick={onClick}>
       {count === 0 ? "MCP" : `MCP · ${count}`}
     </Button>
-  );
-}
-
-/** Warns operators that an agent runs without a sandbox. Others cannot change that, and find it in the list of agents. */
-function SandboxNotice({ agent }: { agent: Agent }): JSX.Element | null {
-  const { value } = useLoaded(async () => (await import("../gateway/rest.ts")).rest.tenants.readOperatorStatus(), []);
-  if (value?.body.isOperator !== true) return null;
-  return (
-    <p class="soft sandbox-notice">
-      <span class="bad">{agent.title} runs without a sandbox.</span> <Link to={{ page: "agents" }}>Show cause and remedy</Link>
-    </p>
   );
 }

@@ -23,6 +23,7 @@ export function TaskSettingsDialog({ agent: { agentType, title }, onClose }: Tas
           agentType={agentType}
           values={taskSettings.all.value.get(agentType)}
           defaults={projectDefaults(agentType)}
+          hasNote
           onLoad={(offered) => keepOffer(agentType, offered)}
         />
       </Form>

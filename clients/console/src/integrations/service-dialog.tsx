@@ -1,6 +1,7 @@
 import type { ComponentChildren, JSX } from "preact";
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import type { Integration, NewIntegration } from "#sdk";
+import { SandboxNote } from "../composer/sandbox-note.tsx";
 import { agents, loadAgents } from "../gateway/agents.ts";
 import { rest } from "../gateway/rest.ts";
 import { Dialog } from "../ui/dialog.tsx";
@@ -91,6 +92,7 @@ export function ConversationFields({ integration }: { readonly integration: Inte
   const members = useMembers().value ?? [];
   const projects = useProjects().value ?? [];
   const known = agents.value ?? [];
+  const [chosen, setChosen] = useState(integration.agentType);
   useEffect(() => {
     if (agents.value === null) void loadAgents();
   }, []);
@@ -102,7 +104,9 @@ export function ConversationFields({ integration }: { readonly integration: Inte
         name="agentType"
         value={integration.agentType ?? ""}
         choices={[["", "The usual one"], ...known.map(({ agentType, title }) => [agentType, title] as const)]}
+        onChange={setChosen}
       />
+      <SandboxNote choices={[{ agentType: chosen }]} />
       <SelectField
         key={`projects ${projects.length}`}
         label="Project of the sessions"

@@ -11,11 +11,21 @@ export interface Preferences {
   readonly panel: boolean;
   /** Whether diffs show the earlier and the new file side by side, if there is room. */
   readonly splitDiff: boolean;
+  /** Whether demonstrations, rooms and privacy controls are shown also while they are of no use. */
+  readonly everything: boolean;
   /** Agent of the last new task. */
   readonly agent: string | null;
 }
 
-const DEFAULTS: Preferences = { theme: "system", shortcuts: true, notifications: false, panel: true, splitDiff: false, agent: null };
+const DEFAULTS: Preferences = {
+  theme: "system",
+  shortcuts: true,
+  notifications: false,
+  panel: true,
+  splitDiff: false,
+  everything: false,
+  agent: null,
+};
 /** Copy in this browser, so that a page does not change its theme while it loads. */
 const KEY = "console.preferences";
 

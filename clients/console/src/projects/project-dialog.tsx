@@ -67,7 +67,7 @@ export function ProjectDialog({ project, onDone, onClose }: ProjectDialogProps):
           choices={[["", "Any"], ...offered]}
           onChange={setAgentType}
         />
-        {agentType !== "" && <SettingFields key={agentType} agentType={agentType} values={kept} />}
+        {agentType !== "" && <SettingFields key={agentType} agentType={agentType} values={kept} hasNote />}
         {(registered.length > 0 || project?.source !== undefined) && (
           <Choice label="Registered repository" value={repositoryId} choices={[["", "None"], ...registered]} onChange={setRepositoryId} />
         )}

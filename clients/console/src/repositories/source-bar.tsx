@@ -105,15 +105,16 @@ export function SourceBar({ draft, onIssue }: SourceBarProps): JSX.Element {
   );
 }
 
-/** Says where the agent of a task on the chosen repository works. */
+/** Says where the agent of a new task works. */
 export function WorkplaceNote({ isSandboxed }: { isSandboxed: boolean }): JSX.Element | null {
   const repository = chosen.value;
-  if (repository === undefined) return null;
+  if (repository === undefined && !isSandboxed) return null;
+  const copy = repository === undefined ? "" : ", on its own copy and branch";
   return (
     <p class="soft workplace">
       <Drawing node={isSandboxed ? ShieldCheck : GitBranch} size={15} />
       {isSandboxed
-        ? `The agent works in a sandbox, on its own copy and branch.${repository.kind === "folder" ? " Your folder stays as it is." : ""}`
+        ? `The agent works in a sandbox${copy}.${repository?.kind === "folder" ? " Your folder stays as it is." : ""}`
         : "The agent works on its own copy and branch."}
     </p>
   );

@@ -3,6 +3,7 @@ import type { NewSession, Repository } from "#sdk";
 import { connected } from "../gateway/reconnection.ts";
 import { chosenRepository } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
+import { SIGN_IN } from "../page/root.ts";
 import { all, PAGE } from "../ui/use-lists.ts";
 
 const KEY = "console.source";
@@ -19,6 +20,8 @@ interface Choice {
   /** Number or URL of the pull request to begin from. */
   readonly pullRequest?: number | string | undefined;
   readonly includeUncommitted: boolean;
+  /** Whether the person has ever made a choice in this browser. */
+  readonly isChosen?: boolean;
 }
 
 /** The choice for the next new task. This browser remembers the repository and the branch. */
@@ -44,7 +47,7 @@ let named: string | null = null;
 
 /** Changes the choice for the next new task. */
 export function choose(changes: Partial<Choice>): void {
-  choice.value = { ...choice.value, ...changes };
+  choice.value = { ...choice.value, ...changes, isChosen: true };
   try {
     localStorage.setItem(KEY, JSON.stringify(choice.value, ["repositoryId", "ref"]));
   } catch {
@@ -93,11 +96,20 @@ export async function sourceOfTask(prompt: string): Promise<Pick<NewSession, "so
 async function load(): Promise<void> {
   await connected();
   const listed = await all(rest.repositories.list({ limit: PAGE }));
+  proposeFolder(listed);
   const folder = listed.find(({ id, kind }) => id === choice.value.repositoryId && kind === "folder");
   const counted = folder && (await rest.repositories.read({ repositoryId: folder.id })).body;
   offered.value = listed.map((repository) => (repository.id === counted?.id ? counted : repository));
   sourceProblem.value =
     named !== null && !listed.some(({ id }) => id === named) ? "This repository is not registered. Choose another one." : null;
+}
+
+/** On one's own machine, chooses the newest folder, unless the person has chosen a registered repository or none. */
+function proposeFolder(listed: readonly Repository[]): void {
+  const { repositoryId, isChosen } = choice.value;
+  const isKept = named !== null || (repositoryId === null ? isChosen : listed.some(({ id }) => id === repositoryId));
+  const newest = listed.find(({ kind }) => kind === "folder");
+  if (SIGN_IN === null && !isKept && newest !== undefined) choice.value = { repositoryId: newest.id, includeUncommitted: false };
 }
 
 /** Chooses the repository that the address names, and removes it there, so that a reload keeps a later choice. */
@@ -118,6 +130,7 @@ function remembered(): Choice {
       repositoryId: typeof repositoryId === "string" ? repositoryId : null,
       ref: typeof ref === "string" ? ref : undefined,
       includeUncommitted: false,
+      isChosen: repositoryId !== undefined,
     };
   } catch {
     return { repositoryId: null, includeUncommitted: false };

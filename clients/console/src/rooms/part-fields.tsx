@@ -1,4 +1,5 @@
 import type { ComponentChildren, JSX } from "preact";
+import { SandboxNote } from "../composer/sandbox-note.tsx";
 import { may } from "../gateway/client.ts";
 import { Button } from "../ui/button.tsx";
 import { Choice, FieldRow, TextField } from "../ui/fields.tsx";
@@ -102,6 +103,7 @@ export function AgentsField({ agents, firstEvent = "*", isPrivate, onChange }: A
             <TextField label="Listens to" value={agent.events} onChange={(events) => change({ events })} input={{ title: NAMES_HINT }} />
             <TextField label="Answers with" value={agent.answerEvent} onChange={(answerEvent) => change({ answerEvent })} input={NAME} />
           </FieldRow>
+          <SandboxNote choices={[agent]} />
           <label class="field">
             Instructions
             <textarea

@@ -22,7 +22,7 @@ const THEME_NAMES = { system: "System", light: "Light", dark: "Dark" };
 
 /** Preferences of the person, and the settings of the tenant. */
 export function SettingsPage(): JSX.Element {
-  const { theme, shortcuts } = preferences.value;
+  const { theme, shortcuts, everything } = preferences.value;
   return (
     <SettingsFrame>
       {hasAccounts && (
@@ -45,6 +45,12 @@ export function SettingsPage(): JSX.Element {
         </Row>
         <Row name="Single-key shortcuts" description="Keys without a modifier, such as N for a new task. Press ? to see all.">
           <Toggle label="Single-key shortcuts" isOn={shortcuts} onChange={(isOn) => prefer({ shortcuts: isOn })} />
+        </Row>
+        <Row
+          name="Show everything"
+          description="Demonstration agents, rooms and privacy controls. Otherwise they appear when they are of use."
+        >
+          <Toggle label="Show everything" isOn={everything} onChange={(isOn) => prefer({ everything: isOn })} />
         </Row>
       </Section>
       {may("config:read") && <Devices />}

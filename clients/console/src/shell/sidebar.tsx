@@ -1,6 +1,7 @@
 import type { ComponentChildren, JSX } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { connection, identity, may } from "../gateway/client.ts";
+import { loadRooms, showsRooms } from "../gateway/features-in-use.ts";
 import { unread } from "../gateway/inbox.ts";
 import { focusComposer } from "../page/drafts.ts";
 import { menuPages, open, route } from "../page/router.ts";
@@ -36,6 +37,9 @@ export function beginTask(): void {
 /** The list of sessions beside every page. */
 export function Sidebar(): JSX.Element {
   const [search, setSearch] = useState("");
+  const isAtRooms = isRoomPage();
+  // The person may have created the first room, or deleted the last one.
+  useEffect(() => (isAtRooms ? () => void loadRooms() : undefined), [isAtRooms]);
   return (
     <aside class="sidebar" aria-label="Sessions">
       <Brand />
@@ -105,6 +109,7 @@ export function PageLinks(): JSX.Element {
         ({ to, title, icon, permission, group, paths }) =>
           icon !== undefined &&
           group === undefined &&
+          (to.page !== "rooms" || showsRooms.value || isRoomPage()) &&
           permission !== "operator" &&
           (permission === undefined || may(permission)) && (
             <Link key={to.page} to={to} aria-current={currentIf(paths[0] === section)}>
@@ -135,6 +140,10 @@ export function ConnectionState(): JSX.Element {
       {CONNECTION_STATES[state]}
     </span>
   );
+}
+
+function isRoomPage(): boolean {
+  return ["rooms", "newRoom", "room", "roomEdit"].includes(route.value.page);
 }
 
 function currentIf(isCurrent: boolean): "page" | undefined {

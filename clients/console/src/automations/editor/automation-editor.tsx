@@ -2,6 +2,8 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Automation, AutomationReport, AutomationTrigger, CatchUpPolicy, GithubPostKind, OverlapPolicy } from "#sdk";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
+import { agentChoicesOf } from "../../../../shared/sandbox-notes.ts";
+import { SandboxNote } from "../../composer/sandbox-note.tsx";
 import { rest } from "../../gateway/rest.ts";
 import { open, route } from "../../page/router.ts";
 import { PageFrame } from "../../shell/page-frame.tsx";
@@ -138,6 +140,13 @@ function Editor({ automation }: { automation: Automation | null }): JSX.Element 
           <NextRuns triggers={draft.triggers} />
         </section>
         <PolicyFields policy={draft.policy} triggers={draft.triggers} onChange={(policy) => change({ policy })} />
+        <SandboxNote
+          choices={agentChoicesOf(
+            { ...draft, steps: draft.isWorkflow ? draft.steps : undefined },
+            projects.find(({ id }) => id === draft.projectId),
+          )}
+          approves={draft.policy.permissions === "allow"}
+        />
         <GithubFields draft={draft.github} onChange={(github) => change({ github })} />
         <Choice
           label="Send me the answer"
