@@ -75,9 +75,12 @@ export function agentChoicesOf(
   });
 }
 
+/** The things that an agent without a sandbox can do: in any case, in an automatic mode or by a policy, and after an answer. */
+const EXPOSURES = { always: "can work", unasked: "can act without asking,", offered: "repeats what you always allow without asking," };
+
 /** Returns the sentence about agents without a sandbox. */
-export function unsandboxedText(agents: readonly Agent[], isUnasked: boolean): string {
+export function unsandboxedText(agents: readonly Agent[], exposure: keyof typeof EXPOSURES): string {
   const titles = new Intl.ListFormat("en").format(agents.map(({ title }) => title));
   const rights = agents.every(({ sandbox }) => sandbox?.cause === undefined) ? "your rights" : "the gateway's rights";
-  return `No sandbox: ${titles} can ${isUnasked ? "act without asking, " : "work "}with ${rights}.`;
+  return `No sandbox: ${titles} ${EXPOSURES[exposure]} with ${rights}.`;
 }

@@ -38,7 +38,7 @@ export function readSettings({ mode, model, option = [] }: SettingArguments): { 
 export async function noteMissingSandbox(rest: RestClient, choices: readonly AgentChoice[], approves = false): Promise<void> {
   const agents = await collect(rest.agents.list()).catch(() => []);
   const unasked = agents.filter((agent) => lacksSandbox(agent) && actsUnasked(agent, choices, approves));
-  if (unasked.length > 0) process.stderr.write(`${harmless(unsandboxedText(unasked, true))} To turn it on, see: diminuendo agents\n`);
+  if (unasked.length > 0) process.stderr.write(`${harmless(unsandboxedText(unasked, "unasked"))} To get one, see: diminuendo agents\n`);
 }
 
 function readOption(written: string): readonly [string, string | boolean] {

@@ -37,6 +37,13 @@ test("a developer sees without a diff which of three attempts missed an edge cas
   const attempt = (name: string) => page.locator(".attempts-table tbody", { has: page.getByRole("link", { name, exact: true }) });
 
   await page.getByLabel("Agent", { exact: true }).selectOption("careful");
+  // Somebody who is alone and has real agents sees no demonstrations, rooms or privacy controls.
+  await page.getByRole("button", { name: "Review the latest commit" }).waitFor();
+  const unneeded = page
+    .getByRole("option", { name: "Echo" })
+    .or(page.getByRole("link", { name: "Rooms" }))
+    .or(button("Private session"));
+  expect(await unneeded.count()).toBe(0);
   await page.getByRole("textbox").fill("sh $SCRIPT");
   await button("Compare").click();
   await button("Add an attempt").click();

@@ -8,7 +8,7 @@ test("a person sees that no sandbox is possible, with cause and remedy", async (
   const gateway = await GatewayProcess.start({ SANDBOX: "auto", SANDBOX_COMMAND: "false {runner} {workspace} {home}" });
   const { page } = await openConsole(await useBrowser(), gateway.url);
   await page.getByText("No sandbox: Coding agent (demo) can work with the gateway's rights.").waitFor();
-  await page.getByRole("link", { name: "How to turn it on" }).click();
+  await page.getByRole("link", { name: "How to get one" }).click();
   await page.getByText("No sandbox. SANDBOX_COMMAND has failed to start a sandbox. Correct the error").waitFor();
   expect(await findingsInBothThemes(page)).toEqual([]);
 });

@@ -11,23 +11,23 @@ interface SandboxNoteProps {
   readonly choices: readonly AgentChoice[];
   /** Whether requests get approved without a person, whatever the mode is. */
   readonly approves?: boolean;
-  /** Whether it is also shown for agents that ask first. */
-  readonly isPermanent?: boolean;
+  /** Also shows it for agents that ask first: permanently, or because a request offers to always allow something. */
+  readonly shown?: "always" | "offered";
 }
 
 /** The notice for every place where an agent without a sandbox is about to act without asking. Empty otherwise. */
-export function SandboxNote({ choices, approves = false, isPermanent = false }: SandboxNoteProps): JSX.Element | null {
+export function SandboxNote({ choices, approves = false, shown }: SandboxNoteProps): JSX.Element | null {
   const exposed = (agents.value ?? []).filter(lacksSandbox);
   const unasked = exposed.filter((agent) => {
     const [, { usual }] = mainSettings(agent, offers.all.value.get(agent.agentType));
     return actsUnasked(agent, choices, approves, usual);
   });
-  const chosen = exposed.filter((agent) => isPermanent && choices.some(({ agentType }) => agentType === agent.agentType));
-  if (unasked.length === 0 && chosen.length === 0) return null;
+  const chosen = exposed.filter((agent) => choices.some(({ agentType }) => agentType === agent.agentType));
+  const [concerned, exposure] = shown !== "offered" && unasked.length > 0 ? [unasked, "unasked" as const] : [chosen, shown];
+  if (concerned.length === 0 || exposure === undefined) return null;
   return (
     <p class="soft sandbox-note">
-      <Drawing node={ShieldOff} size={14} /> {unsandboxedText(unasked.length > 0 ? unasked : chosen, unasked.length > 0)}{" "}
-      <Link to={{ page: "agents" }}>How to turn it on</Link>
+      <Drawing node={ShieldOff} size={14} /> {unsandboxedText(concerned, exposure)} <Link to={{ page: "agents" }}>How to get one</Link>
     </p>
   );
 }

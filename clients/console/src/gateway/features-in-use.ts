@@ -13,10 +13,10 @@ const hasRooms = signal(false);
 export const showsSharing = computed(() => hasOthers.value || preferences.value.everything);
 
 /** Whether the sidebar links to rooms. */
-export const showsRooms = computed(() => hasRooms.value || preferences.value.everything);
+export const showsRooms = computed(() => hasRooms.value || showsSharing.value);
 
 /** Returns the agents to choose from: demonstrations only if there is no other agent. @param kept type of one that is listed in any case */
-export function offeredAgents(kept?: string | null): readonly Agent[] {
+export function offeredAgents(kept: string): readonly Agent[] {
   const all = agents.value ?? [];
   if (preferences.value.everything || all.every(({ kind }) => kind === "demo")) return all;
   return all.filter(({ kind, agentType }) => kind !== "demo" || agentType === kept);

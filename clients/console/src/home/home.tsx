@@ -196,16 +196,18 @@ function NewTask(): JSX.Element {
   );
 }
 
-/** Returns the agent for new tasks: the last one that the person chose, else the gateway's default if it is offered. */
+/** Returns the agent for new tasks: the last one that the person chose, else the gateway's default, but a demonstration only as a last resort. */
 function chosenAgent(): Agent | undefined {
-  const known = offeredAgents(preferences.value.agent);
-  return known.find(({ agentType }) => agentType === preferences.value.agent) ?? known.find(({ isDefault }) => isDefault) ?? known[0];
+  const known = agents.value ?? [];
+  const real = known.filter(({ kind }) => kind !== "demo");
+  const usual = real.length > 0 ? real : known;
+  return known.find(({ agentType }) => agentType === preferences.value.agent) ?? usual.find(({ isDefault }) => isDefault) ?? usual[0];
 }
 
 function TaskSandboxNote({ agent: { agentType } }: { agent: Agent }): JSX.Element {
   const [usual, chosen] = [projectDefaults(agentType), taskSettings.all.value.get(agentType)];
   const settings = { ...usual, ...chosen, options: { ...usual?.options, ...chosen?.options } };
-  return <SandboxNote choices={[{ agentType, settings }]} isPermanent />;
+  return <SandboxNote choices={[{ agentType, settings }]} shown="always" />;
 }
 
 /** Button for the MCP servers of a new task. Chosen servers stay visible for every agent, so that they can be removed. */

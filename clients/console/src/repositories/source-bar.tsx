@@ -111,7 +111,7 @@ export function WorkplaceNote({ isSandboxed }: { isSandboxed: boolean }): JSX.El
   if (repository === undefined && !isSandboxed) return null;
   const copy = repository === undefined ? "" : ", on its own copy and branch";
   return (
-    <p class="soft workplace">
+    <p class={`soft workplace ${isSandboxed ? "sandboxed" : ""}`}>
       <Drawing node={isSandboxed ? ShieldCheck : GitBranch} size={15} />
       {isSandboxed
         ? `The agent works in a sandbox${copy}.${repository?.kind === "folder" ? " Your folder stays as it is." : ""}`

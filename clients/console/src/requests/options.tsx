@@ -39,7 +39,7 @@ export function Options({
           </Button>
         ))}
       </div>
-      {offersAlways && agentType !== undefined && <SandboxNote choices={[{ agentType }]} approves />}
+      {offersAlways && agentType !== undefined && <SandboxNote choices={[{ agentType }]} shown="offered" />}
     </>
   );
 }
