@@ -173,6 +173,7 @@ import type {
   OwnerInvitation,
   PathMatches,
   PathQuery,
+  PermissionRulePage,
   PlannedRuns,
   Preferences,
   PreferencesPatch,
@@ -903,6 +904,21 @@ export interface RepositorySetupsStoreInput {
 }
 
 export type RepositorySetupsStoreResult = { status: 200; body: SetupFile };
+
+export interface PermissionRulesListInput {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type PermissionRulesListResult = { status: 200; body: PermissionRulePage };
+
+export interface PermissionRulesDeleteInput {
+  ruleId: Uuid;
+}
+
+export type PermissionRulesDeleteResult = { status: 204 };
 
 export interface SessionChangesListInput {
   sessionId: SessionId;
@@ -3462,6 +3478,14 @@ export interface RepositorySetupsOperations<Call> {
   readonly store: (input: RepositorySetupsStoreInput, call: Call) => Promise<RepositorySetupsStoreResult>;
 }
 
+export interface PermissionRulesOperations<Call> {
+  /** Lists the caller's permission rules, newest first. */
+  readonly list: (input: PermissionRulesListInput, call: Call) => Promise<PermissionRulesListResult>;
+
+  /** Withdraws a permission rule of the caller. It ends at once, also in running turns. */
+  readonly delete: (input: PermissionRulesDeleteInput, call: Call) => Promise<PermissionRulesDeleteResult>;
+}
+
 export interface SessionChangesOperations<Call> {
   /** Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first. */
   readonly list: (input: SessionChangesListInput, call: Call) => Promise<SessionChangesListResult>;
@@ -4526,6 +4550,7 @@ export interface Operations<Call> {
   readonly repositories: RepositoriesOperations<Call>;
   readonly folders: FoldersOperations<Call>;
   readonly repositorySetups: RepositorySetupsOperations<Call>;
+  readonly permissionRules: PermissionRulesOperations<Call>;
   readonly sessionChanges: SessionChangesOperations<Call>;
   readonly sessionCommits: SessionCommitsOperations<Call>;
   readonly sessionPullRequests: SessionPullRequestsOperations<Call>;

@@ -91,6 +91,8 @@ export declare const FoldersList_query: Validator;
 export declare const RepositorySetupsPropose_path: Validator;
 export declare const RepositorySetupsPropose_query: Validator;
 export declare const RepositorySetupsStore_path: Validator;
+export declare const PermissionRulesList_query: Validator;
+export declare const PermissionRulesDelete_path: Validator;
 export declare const SessionChangesList_path: Validator;
 export declare const SessionChangesList_query: Validator;
 export declare const SessionChangesDiff_path: Validator;

@@ -90,6 +90,8 @@ export const FoldersList_query = validate_f45417eac608;
 export const RepositorySetupsPropose_path = validate_0dadffe116eb;
 export const RepositorySetupsPropose_query = validate_4ae7c455af5e;
 export const RepositorySetupsStore_path = validate_0dadffe116eb;
+export const PermissionRulesList_query = validate_5e24f24b2cd1;
+export const PermissionRulesDelete_path = validate_3db02f2111b2;
 export const SessionChangesList_path = validate_cf5f523dbbaa;
 export const SessionChangesList_query = validate_e976c76ed202;
 export const SessionChangesDiff_path = validate_cf5f523dbbaa;
@@ -4225,6 +4227,65 @@ return false;
 }
 }
 validate_3bc30995b4b2.errors = vErrors;
+return errors === 0;
+}
+
+function validate_3db02f2111b2(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.ruleId === undefined) && (missing0 = "ruleId")){
+validate_3db02f2111b2.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.ruleId !== undefined){
+let data0 = data.ruleId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate_3db02f2111b2.errors = [{instancePath:instancePath+"/ruleId",schemaPath:"spec://protocol/#/$defs/Uuid/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["ruleId"] = coerced0;
+}
+}
+}
+if(typeof data0 === "string"){
+func_223810ecdb56(data0, data, "ruleId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_64183f370c71.test(data0)){
+validate_3db02f2111b2.errors = [{instancePath:instancePath+"/ruleId",schemaPath:"spec://protocol/#/$defs/Uuid/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate_3db02f2111b2.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_3db02f2111b2.errors = vErrors;
 return errors === 0;
 }
 

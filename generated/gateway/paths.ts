@@ -59,6 +59,8 @@ export const PATHS = {
   "Folders.list": "/api/v1/folders",
   "RepositorySetups.propose": "/api/v1/repositories/{repositoryId}/setup",
   "RepositorySetups.store": "/api/v1/repositories/{repositoryId}/setup/file",
+  "PermissionRules.list": "/api/v1/me/permission-rules",
+  "PermissionRules.delete": "/api/v1/me/permission-rules/{ruleId}",
   "SessionChanges.list": "/api/v1/sessions/{sessionId}/changes",
   "SessionChanges.diff": "/api/v1/sessions/{sessionId}/changes/diff",
   "SessionChanges.patch": "/api/v1/sessions/{sessionId}/changes/patch",

@@ -198,6 +198,8 @@ import type {
   PendingRequest,
   PermissionOption,
   PermissionRequested,
+  PermissionRule,
+  PermissionRulePage,
   PlanEntry,
   PlanUpdated,
   PlannedRuns,
@@ -805,6 +807,10 @@ export function serializeSetupFile(value: SetupFile): string {
   return "{\"path\":" + JSON.stringify(value.path) + ",\"content\":" + JSON.stringify(value.content) + ",\"isWritten\":" + value.isWritten + "}";
 }
 
+export function serializePermissionRulePage(value: PermissionRulePage): string {
+  return "{\"items\":" + `[${value.items.map(serializePermissionRule).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
 export function serializeChangedFilePage(value: ChangedFilePage): string {
   let json = "{\"items\":" + `[${value.items.map(serializeChangedFile).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + ",\"from\":" + JSON.stringify(value.from) + ",\"to\":" + JSON.stringify(value.to) + ",\"totals\":" + serializeChangeTotals(value.totals) + ",\"checkpoint\":" + JSON.stringify(value.checkpoint) + ",\"head\":" + (value.head === null ? "null" : JSON.stringify(value.head)) + ",\"hasUncommitted\":" + value.hasUncommitted + ",\"commits\":" + `[${value.commits.map(serializeCommitSummary).join(",")}]`;
   if (value.branch !== undefined) json += ",\"branch\":" + JSON.stringify(value.branch);
@@ -931,6 +937,7 @@ export function serializeAgent(value: Agent): string {
   let json = "{\"agentType\":" + JSON.stringify(value.agentType) + ",\"title\":" + JSON.stringify(value.title) + ",\"description\":" + JSON.stringify(value.description) + ",\"runtime\":\"" + value.runtime + "\",\"kind\":" + (JSON.stringify(value.kind) ?? "null") + ",\"isDefault\":" + value.isDefault;
   if (value.model !== undefined) json += ",\"model\":" + JSON.stringify(value.model);
   if (value.models !== undefined) json += ",\"models\":" + `[${value.models.map(serializeAgentModel).join(",")}]`;
+  if (value.modeId !== undefined) json += ",\"modeId\":" + JSON.stringify(value.modeId);
   if (value.pricing !== undefined) json += ",\"pricing\":" + serializeAgentPricing(value.pricing);
   if (value.sandbox !== undefined) json += ",\"sandbox\":" + serializeAgentSandbox(value.sandbox);
   if (value.meteredByProxy !== undefined) json += ",\"meteredByProxy\":" + value.meteredByProxy;
@@ -1829,6 +1836,12 @@ export function serializeRepositorySetup(value: RepositorySetup): string {
 
 export function serializeSetupChoice(value: SetupChoice): string {
   return "{\"name\":" + JSON.stringify(value.name) + ",\"settings\":" + serializeRepositorySetup(value.settings) + "}";
+}
+
+export function serializePermissionRule(value: PermissionRule): string {
+  let json = "{\"id\":\"" + value.id + "\",\"repositoryName\":" + JSON.stringify(value.repositoryName) + ",\"agentType\":" + JSON.stringify(value.agentType) + ",\"scope\":" + (JSON.stringify(value.scope) ?? "null") + ",\"pattern\":" + JSON.stringify(value.pattern) + ",\"createdAt\":\"" + value.createdAt + "\"";
+  if (value.repositoryId !== undefined) json += ",\"repositoryId\":\"" + value.repositoryId + "\"";
+  return json + "}";
 }
 
 export function serializeChangedFile(value: ChangedFile): string {

@@ -3,7 +3,6 @@ import { App } from "./app.tsx";
 import { loadSessionPage } from "./conversation/lazy-session-page.tsx";
 import { loadAgents } from "./gateway/agents.ts";
 import { client, identity } from "./gateway/client.ts";
-import { loadOthers, loadRooms } from "./gateway/features-in-use.ts";
 import { followInbox } from "./gateway/inbox.ts";
 import { watchComparisons } from "./gateway/open-comparisons.ts";
 import { loadGithub } from "./gateway/repositories.ts";
@@ -16,6 +15,7 @@ import { keepFocus } from "./page/kept-focus.ts";
 import { guardInputMethods } from "./page/keyboard.ts";
 import { attempt } from "./page/problems.ts";
 import { route, startRouter } from "./page/router.ts";
+import { loadOthers, loadRooms } from "./shell/features-in-use.ts";
 import { loadDialogs } from "./shell/lazy-dialogs.ts";
 import "./styles/index.css";
 

@@ -1,13 +1,13 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { connection, identity, may } from "../gateway/client.ts";
-import { loadRooms, showsRooms } from "../gateway/features-in-use.ts";
 import { unread } from "../gateway/inbox.ts";
 import { focusComposer } from "../page/drafts.ts";
 import { menuPages, open, route } from "../page/router.ts";
 import { PAGES } from "../page/routes.ts";
 import { Icon, Logo } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
+import { loadRooms, showsRooms } from "./features-in-use.ts";
 import { SessionList } from "./session-list.tsx";
 
 const CONNECTION_STATES = { connecting: "Connecting …", open: "Connected", lost: "Reconnecting …", closed: "Disconnected" };

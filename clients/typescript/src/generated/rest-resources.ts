@@ -187,6 +187,8 @@ import type {
   OwnerInvitation,
   PathMatches,
   PathQuery,
+  PermissionRule,
+  PermissionRulePage,
   PlannedRuns,
   Preferences,
   PreferencesPatch,
@@ -814,6 +816,17 @@ export interface RepositorySetupsProposeParams {
 
 export interface RepositorySetupsStoreParams {
   readonly repositoryId: RepositoryId;
+}
+
+export interface PermissionRulesListParams {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface PermissionRulesDeleteParams {
+  readonly ruleId: Uuid;
 }
 
 export interface SessionChangesListParams {
@@ -3299,6 +3312,32 @@ export class RepositorySetupsRest {
    */
   store(input: RepositorySetupsStoreParams, options?: RequestOptions): Promise<Answer<SetupFile>> {
     return this.#rest.request<SetupFile>({"method":"POST","path":"/api/v1/repositories/{repositoryId}/setup/file","body":"json"}, input, options);
+  }
+}
+
+export class PermissionRulesRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Lists the caller's permission rules, newest first.
+   *
+   * Requires `session:read`. `GET /api/v1/me/permission-rules`.
+   */
+  list(input: PermissionRulesListParams = {}, options?: RequestOptions): RestPages<PermissionRulePage, PermissionRule> {
+    return this.#rest.pages<PermissionRulePage, PermissionRule>({"method":"GET","path":"/api/v1/me/permission-rules","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Withdraws a permission rule of the caller. It ends at once, also in running turns.
+   *
+   * Requires `session:read`. `DELETE /api/v1/me/permission-rules/{ruleId}`.
+   */
+  delete(input: PermissionRulesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/permission-rules/{ruleId}","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -5895,6 +5934,7 @@ export class RestResources {
   readonly repositories: RepositoriesRest;
   readonly folders: FoldersRest;
   readonly repositorySetups: RepositorySetupsRest;
+  readonly permissionRules: PermissionRulesRest;
   readonly sessionChanges: SessionChangesRest;
   readonly sessionCommits: SessionCommitsRest;
   readonly sessionPullRequests: SessionPullRequestsRest;
@@ -5964,6 +6004,7 @@ export class RestResources {
     this.repositories = new RepositoriesRest(rest);
     this.folders = new FoldersRest(rest);
     this.repositorySetups = new RepositorySetupsRest(rest);
+    this.permissionRules = new PermissionRulesRest(rest);
     this.sessionChanges = new SessionChangesRest(rest);
     this.sessionCommits = new SessionCommitsRest(rest);
     this.sessionPullRequests = new SessionPullRequestsRest(rest);

@@ -210,6 +210,8 @@ from .types import (
     PathMatches,
     PathQuery,
     Permission,
+    PermissionRule,
+    PermissionRulePage,
     PlannedRuns,
     Preferences,
     PrivateSession,
@@ -3179,6 +3181,78 @@ class RepositorySetupsOperations:
         answer = await self._requester.request(request)
         body: SetupFile = answer.body
         return body
+
+
+class PermissionRulesOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> PermissionRulePage:
+        """Lists the caller's permission rules, newest first.
+
+        `GET /api/v1/me/permission-rules`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/permission-rules",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: PermissionRulePage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[PermissionRule]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/me/permission-rules",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def delete(
+        self,
+        *,
+        rule_id: Uuid,
+    ) -> None:
+        """Withdraws a permission rule of the caller. It ends at once, also in running turns.
+
+        `DELETE /api/v1/me/permission-rules/{ruleId}`. Requires `session:read`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/me/permission-rules/{ruleId}",
+            path_parameters={
+                "ruleId": rule_id,
+            },
+            statuses=[204],
+        )
+        await self._requester.request(request)
 
 
 class SessionChangesOperations:
@@ -12324,6 +12398,7 @@ class GatewayOperations:
         self.repositories = RepositoriesOperations(requester)
         self.folders = FoldersOperations(requester)
         self.repository_setups = RepositorySetupsOperations(requester)
+        self.permission_rules = PermissionRulesOperations(requester)
         self.session_changes = SessionChangesOperations(requester)
         self.session_commits = SessionCommitsOperations(requester)
         self.session_pull_requests = SessionPullRequestsOperations(requester)

@@ -209,6 +209,8 @@ from .types import (
     PathMatches,
     PathQuery,
     Permission,
+    PermissionRule,
+    PermissionRulePage,
     PlannedRuns,
     Preferences,
     PrivateSession,
@@ -3178,6 +3180,78 @@ class SyncRepositorySetupsOperations:
         answer = self._requester.request(request)
         body: SetupFile = answer.body
         return body
+
+
+class SyncPermissionRulesOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> PermissionRulePage:
+        """Lists the caller's permission rules, newest first.
+
+        `GET /api/v1/me/permission-rules`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/permission-rules",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: PermissionRulePage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> Generator[PermissionRule, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/me/permission-rules",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def delete(
+        self,
+        *,
+        rule_id: Uuid,
+    ) -> None:
+        """Withdraws a permission rule of the caller. It ends at once, also in running turns.
+
+        `DELETE /api/v1/me/permission-rules/{ruleId}`. Requires `session:read`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/me/permission-rules/{ruleId}",
+            path_parameters={
+                "ruleId": rule_id,
+            },
+            statuses=[204],
+        )
+        self._requester.request(request)
 
 
 class SyncSessionChangesOperations:
@@ -12323,6 +12397,7 @@ class SyncGatewayOperations:
         self.repositories = SyncRepositoriesOperations(requester)
         self.folders = SyncFoldersOperations(requester)
         self.repository_setups = SyncRepositorySetupsOperations(requester)
+        self.permission_rules = SyncPermissionRulesOperations(requester)
         self.session_changes = SyncSessionChangesOperations(requester)
         self.session_commits = SyncSessionCommitsOperations(requester)
         self.session_pull_requests = SyncSessionPullRequestsOperations(requester)

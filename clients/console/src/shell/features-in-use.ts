@@ -1,8 +1,8 @@
 import { computed, signal } from "@preact/signals";
 import type { Agent, Member, RestClient } from "#sdk";
+import { agents } from "../gateway/agents.ts";
+import { identity, may } from "../gateway/client.ts";
 import { preferences } from "../page/preferences.ts";
-import { agents } from "./agents.ts";
-import { identity, may } from "./client.ts";
 
 /* Parts of the console that appear when they are of use, or with the preference `everything`. */
 
@@ -35,5 +35,5 @@ export async function loadRooms(): Promise<void> {
 
 /** A request that fails hides nothing. */
 function check(isInUse: (rest: RestClient) => Promise<boolean>): Promise<boolean> {
-  return import("./rest.ts").then(({ rest }) => isInUse(rest)).catch(() => true);
+  return import("../gateway/rest.ts").then(({ rest }) => isInUse(rest)).catch(() => true);
 }
