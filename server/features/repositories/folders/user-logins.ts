@@ -1,5 +1,5 @@
 import { networkVariables } from "../../../../packages/network/variables.ts";
-import { minimalEnvironment } from "../../../agents/process/process-environment.ts";
+import { minimalEnvironment, userEnvironment } from "../../../agents/process/process-environment.ts";
 import { configVariables, Git, NO_HOOKS, OUTSIDE } from "../../../sessions/git/git.ts";
 
 /** Variables by which git finds the user's configuration, keys and credential helpers. */
@@ -21,6 +21,9 @@ const UNATTENDED = {
 
 /** Returns git as the user of the gateway's process would run it. Only for development mode. */
 export function gitWithUserLogins(cwd: string, variables: Readonly<Record<string, string>> = {}): Git {
-  const env = { ...minimalEnvironment(process.env, USER_VARIABLES), ...networkVariables(process.env), ...UNATTENDED, ...variables };
+  // Credential helpers read any variable, such as `AWS_PROFILE`. Those of git could select another repository, or trace a token.
+  const ofUser = Object.entries(userEnvironment(process.env) ?? {}).filter(([name]) => !/^GIT_(?!SSH|SSL|PROXY)/.test(name));
+  const known = { ...minimalEnvironment(process.env, USER_VARIABLES), ...networkVariables(process.env) };
+  const env = { ...Object.fromEntries(ofUser), ...known, ...UNATTENDED, ...variables };
   return new Git({ start: (command) => OUTSIDE.start({ ...command, env }) }, cwd);
 }
