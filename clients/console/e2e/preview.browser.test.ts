@@ -17,10 +17,15 @@ test("Vite starts from the preview and updates a module in it, HTML is rendered,
   const client = await gateway.connect();
   await client.join(id);
   await runShell(client, id, "true");
-  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/s/${id}/preview`);
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/?repository=${repositoryId}`);
   const button = (name: string) => page.getByRole("button", { name, exact: true });
+  await button("Edit").click();
+  await page.getByLabel("Run command").fill("npm run -s dev");
+  await button("Save").click();
+  await button("Save").waitFor({ state: "detached" });
+  await page.goto(`${gateway.url}/s/${id}/preview`);
   const heading = page.frameLocator("iframe:visible").getByRole("heading");
-  await button("Start with npm run dev").click();
+  await button("Start with npm run -s dev").click();
   await heading.getByText("Two mugs at /").waitFor();
   const port = await page.getByLabel("Port", { exact: true }).inputValue();
 
