@@ -122,7 +122,7 @@ test("a commit has the reviewed files, runs hooks, and leaves the other files as
   expect(await commit()).toMatchObject({
     code: "INVALID_STATE",
     detail: expect.not.stringContaining("Lint"),
-    details: [{ path: "/body", message: "Lint failed" }],
+    details: [{ path: "/body", message: "Lint failed" }, { path: "/body/skipHooks" }],
   });
   expect(await work("git status --porcelain")).toBe(" M a\nMM b\n?? *");
 
