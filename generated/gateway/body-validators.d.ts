@@ -32,6 +32,7 @@ export declare const FilesSign_body: Validator;
 export declare const AgentsWrite_body: Validator;
 export declare const AgentSignInsStart_body: Validator;
 export declare const AgentSignInsSendCode_body: Validator;
+export declare const AgentProgramsInstall_body: Validator;
 export declare const ModelListsCreate_body: Validator;
 export declare const SessionMcpServersWrite_body: Validator;
 export declare const AgentMcpServersWrite_body: Validator;

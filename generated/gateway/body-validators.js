@@ -31,6 +31,7 @@ export const FilesSign_body = validate_whole_NewFileLink;
 export const AgentsWrite_body = validate_whole_NewAgent;
 export const AgentSignInsStart_body = validate_whole_AgentSignInRequest;
 export const AgentSignInsSendCode_body = validate_whole_AgentSignInCode;
+export const AgentProgramsInstall_body = validate_whole_AgentProgramVersion;
 export const ModelListsCreate_body = validate_whole_ModelListRequest;
 export const SessionMcpServersWrite_body = validate_whole_McpServerConfig;
 export const AgentMcpServersWrite_body = validate_whole_McpServerConfig;
@@ -123,6 +124,8 @@ const pattern_64183f370c71 = new RegExp("^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA
 const pattern_668b8b9d00da = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*$", "");
 
 const pattern_66ab37f81b78 = new RegExp("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$", "");
+
+const pattern_720510e26251 = new RegExp("^[0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?$", "");
 
 const pattern_857023d3b8b2 = new RegExp("^https?://[^\\s?#]+$", "");
 
@@ -5799,6 +5802,50 @@ return false;
 }
 }
 validate_whole_AgUiRunIds.errors = vErrors;
+return errors === 0;
+}
+
+function validate_whole_AgentProgramVersion(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.version === undefined) && (missing0 = "version")){
+validate_whole_AgentProgramVersion.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.version !== undefined){
+let data0 = data.version;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_720510e26251.test(data0)){
+validate_whole_AgentProgramVersion.errors = [{instancePath:instancePath+"/version",schemaPath:"spec://protocol/#/$defs/ProgramVersion/pattern",keyword:"pattern",params:{pattern: "^[0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?$"},message:"must match pattern \""+"^[0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 64 && func_0044e423799d(data0) > 64){
+validate_whole_AgentProgramVersion.errors = [{instancePath:instancePath+"/version",schemaPath:"spec://protocol/#/$defs/ProgramVersion/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_AgentProgramVersion.errors = [{instancePath:instancePath+"/version",schemaPath:"spec://protocol/#/$defs/ProgramVersion/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate_whole_AgentProgramVersion.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_AgentProgramVersion.errors = vErrors;
 return errors === 0;
 }
 

@@ -147,6 +147,8 @@ export const LIMITS = {
   commitTimeout: 300000,
   /** Time within which an agent must start. The agent catalogue can override it with `startMs`. In ms. */
   agentStartTimeout: 120000,
+  /** Time within which the gateway must install an agent program. It does not count towards `agentStartTimeout`. In ms. */
+  programInstallTimeout: 900000,
   /** Time within which the sign-in of an agent must be completed. In ms. */
   agentSignInTimeout: 600000,
   /** Maximum number of personal credentials of a member. In credentials. */

@@ -12,6 +12,7 @@ import type {
   AgentCheck,
   AgentPage,
   AgentProgramPage,
+  AgentProgramVersion,
   AgentSettings,
   AgentSettingsPatch,
   AgentSignIn,
@@ -179,6 +180,7 @@ import type {
   PreferencesPatch,
   PrivateSessionPage,
   ProcessId,
+  ProgramInstallation,
   Project,
   ProjectId,
   ProjectPage,
@@ -1385,6 +1387,21 @@ export interface AgentProgramsListInput {
 }
 
 export type AgentProgramsListResult = { status: 200; body: AgentProgramPage };
+
+export interface AgentProgramsReadNewestInput {
+  /** The `id` of a listed program, for example `claude-code`. */
+  programId: string;
+}
+
+export type AgentProgramsReadNewestResult = { status: 200; body: AgentProgramVersion };
+
+export interface AgentProgramsInstallInput {
+  /** The `id` of a listed program, for example `claude-code`. */
+  programId: string;
+  body: AgentProgramVersion;
+}
+
+export type AgentProgramsInstallResult = { status: 202; body: ProgramInstallation };
 
 export interface ModelListsCreateInput {
   body: ModelListRequest;
@@ -3702,6 +3719,19 @@ export interface AgentSignInsOperations<Call> {
 export interface AgentProgramsOperations<Call> {
   /** Lists the agent programs that are tested with the gateway. */
   readonly list: (input: AgentProgramsListInput, call: Call) => Promise<AgentProgramsListResult>;
+
+  /**
+   * Asks the gateway's npm registry for the newest version of a program. Returns the tested version if that is newer. Fails with
+   * `AGENT_UNAVAILABLE` if the registry does not answer within 20 seconds.
+   */
+  readonly readNewest: (input: AgentProgramsReadNewestInput, call: Call) => Promise<AgentProgramsReadNewestResult>;
+
+  /**
+   * Starts to install a version of a program for all tenants. List the programs until its `installation` has ended. Agents that start
+   * afterwards run this version, until a release of the gateway tests a newer one. Running agents keep theirs. Fails with `CONFLICT`
+   * while the gateway installs another version, and if `usesOwnCommand` is true.
+   */
+  readonly install: (input: AgentProgramsInstallInput, call: Call) => Promise<AgentProgramsInstallResult>;
 }
 
 export interface ModelListsOperations<Call> {

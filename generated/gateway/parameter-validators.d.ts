@@ -159,6 +159,8 @@ export declare const AgentSignInsRead_path: Validator;
 export declare const AgentSignInsSendCode_path: Validator;
 export declare const AgentSignInsCancel_path: Validator;
 export declare const AgentProgramsList_query: Validator;
+export declare const AgentProgramsReadNewest_path: Validator;
+export declare const AgentProgramsInstall_path: Validator;
 export declare const SessionMcpServersList_path: Validator;
 export declare const SessionMcpServersList_query: Validator;
 export declare const SessionMcpServersWrite_path: Validator;

@@ -158,6 +158,8 @@ export const AgentSignInsRead_path = validate_4b16e11307dc;
 export const AgentSignInsSendCode_path = validate_4b16e11307dc;
 export const AgentSignInsCancel_path = validate_4b16e11307dc;
 export const AgentProgramsList_query = validate_5e24f24b2cd1;
+export const AgentProgramsReadNewest_path = validate_cf73748c7cc3;
+export const AgentProgramsInstall_path = validate_cf73748c7cc3;
 export const SessionMcpServersList_path = validate_cf5f523dbbaa;
 export const SessionMcpServersList_query = validate_5e24f24b2cd1;
 export const SessionMcpServersWrite_path = validate_8f036bd2764e;
@@ -428,6 +430,8 @@ const pattern_66ab37f81b78 = new RegExp("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d
 const pattern_75b8ce2bb7c5 = new RegExp("^[a-z][a-z-]{0,63}$", "");
 
 const pattern_8dfd7797613c = new RegExp("^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$", "");
+
+const pattern_a41cc7f0df41 = new RegExp("^[a-z][a-z0-9-]{0,63}$", "");
 
 const pattern_b5605a02ddc2 = new RegExp("^[a-z_]{1,50}[.][a-z_]{1,49}$", "");
 
@@ -10767,6 +10771,62 @@ return false;
 }
 }
 validate_cf5f523dbbaa.errors = vErrors;
+return errors === 0;
+}
+
+function validate_cf73748c7cc3(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.programId === undefined) && (missing0 = "programId")){
+validate_cf73748c7cc3.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.programId !== undefined){
+let data0 = data.programId;
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate_cf73748c7cc3.errors = [{instancePath:instancePath+"/programId",schemaPath:"#/properties/programId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["programId"] = coerced0;
+}
+}
+}
+if(errors === _errs1){
+if(typeof data0 === "string"){
+if(!pattern_a41cc7f0df41.test(data0)){
+validate_cf73748c7cc3.errors = [{instancePath:instancePath+"/programId",schemaPath:"#/properties/programId/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9-]{0,63}$"},message:"must match pattern \""+"^[a-z][a-z0-9-]{0,63}$"+"\""}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate_cf73748c7cc3.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_cf73748c7cc3.errors = vErrors;
 return errors === 0;
 }
 

@@ -105,6 +105,8 @@ export const PATHS = {
   "AgentSignIns.sendCode": "/api/v1/agent-sign-ins/{signInId}/code",
   "AgentSignIns.cancel": "/api/v1/agent-sign-ins/{signInId}/cancel",
   "AgentPrograms.list": "/api/v1/agent-programs",
+  "AgentPrograms.readNewest": "/api/v1/agent-programs/{programId}/newest",
+  "AgentPrograms.install": "/api/v1/agent-programs/{programId}/install",
   "ModelLists.create": "/api/v1/model-lists",
   "SessionMcpServers.list": "/api/v1/sessions/{sessionId}/mcp-servers",
   "SessionMcpServers.write": "/api/v1/sessions/{sessionId}/mcp-servers/{name}",

@@ -134,6 +134,8 @@ export const SCALARS = {
   PathQuery: { maxLength: 256 },
   /** ID of a process that the gateway runs for a session. */
   ProcessId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
+  /** Exact version of an agent program's package, for example `1.2.3`. */
+  ProgramVersion: { pattern: "^[0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?$", maxLength: 64 },
   /** Project ID, assigned by the gateway. */
   ProjectId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** Display name of a project. */

@@ -22,6 +22,7 @@ import type {
   AgentPricing,
   AgentProgram,
   AgentProgramPage,
+  AgentProgramVersion,
   AgentRetrying,
   AgentSandbox,
   AgentSettings,
@@ -215,6 +216,7 @@ import type {
   ProcessScreen,
   ProcessStarted,
   ProcessesUpdated,
+  ProgramInstallation,
   Project,
   ProjectPage,
   ProviderDirectory,
@@ -967,6 +969,14 @@ export function serializeAgentSignIn(value: AgentSignIn): string {
 
 export function serializeAgentProgramPage(value: AgentProgramPage): string {
   return "{\"items\":" + `[${value.items.map(serializeAgentProgram).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeAgentProgramVersion(value: AgentProgramVersion): string {
+  return "{\"version\":" + JSON.stringify(value.version) + "}";
+}
+
+export function serializeProgramInstallation(value: ProgramInstallation): string {
+  return "{\"version\":" + JSON.stringify(value.version) + ",\"state\":\"" + value.state + "\",\"message\":" + JSON.stringify(value.message) + ",\"startedAt\":\"" + value.startedAt + "\"}";
 }
 
 export function serializeModelList(value: ModelList): string {
@@ -1946,7 +1956,11 @@ export function serializeAgentSignInMethod(value: AgentSignInMethod): string {
 }
 
 export function serializeAgentProgram(value: AgentProgram): string {
-  return "{\"id\":" + JSON.stringify(value.id) + ",\"name\":" + JSON.stringify(value.name) + ",\"version\":" + JSON.stringify(value.version) + ",\"credentials\":" + (JSON.stringify(value.credentials) ?? "null") + ",\"installed\":" + value.installed + "}";
+  let json = "{\"id\":" + JSON.stringify(value.id) + ",\"name\":" + JSON.stringify(value.name) + ",\"version\":" + JSON.stringify(value.version) + ",\"credentials\":" + (JSON.stringify(value.credentials) ?? "null") + ",\"installed\":" + value.installed;
+  if (value.usesOwnCommand !== undefined) json += ",\"usesOwnCommand\":" + value.usesOwnCommand;
+  if (value.installedVersion !== undefined) json += ",\"installedVersion\":" + JSON.stringify(value.installedVersion);
+  if (value.installation !== undefined) json += ",\"installation\":" + serializeProgramInstallation(value.installation);
+  return json + "}";
 }
 
 export function serializeListedModel(value: ListedModel): string {

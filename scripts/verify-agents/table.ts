@@ -1,7 +1,7 @@
 import { expectedFailures, type Outcome } from "./expected-failures.ts";
 import { LLAMA_VERSION } from "./llama/install.ts";
-import { AGENT_NAMES, type AgentName } from "./rig/agents.ts";
-import { pinnedVersion } from "./rig/programs.ts";
+import { AGENT_NAMES } from "./rig/agents.ts";
+import { listedProgram } from "./rig/programs.ts";
 import { checksOf, type Target } from "./targets.ts";
 
 /* The table of what works with which agent, in the manual. */
@@ -15,19 +15,13 @@ const END = "<!-- End of the generated part. -->";
 /** Returns the outcome of a check. */
 export type Results = (target: Target, check: string) => Outcome;
 
-/** Titles, and the packages whose versions are shown. */
-const PROGRAMS: Readonly<Record<AgentName, readonly [title: string, npmPackage: string]>> = {
-  claude: ["Claude Code, `claude-agent-acp`", "@agentclientprotocol/claude-agent-acp"],
-  codex: ["Codex, `codex-acp`", "@agentclientprotocol/codex-acp"],
-  gemini: ["Gemini CLI", "@google/gemini-cli"],
-  opencode: ["OpenCode", "opencode-linux-x64"],
-};
-
 /** Returns the page with a table of these results. @throws Error if the page has no generated part */
 export function withTable(page: string, results: Results): string {
   const [from, to] = [page.indexOf(BEGIN), page.indexOf(END)];
   if (from < 0 || to < from) throw new Error("The page has no generated part.");
-  const titles = AGENT_NAMES.map((agent) => `${PROGRAMS[agent][0]} ${pinnedVersion(PROGRAMS[agent][1])}`);
+  const titles = AGENT_NAMES.map(listedProgram).map(
+    ({ name, command, vendorCommand, version }) => `${name}${command === vendorCommand ? "" : `, \`${command}\``} ${version}`,
+  );
   const parts = [
     table(AGENT_NAMES, titles, results),
     EXPECTED_FAILURES.map(({ cause }, index) => `${index + 1}. ${cause}`).join("\n"),

@@ -1,6 +1,7 @@
 import { access, constants } from "node:fs/promises";
 import { delimiter, resolve } from "node:path";
 import type { AgentConfig } from "../../generated/gateway/types.ts";
+import { managedProgramOf } from "./agent-programs.ts";
 import { secretNames } from "./entry-secrets.ts";
 
 /** Place where an agent gets its keys and programs. */
@@ -26,6 +27,7 @@ export async function agentProblem(
   }
   switch (entry.runtime) {
     case "acp":
+      if (managedProgramOf(entry) !== undefined) return null;
       return (await isProgram(entry.command, env["PATH"] ?? "")) ? null : `There is no program ${entry.command} on the gateway's machine.`;
     case "ensemble":
       for (const name of secretNames(entry)) {

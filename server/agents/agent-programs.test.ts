@@ -1,28 +1,30 @@
-import { readFile, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { temporaryFolder } from "../test/fixtures/temporary-folder.ts";
-import { configOfProgram, listPrograms } from "./agent-programs.ts";
+import { commandLineOf, managedProgramOf, PROGRAMS, withoutNpx } from "./agent-programs.ts";
 import { KNOWN_HOMES, knownAgentOf } from "./known-agents.ts";
 
-test("a program that is not installed runs in the version that is tested, and the gateway knows it and its keys", async () => {
-  const empty = await temporaryFolder();
+test("each program has the version that is tested, and the gateway knows it and its keys", async () => {
   const tested = await readFile("scripts/verify-agents/programs/package.json", "utf8");
-  for (const { id, version, installed, credentials } of await listPrograms(empty)) {
-    const config = await configOfProgram(id, empty);
-    expect([installed, config?.command, config && knownAgentOf(config)]).toEqual([false, "npx", expect.any(Object)]);
-    const [, name = "", pinned] = /^(.+)@(.+)$/.exec(config?.args?.[1] ?? "") ?? [];
-    expect(pinned).toBe(version);
-    expect(tested).toContain(`"${name.replace("opencode-ai", "opencode-linux-x64")}": "${version}"`);
-    expect(KNOWN_HOMES.flatMap(({ keyVariables }) => keyVariables)).toEqual(expect.arrayContaining(credentials));
+  for (const program of PROGRAMS) {
+    const { packageName, version, command, credentials } = program;
+    const entry = { runtime: "acp", ...commandLineOf(program, null) } as const;
+    expect(withoutNpx(entry)).toEqual({ runtime: "acp", ...commandLineOf(program, command) });
+    expect(knownAgentOf(entry)).toBeDefined();
+    expect(knownAgentOf(withoutNpx(entry))).toBe(knownAgentOf(entry));
+    expect(tested).toContain(`"${packageName.replace("opencode-ai", "opencode-linux-x64")}": "${version}"`);
+    expect(KNOWN_HOMES.flatMap(({ keyVariables }) => keyVariables)).toEqual(expect.arrayContaining([...credentials]));
   }
-  expect(await configOfProgram("unknown", empty)).toBeNull();
 });
 
-test("an installed program runs by its name, and a vendor's command still needs its adapter", async () => {
-  const folder = await temporaryFolder();
-  for (const name of ["gemini", "claude"]) await writeFile(join(folder, name), "", { mode: 0o755 });
-  expect((await listPrograms(folder)).filter(({ installed }) => installed).map(({ id }) => id)).toEqual(["claude-code", "gemini-cli"]);
-  expect(await configOfProgram("gemini-cli", folder)).toMatchObject({ command: "gemini", args: ["--acp"] });
-  expect(await configOfProgram("claude-code", folder)).toMatchObject({ command: "npx" });
+test.each([
+  ["/usr/bin/npx --yes @google/gemini-cli --acp", "gemini-cli"],
+  ["npx opencode-ai acp", "opencode"],
+  ["npx -y @google/gemini-cli@0.1.0", undefined],
+  ["npx -y @google/gemini-cli@latest", undefined],
+  ["npx --registry=https://npm.example @google/gemini-cli", undefined],
+  ["npx -y wrapper @google/gemini-cli", undefined],
+  ["bunx @google/gemini-cli", undefined],
+])("the managed program of %s is %s", (line, id) => {
+  const [command = "", ...args] = line.split(" ");
+  expect(managedProgramOf({ runtime: "acp", command, args })?.id).toBe(id);
 });

@@ -1,8 +1,8 @@
-import type { AcpAgent } from "../../generated/gateway/types.ts";
-import { isProgram } from "./agent-problems.ts";
+import { basename } from "node:path";
+import type { AcpAgent, AgentConfig } from "../../generated/gateway/types.ts";
 
 /** An agent program that is tested with the gateway. */
-interface Program {
+export interface Program {
   readonly id: string;
   readonly name: string;
   /** Package of npm. */
@@ -11,15 +11,19 @@ interface Program {
   readonly version: string;
   /** Command that speaks the Agent Client Protocol once the package is installed. */
   readonly command: string;
-  /** The vendor's own command, if the package is an adapter for it. */
-  readonly vendorCommand?: string;
+  /** Command that people run in a terminal. It differs from `command` if the package is an adapter. */
+  readonly vendorCommand: string;
+  /** Path of `command` in `node_modules`, if only an install script would link it. */
+  readonly file?: string;
   readonly args?: readonly string[];
   readonly authMethod?: string;
   /** Names of the keys that it can use, the usual one first. One is enough. */
   readonly credentials: readonly string[];
+  /** Further variables that it receives from the shell in which `diminuendo` starts. */
+  readonly variables?: readonly string[];
 }
 
-const PROGRAMS: readonly Program[] = [
+export const PROGRAMS: readonly Program[] = [
   {
     id: "claude-code",
     name: "Claude Code",
@@ -28,6 +32,7 @@ const PROGRAMS: readonly Program[] = [
     command: "claude-agent-acp",
     vendorCommand: "claude",
     credentials: ["ANTHROPIC_API_KEY", "CLAUDE_CODE_OAUTH_TOKEN"],
+    variables: ["ANTHROPIC_AUTH_TOKEN", "CLAUDE_CODE_EXECUTABLE"],
   },
   {
     id: "codex",
@@ -38,6 +43,7 @@ const PROGRAMS: readonly Program[] = [
     vendorCommand: "codex",
     authMethod: "api-key",
     credentials: ["OPENAI_API_KEY"],
+    variables: ["CODEX_PATH"],
   },
   {
     id: "gemini-cli",
@@ -45,6 +51,7 @@ const PROGRAMS: readonly Program[] = [
     packageName: "@google/gemini-cli",
     version: "0.72.0",
     command: "gemini",
+    vendorCommand: "gemini",
     args: ["--acp"],
     credentials: ["GEMINI_API_KEY"],
   },
@@ -54,34 +61,33 @@ const PROGRAMS: readonly Program[] = [
     packageName: "opencode-ai",
     version: "1.19.5",
     command: "opencode",
+    vendorCommand: "opencode",
+    file: `opencode-${process.platform}-${process.arch}/bin/opencode`,
     args: ["acp"],
     credentials: ["ANTHROPIC_API_KEY", "OPENAI_API_KEY", "GOOGLE_GENERATIVE_AI_API_KEY", "OPENROUTER_API_KEY", "OPENCODE_API_KEY"],
   },
 ];
 
-/** Describes the programs, each with whether it or the vendor's own command is in a folder of `searchPath`. */
-export function listPrograms(searchPath: string = process.env["PATH"] ?? "") {
-  return Promise.all(
-    PROGRAMS.map(async ({ id, name, version, credentials, command, vendorCommand = command }) => ({
-      id,
-      name,
-      version,
-      credentials: [...credentials],
-      installed: (await isProgram(command, searchPath)) || (await isProgram(vendorCommand, searchPath)),
-    })),
-  );
+/**
+ * Returns the command line of a catalogue entry that runs a program. Pure.
+ *
+ * @param own the program's command, if the machine has it. Otherwise the entry names the package, which the gateway installs.
+ */
+export function commandLineOf({ packageName, args = [] }: Program, own: string | null): { command: string; args: string[] } {
+  return own === null ? { command: "npx", args: ["-y", packageName, ...args] } : { command: own, args: [...args] };
 }
 
-/**
- * Returns the catalogue entry of a program, without credentials: its installed command, else the tested version through `npx`. Null if the
- * ID is unknown.
- */
-export async function configOfProgram(programId: string, searchPath: string = process.env["PATH"] ?? ""): Promise<AcpAgent | null> {
-  const program = PROGRAMS.find(({ id }) => id === programId);
-  if (program === undefined) return null;
-  const { name, packageName, version, command, args = [], authMethod } = program;
-  const start = (await isProgram(command, searchPath))
-    ? { command, args: [...args] }
-    : { command: "npx", args: ["-y", `${packageName}@${version}`, ...args] };
-  return { runtime: "acp", title: name, ...start, ...(authMethod === undefined ? {} : { authMethod }) };
+/** Returns the program whose package an entry names for `npx` without a version. The gateway installs and starts it by itself. Pure. */
+export function managedProgramOf(entry: AgentConfig | undefined): Program | undefined {
+  if (entry?.runtime !== "acp" || basename(entry.command) !== "npx") return undefined;
+  const name = entry.args?.find((word) => word !== "-y" && word !== "--yes");
+  return PROGRAMS.find(({ packageName }) => packageName === name);
+}
+
+/** Returns an entry with the command and the arguments of its managed program; any other entry as it is. Pure. */
+export function withoutNpx(entry: AcpAgent): AcpAgent {
+  const program = managedProgramOf(entry);
+  if (program === undefined) return entry;
+  const { args = [] } = entry;
+  return { ...entry, command: program.command, args: args.slice(args.indexOf(program.packageName) + 1) };
 }

@@ -113,8 +113,18 @@ export async function createModules(core: Core, port: number, connections: () =>
   const skills = skillsModule(contextOf("skills"), { parts, settings });
   parts.launchSettings.add(credentials.provide);
   const agents = agentsModule(contextOf("agents"), { parts, credentials, billing });
+  const setup = setupModule(contextOf("setup"), { parts, credentials });
   const developerTenant = config.devMode ? DEVELOPER.tenantId : null;
-  const sessions = sessionsModule(contextOf("sessions"), { parts, people, settings, repositories, credentials, agents, developerTenant });
+  const sessions = sessionsModule(contextOf("sessions"), {
+    parts,
+    people,
+    settings,
+    repositories,
+    credentials,
+    agents,
+    setup,
+    developerTenant,
+  });
   const audit = auditModule(contextOf("audit"), { sessions, settings });
   const notifications = notificationsModule(contextOf("notifications"), { sessions, people, settings });
   const automations = automationsModule(contextOf("automations"), { sessions, people, settings });
@@ -154,7 +164,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     leavers: leaversModule(contextOf("leavers"), { parts }),
     processes: processesModule(contextOf("processes"), { parts, people, previews }),
     search: searchModule(contextOf("search"), { files, settings, sharedIndexes: shared?.searchIndexes ?? null }),
-    setup: setupModule(contextOf("setup"), { credentials }),
+    setup,
     turnCalls: turnCallsModule(contextOf("turnCalls"), { sessions, people }),
     webhooks: webhooksModule(contextOf("webhooks")),
     rooms,

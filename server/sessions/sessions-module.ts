@@ -30,7 +30,7 @@ import { RestoreService } from "./restoring/restore-service.ts";
 import { RewindService, RewindsOperations } from "./restoring/rewind-service.ts";
 import type { SessionParts } from "./session-parts.ts";
 import { AgentSignIns, AgentSignInsOperations, type SignInKeeper } from "./sign-ins/agent-sign-ins.ts";
-import { runSignIn } from "./sign-ins/run-sign-in.ts";
+import { runSignIn, type SignInRunOptions } from "./sign-ins/run-sign-in.ts";
 
 /** Services of sessions that other modules use. */
 export interface Sessions extends SessionParts {
@@ -63,6 +63,7 @@ interface Needs {
     readonly signIns: SignInKeeper & { list(owner: null): Promise<{ readonly agentType: string; readonly folder: string }[]> };
   };
   readonly agents: { readonly tenantAgents: AgentWriter };
+  readonly setup: Pick<SignInRunOptions, "programs">;
 }
 
 /** Serves sessions with their turns, history and files, and the list of agents. */
@@ -104,6 +105,7 @@ export function sessionsModule({ storage, gateways, config, logger, now }: Modul
   launchSettings.add(async ({ session }) => ({ placeholderFile: layout.keyPlaceholder(session.id) }));
   launchSettings.add(new OwnMachine({ homes, catalogue, developerTenant, env: process.env, logger }).provide);
   launchSettings.add(homes.provideProject);
+  launchSettings.add(needs.setup.programs.provide);
   launchSettings.add(async ({ session }) => ({ instructions: session.instructions ?? "" }));
   const scopeOf = initialScope(personal, catalogue);
   const summaryFor = async (caller: Pick<Membership, "tenantId" | "userId" | "key">, agentType: string) =>
@@ -164,7 +166,7 @@ export function sessionsModule({ storage, gateways, config, logger, now }: Modul
     repositories,
   });
   const sharing = { storage, directory, records: parts.records, sessions, members: people.members };
-  const forSignIns = { catalogue, sandboxPolicy: parts.sandboxPolicy, homes, layout, logger };
+  const forSignIns = { catalogue, sandboxPolicy: parts.sandboxPolicy, homes, programs: needs.setup.programs, layout, logger };
   const signIns = new AgentSignIns({ catalogue, run: (signIn) => runSignIn(forSignIns, signIn), keeper: signInKeeper, gateways, now });
   const offered = new OfferedSettings({
     catalogues,

@@ -221,6 +221,9 @@ enum Limit {
   /** Time within which an agent must start. The agent catalogue can override it with `startMs`. */
   @unit("ms") agentStartTimeout: 120000,
 
+  /** Time within which the gateway must install an agent program. It does not count towards `agentStartTimeout`. */
+  @unit("ms") programInstallTimeout: 900000,
+
   /** Time within which the sign-in of an agent must be completed. */
   @unit("ms") agentSignInTimeout: 600000,
 

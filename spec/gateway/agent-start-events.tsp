@@ -20,7 +20,7 @@ model AgentStarting {
 
   /**
    * Newest lines that the program has written to its standard error since the last event of this type, without secrets
-   * and paths. Absent if it has written none.
+   * and paths. Absent if it has written none. While the gateway installs the program, the progress of that.
    */
   output?: ErrorMessage;
 }

@@ -128,7 +128,10 @@ model AcpAgent {
   ...OutlivingAgentEntry<"acp">;
   ...SandboxField;
 
-  /** Program to run: a path, or a name to look up in `PATH`. */
+  /**
+   * Program to run: a path, or a name to look up in `PATH`. In place of `npx` with the package of a listed program and no version, the
+   * gateway installs that program once and starts it directly.
+   */
   @minLength(1)
   command: string;
 

@@ -3,6 +3,31 @@ using Protocol;
 
 namespace Diminuendo;
 
+/** Exact version of an agent program's package, for example `1.2.3`. */
+@pattern("^[0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?$")
+@maxLength(64)
+scalar ProgramVersion extends string;
+
+/** A version of an agent program. */
+model AgentProgramVersion {
+  /** Version of the program's package. */
+  version: ProgramVersion;
+}
+
+/** An installation of an agent program by the gateway. */
+model ProgramInstallation {
+  ...AgentProgramVersion;
+
+  /** After `failed`, agents start the same version as before. */
+  state: "running" | "complete" | "failed";
+
+  /** Progress, result or reason of the failure, for people. */
+  message: ErrorMessage;
+
+  /** Time at which the installation began. */
+  startedAt: Instant;
+}
+
 /** An agent program that is tested with the gateway. */
 model AgentProgram {
   /** Identifies the program, for example `claude-code`. */
@@ -11,7 +36,7 @@ model AgentProgram {
   /** Display name. */
   name: string;
 
-  /** Tested version of the package that the gateway downloads if the machine has no command for the Agent Client Protocol. */
+  /** Tested version of the package that the gateway installs if the machine has no command for the Agent Client Protocol. */
   version: string;
 
   /** Names of the keys that the program can use, the usual one first. One of them is enough. */
@@ -19,6 +44,15 @@ model AgentProgram {
 
   /** True if the program, or the one for which it is an adapter, is in the `PATH` of the gateway. */
   installed: boolean;
+
+  /** True if the program itself is in the `PATH` of the gateway. Agents then run that one, and the gateway installs nothing. */
+  usesOwnCommand?: boolean;
+
+  /** Version that agents start from the gateway's own installation. Absent if it has none. */
+  installedVersion?: ProgramVersion;
+
+  /** The last installation that a running gateway has begun. */
+  installation?: ProgramInstallation;
 }
 
 /** A page of agent programs: installed ones first, then by ID. */
@@ -64,6 +98,13 @@ model ModelList {
   truncated: boolean;
 }
 
+alias AgentProgramPath = {
+  /** The `id` of a listed program, for example `claude-code`. */
+  @path
+  @pattern("^[a-z][a-z0-9-]{0,63}$")
+  programId: string;
+};
+
 @route("/api/v1/agent-programs")
 @tag("Agents")
 interface AgentPrograms {
@@ -72,6 +113,33 @@ interface AgentPrograms {
   @get
   @permission(Permission.credentialManage)
   list(...PageRequest): AgentProgramPage | Problem;
+
+  /**
+   * Asks the gateway's npm registry for the newest version of a program. Returns the tested version if that is newer. Fails with
+   * `AGENT_UNAVAILABLE` if the registry does not answer within 20 seconds.
+   */
+  @summary("Finds the newest version of a program")
+  @get
+  @route("/{programId}/newest")
+  @expensive
+  @forOperators
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.AGENT_UNAVAILABLE)
+  readNewest(...AgentProgramPath): AgentProgramVersion | Problem;
+
+  /**
+   * Starts to install a version of a program for all tenants. List the programs until its `installation` has ended. Agents that start
+   * afterwards run this version, until a release of the gateway tests a newer one. Running agents keep theirs. Fails with `CONFLICT`
+   * while the gateway installs another version, and if `usesOwnCommand` is true.
+   */
+  @summary("Installs a version of a program")
+  @post
+  @route("/{programId}/install")
+  @forOperators
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  install(...AgentProgramPath, @body body: AgentProgramVersion): {
+    @statusCode _: 202;
+    @body body: ProgramInstallation;
+  } | Problem;
 }
 
 @route("/api/v1/model-lists")
@@ -94,4 +162,11 @@ interface ModelLists {
 enum AgentProgramRules {
   /** A request for the models of `azure` without `url` fails with `INVALID_MESSAGE` for that field. */
   `REST-PROGRAMS-1`,
+}
+
+/** Versions of agent programs. */
+@requirements("rest-v3")
+enum ProgramVersionRules {
+  /** Installing a version of an agent program, or asking for its newest one, fails with `FORBIDDEN` unless the caller is an operator. */
+  `REST-PROGRAMS-2`,
 }

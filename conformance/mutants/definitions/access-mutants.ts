@@ -119,6 +119,12 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
           : answer,
     }),
   ),
+  onHttp({ name: "programs-for-all", rule: "REST-PROGRAMS-2", about: "Looks up programs for callers who are not operators." }, () => ({
+    answer: ({ path }, answer) =>
+      path.startsWith("/api/v1/agent-programs/") && answer.status === 403
+        ? { ...answer, status: 404, body: { ...(answer.body as object), status: 404, code: "NOT_FOUND" } }
+        : answer,
+  })),
   onHttp({ name: "credential-readable", rule: "REST-CREDENTIAL-1", about: "Returns the values of credentials." }, () => ({
     answer: ({ path }, answer) =>
       path === "/api/v1/credentials/GITLAB_TOKEN" && answer.status === 200

@@ -1,5 +1,5 @@
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
-import { programPath } from "./programs.ts";
+import { installedCommand } from "./programs.ts";
 
 export const AGENT_NAMES = ["claude", "codex", "gemini", "opencode"] as const;
 export type AgentName = (typeof AGENT_NAMES)[number];
@@ -18,7 +18,7 @@ export interface AgentSetup {
 export const AGENTS: Readonly<Record<AgentName, (modelUrl: string) => AgentSetup>> = {
   claude: (url) => ({
     entry: {
-      command: programPath(".bin/claude-agent-acp"),
+      ...installedCommand("claude"),
       passEnv: ["ANTHROPIC_API_KEY"],
       env: { ANTHROPIC_BASE_URL: url, CLAUDE_CODE_DISABLE_NONESSENTIAL_TRAFFIC: "1" },
     },
@@ -27,7 +27,7 @@ export const AGENTS: Readonly<Record<AgentName, (modelUrl: string) => AgentSetup
   }),
   codex: (url) => ({
     entry: {
-      command: programPath(".bin/codex-acp"),
+      ...installedCommand("codex"),
       passEnv: ["OPENAI_API_KEY"],
       authMethod: "api-key",
       env: { OPENAI_BASE_URL: `${url}/v1`, CODEX_APP_SERVER_LOGIN_ISSUER: url },
@@ -36,13 +36,11 @@ export const AGENTS: Readonly<Record<AgentName, (modelUrl: string) => AgentSetup
     askingMode: "workspace-write",
   }),
   gemini: (url) => ({
-    entry: { command: programPath(".bin/gemini"), args: ["--acp"], passEnv: ["GEMINI_API_KEY"], env: { GOOGLE_GEMINI_BASE_URL: url } },
+    entry: { ...installedCommand("gemini"), passEnv: ["GEMINI_API_KEY"], env: { GOOGLE_GEMINI_BASE_URL: url } },
   }),
   opencode: (url) => ({
     entry: {
-      // The package `opencode-ai` only selects this program, in an install script.
-      command: programPath(`opencode-linux-${process.arch}/bin/opencode`),
-      args: ["acp"],
+      ...installedCommand("opencode"),
       passEnv: ["OPENAI_API_KEY"],
       env: {
         OPENAI_BASE_URL: `${url}/v1`,

@@ -2,6 +2,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { commandLineOf, PROGRAMS, type Program } from "../../../server/agents/agent-programs.ts";
 
 /** Folder of the package that pins the agents. */
 const PACKAGE = fileURLToPath(new URL("../programs/", import.meta.url));
@@ -10,13 +11,21 @@ const PACKAGE = fileURLToPath(new URL("../programs/", import.meta.url));
 type Packages = Readonly<Record<string, { readonly version?: string; readonly optional?: boolean }>>;
 
 /** Returns the absolute path of an installed file. @param path relative to `node_modules` */
-export function programPath(path: string): string {
+function programPath(path: string): string {
   return join(PACKAGE, "node_modules", path);
 }
 
-/** Returns the version of a package that is installed for the checks. */
-export function pinnedVersion(name: string): string | undefined {
-  return readPackages(join(PACKAGE, "package-lock.json"))[`node_modules/${name}`]?.version;
+/** Returns the gateway's facts about an agent. @param name its vendor's command */
+export function listedProgram(name: string): Program {
+  const program = PROGRAMS.find(({ vendorCommand }) => vendorCommand === name);
+  if (program === undefined) throw new Error(`The gateway lists no program ${name}.`);
+  return program;
+}
+
+/** Returns the command line that runs an installed agent. */
+export function installedCommand(name: string): { command: string; args: string[] } {
+  const program = listedProgram(name);
+  return commandLineOf(program, programPath(program.file ?? `.bin/${program.command}`));
 }
 
 /** Installs the agents, unless the locked versions are there. Returns whether they are installed. */

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
 import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
+import { withoutNpx } from "../agent-programs.ts";
 import { modelKeyNames } from "../entry-secrets.ts";
 import { knownAgentNamed, knownAgentOf } from "../known-agents.ts";
 import { sessionMcpServers } from "../mcp/agent-servers.ts";
@@ -50,7 +51,7 @@ export class AcpRuntime implements AgentRuntime {
   readonly #entry: AcpAgent;
 
   constructor(entry: AcpAgent) {
-    this.#entry = entry;
+    this.#entry = withoutNpx(entry);
   }
 
   async start(given: AgentContext): Promise<AgentInstance> {
@@ -135,7 +136,7 @@ export class AcpRuntime implements AgentRuntime {
     const root = await realpath(context.workspace);
     const environment = { ...minimalEnvironment(process.env), ...withoutCredentials };
     const ofUser = await checkHooks(context, this.#environment(context));
-    const group = await startProgram(this.#entry, context.sandbox, root, this.#environment(context));
+    const group = await startProgram(this.#entry, context.sandbox, root, this.#environment(context), context.launchSettings.program);
     // An agent whose sign-in has expired would send its first line to its provider as the code. It rejects an empty one by itself.
     if (knownAgentOf(this.#entry)?.signIn?.announcement !== undefined) group.stdin.write("\n");
     const notices = [...mcpFailures, ...ofUser, ...(context.launchSettings.notices ?? [])];

@@ -7,6 +7,7 @@ import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { moveToWorkspace, removeFromWorkspace, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { nullIfMissing, withFolder } from "../../files/workspace/workspace-path.ts";
+import { managedProgramOf } from "../agent-programs.ts";
 import type { Environment } from "../process/process-environment.ts";
 import { readHomeFile, writeHomeFile } from "./home-files.ts";
 import { linkInHome } from "./home-tools.ts";
@@ -60,7 +61,7 @@ export class PackageCaches {
   /** Copies the program of an entry that `npx` has installed in the gateway's home to a cache that lacks it. */
   async copyInstalled(cache: string, entry: AgentConfig, gatewayHome: string): Promise<void> {
     const name = npxFolderOf(entry);
-    if (name === undefined) return;
+    if (name === undefined || managedProgramOf(entry) !== undefined) return;
     const [source, path] = [join(gatewayHome, ".npm/_npx", name), `npm/_npx/${name}`];
     const copy = async () => {
       if (!existsSync(source) || (await statWorkspaceEntry(cache, path)) !== null) return;

@@ -162,6 +162,8 @@ export interface AgentLaunchSettings {
   readonly sessionMeta?: Readonly<Record<string, unknown>> | undefined;
   /** Events for the first turn, about what the agent lacks. */
   readonly notices?: readonly AgentEvent[] | undefined;
+  /** Words that replace the command of a managed program; see `withoutNpx`. Absent if that command is on the `PATH`. */
+  readonly program?: readonly string[] | undefined;
 }
 
 export const NO_LAUNCH_SETTINGS: AgentLaunchSettings = { environment: {}, apiKey: null, secrets: [], instructions: "" };

@@ -12,6 +12,8 @@ export interface SignInContext {
   /** The requested method; undefined for the default. */
   readonly methodId: string | undefined;
   readonly sandbox: Sandbox;
+  /** See `AgentLaunchSettings.program`. */
+  readonly program?: readonly string[] | undefined;
   /** Variables that replace those of the entry. `HOME` is the folder from which the sign-in is taken. */
   readonly environment: Readonly<Record<string, string>>;
   /** An empty working directory. */

@@ -10,6 +10,7 @@ interface PlatformJournalData {
   "agent.sign_in_started": Readonly<Record<string, never>>;
   "agent.signed_in": Readonly<Record<string, never>>;
   "agent.signed_out": Readonly<Record<string, never>>;
+  "agent_program.version_requested": { readonly version: string };
   "cluster.restored": Readonly<Record<string, never>>;
   "flags.changed": { readonly names: readonly string[] };
   "gateway.drain_requested": { readonly name: string };

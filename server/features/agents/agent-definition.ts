@@ -1,5 +1,6 @@
-import type { AgentDefinition, NewAgent } from "../../../generated/gateway/types.ts";
-import { configOfProgram } from "../../agents/agent-programs.ts";
+import type { AcpAgent, AgentDefinition, NewAgent } from "../../../generated/gateway/types.ts";
+import { isProgram } from "../../agents/agent-problems.ts";
+import { commandLineOf, PROGRAMS } from "../../agents/agent-programs.ts";
 import { unsupportedSettings } from "../../agents/model/providers/model-entry.ts";
 import { providerAddress } from "../../agents/model/providers/providers.ts";
 import type { TenantAgent } from "../../agents/tenant-agent.ts";
@@ -133,4 +134,13 @@ export async function resolveAgent(definition: AgentDefinition, mayRun: boolean)
   const entry = { command, ...program, ...fields, runtime: "acp" } as const;
   if (program === null) return { entry, problem: "The gateway no longer lists the agent's program. Choose another one." };
   return { entry, problem: mayRun ? null : NEEDS_SANDBOX };
+}
+
+/** Returns the catalogue entry of a listed program, without credentials. Null if the ID is unknown. */
+export async function configOfProgram(programId: string): Promise<AcpAgent | null> {
+  const program = PROGRAMS.find(({ id }) => id === programId);
+  if (program === undefined) return null;
+  const { name, command, authMethod } = program;
+  const own = (await isProgram(command, process.env["PATH"] ?? "")) ? command : null;
+  return { runtime: "acp", title: name, ...commandLineOf(program, own), ...(authMethod === undefined ? {} : { authMethod }) };
 }

@@ -1,7 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AgentDefinition, NewAgent } from "../../../generated/gateway/types.ts";
-import { configOfProgram } from "../../agents/agent-programs.ts";
 import type { AgentWriter } from "../../agents/agents-operations.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import type { SandboxPolicy } from "../../agents/sandbox/policy/sandbox-policy.ts";
@@ -16,7 +15,7 @@ import type { OutdateAgents } from "../../sessions/directory/outdate-agents.ts";
 import type { CredentialUsers } from "../credentials/credential-users.ts";
 import type { Credentials } from "../credentials/credentials.ts";
 import { storeActor } from "../settings/config-caller.ts";
-import { checkAgent, NEEDS_SANDBOX, resolveAgent } from "./agent-definition.ts";
+import { checkAgent, configOfProgram, NEEDS_SANDBOX, resolveAgent } from "./agent-definition.ts";
 import type { AgentStore, StoredAgent } from "./agent-store.ts";
 
 export interface TenantAgentsOptions extends Pick<ModuleContext, "config" | "now"> {

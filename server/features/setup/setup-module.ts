@@ -1,18 +1,26 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { Credentials } from "../credentials/credentials.ts";
 import { AgentProgramsOperations } from "./agent-programs-operations.ts";
+import { ManagedPrograms } from "./managed-programs.ts";
 import { ModelListsOperations } from "./model-lists-operations.ts";
 
 interface Needs {
+  readonly parts: Pick<SessionParts, "catalogues">;
   readonly credentials: { readonly store: Credentials };
 }
 
-/** Serves the choices for a new agent: agent programs, and the models of providers. */
-export function setupModule({ config }: ModuleContext, { credentials }: Needs) {
+/** Installs agent programs, and serves the choices for a new agent: these programs, and the models of providers. */
+export function setupModule(context: ModuleContext, { parts, credentials }: Needs) {
+  const { config, storage } = context;
+  const programs = new ManagedPrograms({ ...context, layout: storage.layout, catalogue: parts.catalogues.operator });
   return {
+    programs,
     operations: {
-      agentPrograms: new AgentProgramsOperations(),
+      agentPrograms: new AgentProgramsOperations({ ...context, programs }),
       modelLists: new ModelListsOperations({ networks: config.integrationNetworks, credentials: credentials.store }),
     },
-  } satisfies Module;
+    sweep: () => programs.sweep(),
+    close: () => programs.close(),
+  } satisfies Module & { programs: ManagedPrograms };
 }

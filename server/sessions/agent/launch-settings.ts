@@ -1,6 +1,6 @@
 import type { AgentCatalogue, Catalogues } from "../../agents/catalogue.ts";
 import { MISSING_AGENT } from "../../agents/driven-agent.ts";
-import { AgentError, type AgentLaunchSettings, NO_LAUNCH_SETTINGS } from "../../agents/runtime/agent-runtime.ts";
+import { type AgentContext, AgentError, type AgentLaunchSettings, NO_LAUNCH_SETTINGS } from "../../agents/runtime/agent-runtime.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import type { SessionRecord } from "../session-record.ts";
 
@@ -19,6 +19,8 @@ export interface StartingSession {
   readonly filesPlaced: (folder: string) => Promise<void>;
   /** Aborted if the start is cancelled or times out. */
   readonly signal: AbortSignal;
+  /** Shows the progress of a slow source in the session. Absent if no session waits. */
+  readonly report?: AgentContext["starting"];
   /** Set if a terminal starts instead of the agent, which may be running. It needs the workspace and the home, and receives no credentials. */
   readonly isTerminal?: boolean;
   /** Set if the agent starts only to delete conversations: in the folders that sessions share, or in the private home of a session. */

@@ -143,7 +143,7 @@ export class SessionRuntime {
     this.turn = new TurnControl({ record, loop, log, hosts, approvers, hooks });
     this.queue = new TurnQueue({ loop, log, control: this.turn, broadcaster });
     this.#intake = new TurnIntake({ services, loop, log, charges, hosts, logger, isNew, change: () => this.#change });
-    const workspace = new SessionWorkspace({ services, session: this, files: this.#files, lastSettings: this.lastSettings, logger });
+    const workspace = new SessionWorkspace({ services, session: this, loop, files: this.#files, lastSettings: this.lastSettings, logger });
     const mcpServers = () => this.#mcpServers;
     const startInBackground = (processId: string, command: string) => hooks.startInBackground(this, processId, command);
     const parts = { loop, log, workspace, charges, turnHosts: hosts, turn: this.turn };

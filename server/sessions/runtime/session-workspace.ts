@@ -1,5 +1,6 @@
 import type { Logger } from "../../core/observability/logger.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import { keepFileOfAgent } from "../../files/workspace/kept-files.ts";
 import type { CaptureReport, FileChange, FileVersions } from "../../files/workspace/versions/file-versions.ts";
 import { createWorkspace } from "../../files/workspace/workspace.ts";
@@ -12,10 +13,12 @@ import type { CheckpointedSession } from "../git/checkpoints.ts";
 import { EarlierConversation } from "../history/earlier-conversation.ts";
 import { workspaceOf } from "../session-record.ts";
 import type { SessionServices } from "../session-services.ts";
+import type { SessionLoop } from "./session-loop.ts";
 
 export interface SessionWorkspaceOptions {
   readonly services: SessionServices;
   readonly session: CheckpointedSession & { hadProcesses: boolean };
+  readonly loop: SessionLoop;
   readonly files: FileVersions;
   readonly lastSettings: LastSettings;
   readonly logger: Logger;
@@ -31,14 +34,15 @@ export class SessionWorkspace {
 
   /** Creates the workspace, and collects all that the agent starts with. */
   async prepare(signal: AbortSignal): Promise<AgentEnvironment> {
-    const { services, session, files, logger } = this.#options;
+    const { services, session, loop, files, logger } = this.#options;
     const { storage, launchSettings } = services;
     const { layout } = storage;
     const { tenantId, id: sessionId } = session.log;
     const workspace = workspaceOf(layout, session.record);
     await createWorkspace(layout, sessionId);
     const filesPlaced = (folder: string) => files.captureBaseline(folder, signal);
-    const provided = await launchSettings.collect({ tenantId, session: session.record, workspace, filesPlaced, signal });
+    const report = (elapsedMs: number, output?: string) => loop.dispatch({ kind: "starting", elapsedMs, ...omitUndefined({ output }) });
+    const provided = await launchSettings.collect({ tenantId, session: session.record, workspace, filesPlaced, signal, report });
     // Without a baseline, the first turn reports the files as created.
     await files.prepareForAgent(signal).catch((error: unknown) => logger.warn({ error }, "storing the first versions of files failed"));
     const warn = (message: string, error: unknown) => logger.warn({ error }, message);

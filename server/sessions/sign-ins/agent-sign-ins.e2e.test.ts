@@ -24,6 +24,7 @@ async function open(given: Partial<AgentSignInsOptions> = {}) {
   const surroundings = {
     sandboxPolicy: { isolationOf: () => undefined },
     homes: { provide: async () => ({}) },
+    programs: { provide: async () => ({}) },
     logger: pino({ enabled: false }),
   };
   const run: AgentSignInsOptions["run"] = (signIn) => runSignIn({ ...options, ...surroundings }, signIn);

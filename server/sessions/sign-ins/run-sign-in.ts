@@ -19,6 +19,7 @@ import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeSessionFiles } from "../../core/storage/data-folder/remove-tree.ts";
 import { createWorkspace } from "../../files/workspace/workspace.ts";
 import { agentFailure } from "../agent/agent-failure.ts";
+import type { LaunchSettingsSource } from "../agent/launch-settings.ts";
 import { scratchSessionId } from "../agent/scratch-sessions.ts";
 import type { SessionHomes } from "../homes/session-homes.ts";
 import { newRecord } from "../session-record.ts";
@@ -28,6 +29,8 @@ export interface SignInRunOptions extends Pick<ModuleContext, "logger"> {
   readonly catalogue: Pick<AgentCatalogue, "driven">;
   readonly sandboxPolicy: Pick<SandboxPolicy, "isolationOf">;
   readonly homes: Pick<SessionHomes, "provide">;
+  /** Installs the agent's program. Follows `homes`. */
+  readonly programs: { readonly provide: LaunchSettingsSource };
   readonly layout: Layout;
 }
 
@@ -54,7 +57,7 @@ export async function runSignIn(options: SignInRunOptions, run: SignInRun): Prom
   let notice = "";
   try {
     const launchSettings = await provide(options, run, id);
-    const { environment, home } = launchSettings;
+    const { environment, home, program } = launchSettings;
     if (isPersonal && entry !== undefined && knownAgentOf(entry) === undefined && environment["HOME"] !== home.path) throw notPrivate();
     const scratch = await SignInHome.open(home.path);
     const report = (event: AgentEvent) => {
@@ -67,7 +70,7 @@ export async function runSignIn(options: SignInRunOptions, run: SignInRun): Prom
       report,
       warn: (message, detail) => logger.warn({ agentType, ...detail }, message),
     });
-    await signInRuntime(runtime, { ...run, sandbox, workspace, environment }).finally(() => sandbox.close());
+    await signInRuntime(runtime, { ...run, sandbox, workspace, environment, program }).finally(() => sandbox.close());
     const files = await scratch.signInFiles(entry);
     if (isPersonal && files.size === 0) throw notPrivate();
     return files;
@@ -83,7 +86,7 @@ export async function runSignIn(options: SignInRunOptions, run: SignInRun): Prom
 
 /** Prepares a home without keys and sign-ins. It has the caller's own package cache, which no other member can change. */
 async function provide(
-  { catalogue, sandboxPolicy, homes, layout }: SignInRunOptions,
+  { catalogue, sandboxPolicy, homes, programs, layout }: SignInRunOptions,
   { agentType, caller, signal }: SignInRun,
   id: string,
 ) {
@@ -98,7 +101,9 @@ async function provide(
   const withoutKeys = Object.fromEntries(modelKeyNames(catalogue.driven(agentType).entry).map((name) => [name, ""]));
   const environment: AgentLaunchSettings["environment"] = { HOME: path, ...given.environment, ...withoutKeys };
   // Without `signIns`, the files stay in the home when the sandbox closes.
-  return { ...NO_LAUNCH_SETTINGS, isolation, environment, home: { path, mounts: given.home?.mounts ?? [] } };
+  const settings = { ...NO_LAUNCH_SETTINGS, isolation, environment, home: { path, mounts: given.home?.mounts ?? [] } };
+  const { program, home = settings.home } = await programs.provide(starting, settings);
+  return { ...settings, program, home };
 }
 
 function notPrivate(): AgentError {

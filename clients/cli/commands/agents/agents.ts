@@ -1,7 +1,8 @@
 import { createInterface } from "node:readline";
 import { setTimeout as delay } from "node:timers/promises";
-import type { AgentCheck, AgentSignIn, NewAgent, RestClient } from "#sdk";
+import type { AgentCheck, AgentProgram, AgentSignIn, NewAgent, ProgramInstallation, RestClient } from "#sdk";
 import { accountText } from "../../../shared/account-text.ts";
+import { programStatus } from "../../../shared/program-status.ts";
 import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import { CommandError } from "../../errors.ts";
@@ -21,6 +22,7 @@ const PERSONAL = {
 } as const;
 
 const SIGN_IN_POLL_MS = 500;
+const INSTALL_POLL_MS = 1_000;
 
 function resultText({ ready, message, account }: AgentCheck): string {
   const detail = message ?? (account === undefined ? undefined : accountText(account));
@@ -86,6 +88,40 @@ export const COMMANDS = [
     },
   }),
   command({
+    name: "agents programs",
+    about: "list the agent programs with their installed and tested versions",
+    example: "diminuendo agents programs --newest",
+    options: { newest: { type: "boolean", about: "also ask the npm registry for the newest versions, as an operator" }, ...COMMON },
+    async run({ options: { newest }, rest }) {
+      const withNewest = async (program: AgentProgram): Promise<AgentProgram & { newestVersion?: string }> =>
+        newest ? { ...program, newestVersion: (await rest.agentPrograms.readNewest({ programId: program.id })).body.version } : program;
+      const programs = await Promise.all((await collect(rest.agentPrograms.list())).map(withNewest));
+      return listing(programs, ["PROGRAM", "TESTED", ...(newest ? ["NEWEST"] : []), "STATE"], (program) => [
+        program.id,
+        program.version,
+        ...(program.newestVersion === undefined ? [] : [program.newestVersion]),
+        oneLine(programStatus(program), MESSAGE_LENGTH),
+      ]);
+    },
+  }),
+  command({
+    name: "agents update",
+    about: "install another version of an agent program for all tenants, as an operator",
+    details: "Running agents keep their version. After Ctrl-C, the installation continues in the background.",
+    example: "diminuendo agents update claude-code --to tested",
+    arguments: [{ name: "PROGRAM" }],
+    options: { to: { type: "string", value: "VERSION", about: "newest (default), tested, or an exact version" }, ...COMMON },
+    async run({ args: [programId], options: { to = "newest" }, rest }) {
+      const { version: tested } = await findProgram(rest, programId);
+      const version = to === "newest" ? (await rest.agentPrograms.readNewest({ programId })).body.version : to === "tested" ? tested : to;
+      const { body } = await rest.agentPrograms.install({ programId, body: { version } });
+      const installation = await followInstallation(rest, programId, body);
+      if (installation.state === "failed") throw new CommandError(oneLine(installation.message, MESSAGE_LENGTH));
+      const back = version === tested ? "" : ` It is not tested. To go back, run: diminuendo agents update ${programId} --to tested`;
+      return { json: installation, note: `Agents that start from now on run version ${version}.${back}` };
+    },
+  }),
+  command({
     name: "agents sign-in",
     about: "sign an agent in at its provider, for your own sessions or for all tenants",
     details:
@@ -148,6 +184,28 @@ export const COMMANDS = [
     },
   }),
 ];
+
+/** @throws CommandError if the gateway does not list the program */
+async function findProgram(rest: RestClient, programId: string): Promise<AgentProgram> {
+  const programs = await collect(rest.agentPrograms.list());
+  const program = programs.find(({ id }) => id === programId);
+  if (program === undefined) throw new CommandError(`The program must be one of ${programs.map(({ id }) => id).join(", ")}.`);
+  return program;
+}
+
+/** Shows the progress of an installation until it has ended. */
+async function followInstallation(rest: RestClient, programId: string, started: ProgramInstallation): Promise<ProgramInstallation> {
+  let [installation, shown] = [started, ""];
+  while (installation.state === "running") {
+    if (installation.message !== shown) process.stderr.write(`${oneLine(installation.message, MESSAGE_LENGTH)}\n`);
+    shown = installation.message;
+    await delay(INSTALL_POLL_MS);
+    const next = (await findProgram(rest, programId)).installation;
+    if (next?.version !== started.version) throw new CommandError("The installation was interrupted or replaced. Run the command again.");
+    installation = next;
+  }
+  return installation;
+}
 
 /** Formats what a person has to do; empty if there is nothing. Pure. */
 function signInInstructions({ url, message, methods, methodId }: AgentSignIn): string {

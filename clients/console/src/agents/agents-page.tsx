@@ -12,6 +12,7 @@ import { useIsOperator } from "../gateway/use-may-see.ts";
 import { McpDialog } from "../mcp/mcp-dialog.tsx";
 import { formatDate } from "../page/format.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { ProgramList } from "../setup/program-list.tsx";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { containsWords } from "../ui/contains-words.ts";
@@ -29,6 +30,7 @@ export function AgentsPage(): JSX.Element {
   return (
     <SettingsFrame>
       <Agents />
+      {may("credential:manage") && <ProgramList />}
     </SettingsFrame>
   );
 }

@@ -38,9 +38,9 @@ export function ProviderTile({ provider: { id, name, exampleUrl, needsUrl } }: {
   );
 }
 
-export function ProgramTile({ program: { id, name, installed } }: { program: AgentProgram }): JSX.Element {
+export function ProgramTile({ program: { id, name, installed, installedVersion } }: { program: AgentProgram }): JSX.Element {
   return (
-    <Tile choice={id} name={name} about={installed ? "Installed" : "Fetched on first use"}>
+    <Tile choice={id} name={name} about={installed || installedVersion !== undefined ? "Installed" : "Fetched on first use"}>
       <Icon name="terminal" size={18} />
     </Tile>
   );

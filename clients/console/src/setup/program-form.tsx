@@ -47,8 +47,8 @@ export function ProgramForm({ target, program }: { target: Target; program: Agen
         placeholder={program.name}
         defaultValue={stored?.title}
       />
-      {!program.installed && (
-        <p class="soft">The first start downloads version {program.version}. If that takes longer than the test waits, test again.</p>
+      {!program.usesOwnCommand && program.installedVersion === undefined && (
+        <p class="soft">The first start installs version {program.version}. If that takes longer than the test waits, test again.</p>
       )}
     </AgentForm>
   );

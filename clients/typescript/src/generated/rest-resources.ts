@@ -12,6 +12,7 @@ import type {
   AgentPage,
   AgentProgram,
   AgentProgramPage,
+  AgentProgramVersion,
   AgentSettings,
   AgentSettingsPatch,
   AgentSignIn,
@@ -195,6 +196,7 @@ import type {
   PrivateSession,
   PrivateSessionPage,
   ProcessId,
+  ProgramInstallation,
   Project,
   ProjectId,
   ProjectPage,
@@ -1205,6 +1207,17 @@ export interface AgentProgramsListParams {
   readonly limit?: number;
   /** The `nextCursor` of the previous page. Omit it to get the first page. */
   readonly cursor?: Cursor;
+}
+
+export interface AgentProgramsReadNewestParams {
+  /** The `id` of a listed program, for example `claude-code`. */
+  readonly programId: string;
+}
+
+export interface AgentProgramsInstallParams {
+  /** The `id` of a listed program, for example `claude-code`. */
+  readonly programId: string;
+  readonly body: AgentProgramVersion;
 }
 
 export interface ModelListsCreateParams {
@@ -3844,6 +3857,27 @@ export class AgentProgramsRest {
    */
   list(input: AgentProgramsListParams = {}, options?: RequestOptions): RestPages<AgentProgramPage, AgentProgram> {
     return this.#rest.pages<AgentProgramPage, AgentProgram>({"method":"GET","path":"/api/v1/agent-programs","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Asks the gateway's npm registry for the newest version of a program. Returns the tested version if that is newer. Fails with
+   * `AGENT_UNAVAILABLE` if the registry does not answer within 20 seconds.
+   *
+   * `GET /api/v1/agent-programs/{programId}/newest`.
+   */
+  readNewest(input: AgentProgramsReadNewestParams, options?: RequestOptions): Promise<Answer<AgentProgramVersion>> {
+    return this.#rest.request<AgentProgramVersion>({"method":"GET","path":"/api/v1/agent-programs/{programId}/newest","body":"json"}, input, options);
+  }
+
+  /**
+   * Starts to install a version of a program for all tenants. List the programs until its `installation` has ended. Agents that start
+   * afterwards run this version, until a release of the gateway tests a newer one. Running agents keep theirs. Fails with `CONFLICT`
+   * while the gateway installs another version, and if `usesOwnCommand` is true.
+   *
+   * `POST /api/v1/agent-programs/{programId}/install`.
+   */
+  install(input: AgentProgramsInstallParams, options?: RequestOptions): Promise<Answer<ProgramInstallation>> {
+    return this.#rest.request<ProgramInstallation>({"method":"POST","path":"/api/v1/agent-programs/{programId}/install","body":"json","statuses":[202]}, input, options);
   }
 }
 

@@ -370,12 +370,18 @@ export interface AgentProgram {
   id: string;
   /** Display name. */
   name: string;
-  /** Tested version of the package that the gateway downloads if the machine has no command for the Agent Client Protocol. */
+  /** Tested version of the package that the gateway installs if the machine has no command for the Agent Client Protocol. */
   version: string;
   /** Names of the keys that the program can use, the usual one first. One of them is enough. */
   credentials: CredentialName[];
   /** True if the program, or the one for which it is an adapter, is in the `PATH` of the gateway. */
   installed: boolean;
+  /** True if the program itself is in the `PATH` of the gateway. Agents then run that one, and the gateway installs nothing. */
+  usesOwnCommand?: boolean;
+  /** Version that agents start from the gateway's own installation. Absent if it has none. */
+  installedVersion?: ProgramVersion;
+  /** The last installation that a running gateway has begun. */
+  installation?: ProgramInstallation;
 }
 
 /** A page of agent programs: installed ones first, then by ID. */
@@ -384,6 +390,12 @@ export interface AgentProgramPage {
   items: AgentProgram[];
   /** Pass it as `cursor` to get the next page. Null on the last page. */
   nextCursor: Cursor | null;
+}
+
+/** A version of an agent program. */
+export interface AgentProgramVersion {
+  /** Version of the program's package. */
+  version: ProgramVersion;
 }
 
 /**
@@ -506,7 +518,7 @@ export interface AgentStarting {
   elapsedMs: Count;
   /**
    * Newest lines that the program has written to its standard error since the last event of this type, without secrets
-   * and paths. Absent if it has written none.
+   * and paths. Absent if it has written none. While the gateway installs the program, the progress of that.
    */
   output?: ErrorMessage;
 }
@@ -5217,6 +5229,21 @@ export interface ProcessesUpdated {
   /** All processes of the session, oldest first. */
   processes: SessionProcess[];
 }
+
+/** An installation of an agent program by the gateway. */
+export interface ProgramInstallation {
+  /** Version of the program's package. */
+  version: ProgramVersion;
+  /** After `failed`, agents start the same version as before. */
+  state: "running" | "complete" | "failed";
+  /** Progress, result or reason of the failure, for people. */
+  message: ErrorMessage;
+  /** Time at which the installation began. */
+  startedAt: Instant;
+}
+
+/** Exact version of an agent program's package, for example `1.2.3`. */
+export type ProgramVersion = string;
 
 /** A project groups sessions. Stored as the entry `project` in the project's configuration scope. */
 export interface Project {

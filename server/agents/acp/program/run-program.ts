@@ -25,6 +25,7 @@ const STDERR_LINE_END = /\r\n|\n|\r/;
 /**
  * Starts the program of an entry in the catalogue.
  *
+ * @param words see `AgentLaunchSettings.program`
  * @throws AgentError if it cannot be started
  */
 export async function startProgram(
@@ -32,18 +33,20 @@ export async function startProgram(
   sandbox: Sandbox,
   cwd: string,
   env: Environment,
+  words: readonly string[] = [],
 ): Promise<RunningProcess> {
+  const [first = command, ...leading] = words;
   // Resolve a relative path against the gateway's working directory, never against the workspace, which users can write to.
-  const program = command.includes("/") ? resolve(command) : command;
+  const program = first.includes("/") ? resolve(first) : first;
   try {
-    return await sandbox.start({ command: program, args, cwd, env, shell: false });
+    return await sandbox.start({ command: program, args: [...leading, ...args], cwd, env, shell: false });
   } catch (error) {
     if (error instanceof AgentError) throw error;
     const { code = "unknown error" } = error as NodeJS.ErrnoException;
     const ofSandbox = error instanceof MissingProgramError ? ` ${error.message}` : "";
     const advice = code === "ENOENT" && /\s/.test(command) ? " Set arguments in args, not in command." : ofSandbox;
     const message = programFailureMessage(
-      command,
+      first,
       `could not be started: ${START_ERROR_REASONS[code] ?? "system error"} (${code}).${advice}`,
     );
     throw new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });

@@ -3,6 +3,7 @@ import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { NoSandbox } from "../../process/no-sandbox.ts";
+import { NO_LAUNCH_SETTINGS } from "../../runtime/agent-runtime.ts";
 import { removeProjectFiles, runDeleteCommand } from "./session-deletion.ts";
 
 const SCRIPT = 'case "$*" in "delete known") ;; "delete gone") echo "No such session" >&2; exit 1 ;; *) exit 3 ;; esac';
@@ -27,7 +28,7 @@ test("the command replaces the entry's subcommand, and fails unless the session 
       { runtime: "acp", command: "/bin/sh", args: ["-c", SCRIPT, "agent", "acp", "--port=0"] },
       { replaces: "acp", args: ["delete"], notFoundMessage: "No such session" },
       id,
-      context,
+      { ...context, launchSettings: NO_LAUNCH_SETTINGS },
     );
   await remove("known");
   await remove("gone");

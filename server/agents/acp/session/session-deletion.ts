@@ -51,12 +51,14 @@ export async function runDeleteCommand(
   entry: AcpAgent,
   { replaces, args, notFoundMessage }: DeleteCommand,
   sessionId: string,
-  { sandbox, workspace, signal, environment }: Pick<AgentContext, "sandbox" | "workspace" | "signal"> & { environment: Environment },
+  context: Pick<AgentContext, "sandbox" | "workspace" | "signal" | "launchSettings"> & { environment: Environment },
 ): Promise<void> {
+  const { sandbox, workspace, signal, environment, launchSettings } = context;
   const given = entry.args ?? [];
   const index = given.lastIndexOf(replaces);
   if (index < 0) return;
-  const group = await startProgram({ ...entry, args: [...given.slice(0, index), ...args, sessionId] }, sandbox, workspace, environment);
+  const deleting = { ...entry, args: [...given.slice(0, index), ...args, sessionId] };
+  const group = await startProgram(deleting, sandbox, workspace, environment, launchSettings.program);
   let isMissing = false;
   const read = readStderr(group.stderr, (line) => {
     isMissing ||= line.includes(notFoundMessage);

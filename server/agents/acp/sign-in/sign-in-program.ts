@@ -69,7 +69,7 @@ export class SignInProgram {
    */
   static async start(entry: AcpAgent, env: Readonly<Record<string, string>>, context: SignInContext): Promise<SignInProgram> {
     const environment = { ...minimalEnvironment(process.env, entry.passEnv), ...entry.env, ...env, ...context.environment };
-    return new SignInProgram(entry, context, await startProgram(entry, context.sandbox, context.workspace, environment));
+    return new SignInProgram(entry, context, await startProgram(entry, context.sandbox, context.workspace, environment, context.program));
   }
 
   /** Starts or stops reporting the link and the instructions that the program prints. */

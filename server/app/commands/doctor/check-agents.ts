@@ -1,5 +1,6 @@
 import type { AcpAgent, AgentConfig, EnsembleAgent } from "../../../../generated/gateway/types.ts";
 import { isProgram } from "../../../agents/agent-problems.ts";
+import { managedProgramOf } from "../../../agents/agent-programs.ts";
 import { ASSISTANT, assistant } from "../../../agents/default-assistant.ts";
 import { secretNames } from "../../../agents/entry-secrets.ts";
 import { describeUnknownField, unknownFieldsOf } from "../../../agents/unknown-fields.ts";
@@ -7,6 +8,9 @@ import type { AssistantSource } from "../../../core/config/assistant.ts";
 import { type Config, ConfigError } from "../../../core/config/environment.ts";
 import type { Env } from "../../../core/config/variables.ts";
 import type { Finding } from "../../../core/observability/finding.ts";
+import { Layout } from "../../../core/storage/data-folder/layout.ts";
+import { findNpm } from "../../../features/setup/npm.ts";
+import { ProgramFolder } from "../../../features/setup/program-folder.ts";
 import { configuredAgents, configuredAssistant } from "../../configured-files.ts";
 
 /** Checks the assistant, the file of agents, and whether their programs exist. */
@@ -18,9 +22,10 @@ export async function checkAgents(config: Config, env: Env): Promise<Finding[]> 
     if (!(error instanceof ConfigError)) throw error;
     return error.problems.map((message) => ({ check: "agents", status: "failed", message }));
   }
+  const layout = new Layout(config.cluster?.filesDir ?? config.dataDir);
   const checks = Object.entries(agents).map(async ([name, agent]) => [
     ...checkFields(config.agentsFile ?? "", name, agent),
-    ...(await checkAgent(name, agent, env)),
+    ...(await checkAgent(name, agent, env, layout)),
   ]);
   const findings = [...(await Promise.all(checks)).flat(), ...checkAssistant(await configuredAssistant(config, agents), env)];
   if (findings.length > 0) return findings;
@@ -38,19 +43,29 @@ function checkFields(file: string, name: string, agent: AgentConfig): Finding[] 
   }));
 }
 
-async function checkAgent(name: string, agent: AgentConfig, env: Env): Promise<Finding[]> {
+async function checkAgent(name: string, agent: AgentConfig, env: Env, layout: Layout): Promise<Finding[]> {
   if (agent.runtime === "demo") return [{ check: "agents", status: "ok", message: `${name} is built in.` }];
   if (agent.runtime === "ensemble") return checkModel(name, agent, env);
   if (agent.runtime === "podium") return [{ check: "agents", status: "ok", message: `${name} runs on Podium.` }];
-  const { command } = agent;
-  if (!(await isProgram(command, env["PATH"] ?? ""))) {
-    const remedy = "Install it, or correct its `command` in AGENTS_FILE.";
-    return [{ check: "agents", status: "warning", message: `${name} cannot start: there is no program ${command}.`, remedy }];
-  }
+  const finding = await checkProgram(name, agent, env, layout);
   const missing = missingVariables(agent, env);
-  if (missing.length === 0) return [{ check: "agents", status: "ok", message: `${name} has its program.` }];
+  if (finding.status !== "ok" || missing.length === 0) return [finding];
   const message = `${name} is to receive variables that are not set: ${missing.join(", ")}.`;
   return [{ check: "agents", status: "warning", message, remedy: "Set them in the gateway's environment if the agent needs them." }];
+}
+
+async function checkProgram(name: string, agent: AcpAgent, env: Env, layout: Layout): Promise<Finding> {
+  const ok = (message: string) => ({ check: "agents", status: "ok", message: `${name} ${message}.` }) as const;
+  const lacks = (command: string, remedy: string) =>
+    ({ check: "agents", status: "warning", message: `${name} cannot start: there is no program ${command}.`, remedy }) as const;
+  const program = managedProgramOf(agent);
+  if (await isProgram((program ?? agent).command, env["PATH"] ?? "")) return ok("has its program");
+  if (program === undefined) return lacks(agent.command, "Install it, or correct its `command` in AGENTS_FILE.");
+  const { packageName, version, command } = program;
+  const installed = await new ProgramFolder(layout, program).currentVersion();
+  if (installed !== undefined) return ok(`has ${packageName} ${installed}${installed === version ? "" : `; ${version} is tested`}`);
+  if ((await findNpm(env["PATH"])) === null) return lacks("npm", `Install npm, or put ${command} into the gateway's PATH.`);
+  return ok(`installs ${packageName} at its first start`);
 }
 
 /** Checks the key of a model agent. Sends nothing to its endpoint. */

@@ -8,6 +8,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
+import { commandLineOf, PROGRAMS } from "../../../agents/agent-programs.ts";
 import { recordOfferedAssistant } from "../../../agents/default-assistant.ts";
 import { type Environment, withUserEnvironment } from "../../../agents/process/process-environment.ts";
 import { KEY_PROVIDERS } from "../../../agents/sandbox/keys/key-providers.ts";
@@ -31,19 +32,6 @@ const SHOWN_LOG_LINES = 10;
 /** Settings that are taken from the user's environment. Others, such as `DATABASE_URL`, may be meant for the user's project. */
 const INHERITED_VARIABLE =
   /^(ASSISTANT_|ANTHROPIC_|OPENAI_|AZURE_OPENAI_|OPENROUTER_|GEMINI_|GOOGLE_|OLLAMA_|SANDBOX|(HTTPS?|ALL|NO)_PROXY$)/;
-
-/** Programs that are offered if they are on the `PATH`. Without `args`, a program needs its adapter, which npx installs if it is missing. */
-const AGENT_PROGRAMS = [
-  {
-    name: "claude",
-    title: "Claude",
-    adapter: "claude-agent-acp",
-    passEnv: ["ANTHROPIC_API_KEY", "ANTHROPIC_AUTH_TOKEN", "CLAUDE_CODE_OAUTH_TOKEN"],
-  },
-  { name: "codex", title: "Codex", adapter: "codex-acp", passEnv: ["OPENAI_API_KEY"], keyMethod: "api-key" },
-  { name: "gemini", title: "Gemini", args: ["--acp"], passEnv: ["GEMINI_API_KEY"] },
-  { name: "opencode", title: "OpenCode", args: ["acp"], passEnv: ["ANTHROPIC_API_KEY", "OPENAI_API_KEY", "OPENROUTER_API_KEY"] },
-];
 
 /**
  * Returns the gateway of a data folder, and starts it in the background if none runs. The lock of the folder decides whether one runs, so
@@ -159,24 +147,23 @@ async function gatewayEnvironment(user: Env, dataDir: string): Promise<Env> {
   return { ...env, AGENTS_FILE: found };
 }
 
-/** The first one is the default. */
+/** Returns the listed programs that are on the `PATH`, by themselves or as their vendor's command. The first one is the default. */
 function installedAgents(env: Env): (readonly [string, AgentConfig])[] {
-  const found = AGENT_PROGRAMS.flatMap(({ name, title, adapter, args = [], passEnv: keys, keyMethod }) => {
+  const found = PROGRAMS.flatMap((program) => {
+    const { name: title, vendorCommand: name, credentials: keys, variables = [], authMethod: keyMethod } = program;
     // A key that is meant for another server must not go to the provider's default URL.
     const urls = KEY_PROVIDERS.filter(({ keyVariables }) => keyVariables.some((key) => keys.includes(key))).flatMap(
       ({ urlVariables }) => urlVariables,
     );
-    const passEnv = [...keys, ...urls].filter((variable) => env[variable]);
+    const passEnv = [...keys, ...variables, ...urls].filter((variable) => env[variable]);
     const entry = {
       runtime: "acp" as const,
       title,
       passEnv,
       ...(keyMethod && keys.some((key) => env[key]) ? { authMethod: keyMethod } : {}),
     };
-    const command = onPath(adapter ?? name, env);
-    if (command !== null) return [{ name, entry: { ...entry, command, args } }];
-    if (adapter === undefined || onPath(name, env) === null) return [];
-    return [{ name, entry: { ...entry, command: "npx", args: ["-y", `@agentclientprotocol/${adapter}`] } }];
+    const own = onPath(program.command, env);
+    return own === null && onPath(name, env) === null ? [] : [{ name, entry: { ...entry, ...commandLineOf(program, own) } }];
   });
   return found.map(({ name, entry }, index) => [name, { ...entry, default: index === 0 }]);
 }

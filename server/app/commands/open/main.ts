@@ -1,8 +1,19 @@
 import { spawn } from "node:child_process";
+import { existsSync } from "node:fs";
 import { release } from "node:os";
-import type { Agent, AgentSandbox, Repository, SessionActivity } from "../../../../generated/gateway/types.ts";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import type {
+  Agent,
+  AgentProgram,
+  AgentSandbox,
+  ProgramInstallation,
+  Repository,
+  SessionActivity,
+} from "../../../../generated/gateway/types.ts";
 import { directFetch } from "../../../../packages/network/fetch.ts";
 import { isOwnPort, readSocketTable } from "../../../../packages/network/tcp-sockets.ts";
+import { PROGRAMS } from "../../../agents/agent-programs.ts";
 import type { Env } from "../../../core/config/variables.ts";
 import { isFolderLocked } from "../../../core/storage/data-folder/folder-lock.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
@@ -25,6 +36,7 @@ import {
 import { withoutProject } from "./shell-environment.ts";
 
 const REQUEST_MS = 60_000;
+const PROGRESS_MS = 1_000;
 
 // `diminuendo` has changed to the top folder of the repository, and has set these variables. A DATA_DIR is the user's own.
 try {
@@ -58,6 +70,28 @@ async function openRepository(folder: string, dataDir: string, flag: SandboxSwit
   const link = isWsl ? `${page}&key=${await ownerKey(new Layout(dataDir))}` : page;
   print(`Open ${link}`);
   openBrowser(link, process.env);
+  const program = PROGRAMS.find(({ vendorCommand }) => agents.some(({ agentType, isDefault }) => isDefault && agentType === vendorCommand));
+  // In the user's own catalogue, the name can mean another program.
+  if (program === undefined || existsSync(join(dataDir, "agents.json"))) return;
+  // A session tries again, so the command succeeds in any case.
+  await installProgram(`${url}/api/v1/agent-programs`, program.id).catch((error: unknown) => print(explain(error)));
+}
+
+/** Installs a program unless the gateway has it, while the user writes the first prompt. */
+async function installProgram(url: string, programId: string): Promise<void> {
+  const read = async () => (await listAll<AgentProgram>(url)).find(({ id }) => id === programId);
+  const program = await read();
+  if (program === undefined || program.usesOwnCommand !== false || program.installedVersion !== undefined) return;
+  const init = { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify({ version: program.version }) };
+  let installation: ProgramInstallation | undefined = await request<ProgramInstallation>(`${url}/${programId}/install`, init);
+  print("The agent is installed once. After Ctrl-C, that continues in the background.");
+  while (installation?.state === "running") {
+    if (process.stdout.isTTY) process.stdout.write(`${installation.message.slice(0, (process.stdout.columns || 80) - 1)}\r`);
+    await delay(PROGRESS_MS);
+    installation = (await read())?.installation;
+  }
+  if (process.stdout.isTTY) process.stdout.clearLine(0);
+  if (installation !== undefined) print(installation.message);
 }
 
 /** The record of a gateway that is restarting or shutting down names a port that anybody can take. */

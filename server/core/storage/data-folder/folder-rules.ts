@@ -83,7 +83,7 @@ const RULES: readonly FolderRule[] = [
   { ...OMITTED, paths: [...below("sessions/*", "delivery", "git-*", "lfs-push"), "tenants/*/configuration.part*"] },
   { ...OMITTED, paths: ["identity/identity.db.before-*"] },
   { ...OMITTED, stays: true, paths: ["gateway.lock", "gateway.lock-journal", "gateway.log*", "launcher", "caches", "lost+found"] },
-  { ...OMITTED, stays: true, paths: [UNPACKED, "restore-unfinished", `${REPLACED}*`] },
+  { ...OMITTED, stays: true, paths: ["programs", UNPACKED, "restore-unfinished", `${REPLACED}*`] },
 ];
 
 const MATCHERS = RULES.map((rule) => {

@@ -163,6 +163,11 @@ export class Layout {
     return join(this.caches, tenantId);
   }
 
+  /** Folder with the versions of an agent program that the gateway has installed. It needs no backup. */
+  program(programId: string): string {
+    return join(this.files, "programs", programId);
+  }
+
   /** Folder with the sign-ins of agents that are for all tenants. */
   get signIns(): string {
     return join(this.files, "sign-ins");

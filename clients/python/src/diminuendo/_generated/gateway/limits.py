@@ -218,6 +218,9 @@ COMMIT_TIMEOUT: Final = 300000
 AGENT_START_TIMEOUT: Final = 120000
 """Time within which an agent must start. The agent catalogue can override it with `startMs`. In ms."""
 
+PROGRAM_INSTALL_TIMEOUT: Final = 900000
+"""Time within which the gateway must install an agent program. It does not count towards `agentStartTimeout`. In ms."""
+
 AGENT_SIGN_IN_TIMEOUT: Final = 600000
 """Time within which the sign-in of an agent must be completed. In ms."""
 

@@ -46,6 +46,7 @@ from .types import (
     AgentPricing,
     AgentProgram,
     AgentProgramPage,
+    AgentProgramVersion,
     AgentSettings,
     AgentSignIn,
     AgentTitle,
@@ -217,6 +218,8 @@ from .types import (
     PrivateSession,
     PrivateSessionPage,
     ProcessId,
+    ProgramInstallation,
+    ProgramVersion,
     Project,
     ProjectId,
     ProjectName,
@@ -5080,6 +5083,63 @@ class AgentProgramsOperations:
             ),
         )
         return pages(self._requester, request)
+
+    async def read_newest(
+        self,
+        *,
+        program_id: str,
+    ) -> AgentProgramVersion:
+        """Asks the gateway's npm registry for the newest version of a program. Returns the tested version if that is newer. Fails with
+        `AGENT_UNAVAILABLE` if the registry does not answer within 20 seconds.
+
+        `GET /api/v1/agent-programs/{programId}/newest`.
+
+        Arguments:
+
+        - program_id: The `id` of a listed program, for example `claude-code`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/agent-programs/{programId}/newest",
+            path_parameters={
+                "programId": program_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: AgentProgramVersion = answer.body
+        return body
+
+    async def install(
+        self,
+        *,
+        program_id: str,
+        version: ProgramVersion,
+    ) -> ProgramInstallation:
+        """Starts to install a version of a program for all tenants. List the programs until its `installation` has ended. Agents that start
+        afterwards run this version, until a release of the gateway tests a newer one. Running agents keep theirs. Fails with `CONFLICT`
+        while the gateway installs another version, and if `usesOwnCommand` is true.
+
+        `POST /api/v1/agent-programs/{programId}/install`.
+
+        Arguments:
+
+        - program_id: The `id` of a listed program, for example `claude-code`.
+        - version: Version of the program's package.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/agent-programs/{programId}/install",
+            path_parameters={
+                "programId": program_id,
+            },
+            statuses=[202],
+            body={
+                "version": version,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: ProgramInstallation = answer.body
+        return body
 
 
 class ModelListsOperations:

@@ -1219,6 +1219,23 @@ class AgentPage(TypedDict):
     """Pass it as `cursor` to get the next page. Null on the last page."""
 
 
+ProgramVersion: TypeAlias = str
+"""Exact version of an agent program's package, for example `1.2.3`."""
+
+
+class ProgramInstallation(TypedDict):
+    """An installation of an agent program by the gateway."""
+
+    version: ProgramVersion
+    """Version of the program's package."""
+    state: Literal["running", "complete", "failed"]
+    """After `failed`, agents start the same version as before."""
+    message: ErrorMessage
+    """Progress, result or reason of the failure, for people."""
+    startedAt: Instant
+    """Time at which the installation began."""
+
+
 class AgentProgram(TypedDict):
     """An agent program that is tested with the gateway."""
 
@@ -1227,11 +1244,17 @@ class AgentProgram(TypedDict):
     name: str
     """Display name."""
     version: str
-    """Tested version of the package that the gateway downloads if the machine has no command for the Agent Client Protocol."""
+    """Tested version of the package that the gateway installs if the machine has no command for the Agent Client Protocol."""
     credentials: list[CredentialName]
     """Names of the keys that the program can use, the usual one first. One of them is enough."""
     installed: bool
     """True if the program, or the one for which it is an adapter, is in the `PATH` of the gateway."""
+    usesOwnCommand: NotRequired[bool]
+    """True if the program itself is in the `PATH` of the gateway. Agents then run that one, and the gateway installs nothing."""
+    installedVersion: NotRequired[ProgramVersion]
+    """Version that agents start from the gateway's own installation. Absent if it has none."""
+    installation: NotRequired[ProgramInstallation]
+    """The last installation that a running gateway has begun."""
 
 
 class AgentProgramPage(TypedDict):
@@ -1241,6 +1264,13 @@ class AgentProgramPage(TypedDict):
     """Items of this page."""
     nextCursor: Optional[Cursor]
     """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
+class AgentProgramVersion(TypedDict):
+    """A version of an agent program."""
+
+    version: ProgramVersion
+    """Version of the program's package."""
 
 
 class AgentRetrying(TypedDict):
@@ -1346,7 +1376,7 @@ class AgentStarting(TypedDict):
     """Time since the start began, in milliseconds."""
     output: NotRequired[ErrorMessage]
     """Newest lines that the program has written to its standard error since the last event of this type, without secrets
-    and paths. Absent if it has written none.
+    and paths. Absent if it has written none. While the gateway installs the program, the progress of that.
     """
 
 

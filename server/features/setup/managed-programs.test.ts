@@ -1,0 +1,133 @@
+import { mkdir, readdir, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { pino } from "pino";
+import { expect, onTestFinished, test, vi } from "vitest";
+import type { AcpAgent } from "../../../generated/gateway/types.ts";
+import { commandLineOf, PROGRAMS, type Program } from "../../agents/agent-programs.ts";
+import { AgentCatalogue } from "../../agents/catalogue.ts";
+import type { Isolation } from "../../agents/process/isolation.ts";
+import { NO_LAUNCH_SETTINGS } from "../../agents/runtime/agent-runtime.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
+import { ALONE } from "../../core/util/gateways.ts";
+import type { StartingSession } from "../../sessions/agent/launch-settings.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { ManagedPrograms } from "./managed-programs.ts";
+import { ProgramFolder } from "./program-folder.ts";
+import { stubNpm } from "./testing/stub-npm.ts";
+
+const CODEX = PROGRAMS.find(({ id }) => id === "codex") as Program;
+const TESTED = `${CODEX.packageName}@${CODEX.version}`;
+const DAY_MS = 86_400_000;
+
+async function stage(fields: Partial<AcpAgent> = {}) {
+  const npm = await stubNpm();
+  const layout = new Layout(await temporaryFolder());
+  const catalogue = new AgentCatalogue({ codex: { runtime: "acp", ...commandLineOf(CODEX, null), ...fields } });
+  const clock = { ahead: 0 };
+  const open = () => {
+    const now = () => Date.now() + clock.ahead;
+    const programs = new ManagedPrograms({ layout, catalogue, gateways: ALONE, logger: pino({ enabled: false }), now });
+    onTestFinished(() => programs.close());
+    const start = (given: Partial<StartingSession> = {}, kind = "bubblewrap") =>
+      programs.provide({ session: { agentType: "codex" }, signal: new AbortController().signal, ...given } as StartingSession, {
+        ...NO_LAUNCH_SETTINGS,
+        isolation: { launcher: { kind } } as Isolation,
+        home: { path: "/home", mounts: [] },
+      });
+    const read = async () => (await programs.list()).find(({ id }) => id === "codex");
+    const ends = (state: string) => expect.poll(async () => (await read())?.installation?.state, { interval: 10 }).toBe(state);
+    return { programs, start, read, ends };
+  };
+  const { versions } = new ProgramFolder(layout, CODEX);
+  const wordsOf = (version: string) => [process.execPath, join(versions, version, "node_modules/agent.js")];
+  return { ...npm, ...open(), open, layout, clock, versions, wordsOf };
+}
+
+test("concurrent sessions share one installation, also with a second gateway, and later ones need no npm", async () => {
+  const { start, open, calls, versions, wordsOf } = await stage();
+  const home = { path: "/home", mounts: [{ source: versions, target: versions, isWritable: false }] };
+  expect(await start({ isTerminal: true })).toEqual({ home });
+  const report = vi.fn();
+  const started = await Promise.all([start({ report }), start(), open().start()]);
+  expect([...started, await open().start()]).toEqual(Array(4).fill({ home, program: wordsOf(CODEX.version) }));
+  expect(report).toHaveBeenCalledWith(expect.any(Number), expect.stringContaining("Installing Codex"));
+  expect(await calls()).toEqual([TESTED, TESTED]);
+  expect(await readdir(join(versions, CODEX.version, "node_modules"))).not.toContain(".package-lock.json");
+});
+
+test("a failed or incomplete installation says why and leaves nothing, and the next start tries again", async () => {
+  const { start, versions, layout, wordsOf } = await stage();
+  const reasons = {
+    offline: "request to https://npm.example failed, reason: ECONNREFUSED",
+    full: "no space left",
+    dropped: "could not download binary-",
+    empty: "has no command codex-acp",
+  };
+  for (const [fault, reason] of Object.entries(reasons)) {
+    vi.stubEnv("NPM_FAULT", fault);
+    await expect(start()).rejects.toThrow(reason);
+  }
+  expect([await readdir(versions), await readdir(layout.program("codex"))]).toMatchObject([[], { length: 1 }]);
+  vi.stubEnv("NPM_FAULT", "");
+  // As a cleaner of `node_modules` leaves it.
+  await mkdir(join(versions, CODEX.version, "rest"), { recursive: true });
+  expect((await start()).program).toEqual(wordsOf(CODEX.version));
+});
+
+test("an installation outlasts a cancelled start, excludes another version, and ends with the gateway", async () => {
+  const { programs, start, read } = await stage();
+  vi.stubEnv("NPM_FAULT", "stalled");
+  await expect(start({ signal: AbortSignal.abort() })).rejects.toThrow("Installing Codex");
+  await expect(programs.choose(CODEX, "99.0.0")).rejects.toMatchObject({ code: "CONFLICT" });
+  await programs.close();
+  expect((await read())?.installation).toMatchObject({ state: "failed", message: expect.stringContaining("shut down") });
+});
+
+test("a chosen version applies once it is installed, and the replaced one is removed after a week", async () => {
+  const { programs, start, ends, clock, layout, versions, wordsOf } = await stage();
+  await start();
+  vi.stubEnv("NPM_FAULT", "offline");
+  await expect(programs.newestVersion(CODEX)).rejects.toMatchObject({ code: "AGENT_UNAVAILABLE" });
+  await programs.choose(CODEX, "99.0.0");
+  await ends("failed");
+  expect((await start()).program).toEqual(wordsOf(CODEX.version));
+  vi.stubEnv("NPM_FAULT", "");
+  await programs.choose(CODEX, await programs.newestVersion(CODEX));
+  await ends("complete");
+  expect((await start()).program).toEqual(wordsOf("99.0.0"));
+  await mkdir(join(layout.program("codex"), "temporary-of-a-killed-gateway"));
+  const sweep = async (days: number) => {
+    clock.ahead = days * DAY_MS;
+    await programs.sweep();
+    return (await readdir(versions)).sort();
+  };
+  expect([await sweep(6), await sweep(8)]).toEqual([[CODEX.version, "99.0.0"], ["99.0.0"]]);
+  expect((await readdir(layout.program("codex"))).join()).not.toContain("temporary");
+});
+
+test("after an upgrade, the installed version starts until the tested one is installed in the background", async () => {
+  const { start, ends, calls, clock, layout, versions, wordsOf } = await stage();
+  await mkdir(join(versions, "1.0.0/node_modules/.bin"), { recursive: true });
+  await writeFile(join(versions, "1.0.0/node_modules/.bin/codex-acp"), "");
+  await new ProgramFolder(layout, { ...CODEX, version: "0.9.0" }).choose("1.0.0");
+  const earlier = [join(versions, "1.0.0/node_modules/.bin/codex-acp")];
+  vi.stubEnv("NPM_FAULT", "offline");
+  expect((await start()).program).toEqual(earlier);
+  await ends("failed");
+  await start();
+  vi.stubEnv("NPM_FAULT", "");
+  clock.ahead = DAY_MS;
+  expect((await start()).program).toEqual(earlier);
+  await ends("complete");
+  expect([(await start()).program, await calls()]).toEqual([wordsOf(CODEX.version), [TESTED, TESTED]]);
+});
+
+test("nothing is installed for an image, an entry with its own registry, or a command in PATH", async () => {
+  const throughNpx = { program: ["npx", "-y", TESTED] };
+  expect(await (await stage({ env: { npm_config_registry: "https://npm.example" } })).start()).toEqual(throughNpx);
+  const { programs, start, bin, calls } = await stage();
+  expect(await start({}, "command")).toEqual(throughNpx);
+  await writeFile(join(bin, "codex-acp"), "", { mode: 0o755 });
+  await expect(programs.choose(CODEX, "99.0.0")).rejects.toMatchObject({ code: "CONFLICT" });
+  expect([await start(), await calls()]).toEqual([{}, []]);
+});

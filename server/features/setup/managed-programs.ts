@@ -1,0 +1,207 @@
+import { mkdir } from "node:fs/promises";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { SCALARS } from "../../../generated/gateway/scalars.ts";
+import type { AgentProgram, ProgramInstallation } from "../../../generated/gateway/types.ts";
+import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
+import { isProgram } from "../../agents/agent-problems.ts";
+import { managedProgramOf, PROGRAMS, type Program } from "../../agents/agent-programs.ts";
+import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import { AgentError } from "../../agents/runtime/agent-runtime.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
+import type { LaunchSettingsSource, StartingSession } from "../../sessions/agent/launch-settings.ts";
+import { installPackage, readLatestVersion } from "./npm.ts";
+import { isNewer, ProgramFolder } from "./program-folder.ts";
+
+/** Time in which the registry has to name a version, in ms. Shorter than the default timeout of the SDK. */
+const LOOKUP_MS = 20_000;
+/** Cooldown of installations in the background, in ms. */
+const COOLDOWN_MS = 3_600_000;
+/** Minimum interval between reports to a session, in ms. It grows to a tenth of the time that the session has waited. */
+const REPORT_MS = 1_000;
+/** Time for which a list waits for another gateway, in ms. */
+const PEER_MS = 2_000;
+const PEER_CALL = "programs.installations";
+
+export interface ManagedProgramsOptions extends Pick<ModuleContext, "gateways" | "logger" | "now"> {
+  readonly layout: Layout;
+  readonly catalogue: Pick<AgentCatalogue, "entries">;
+}
+
+interface Installation {
+  readonly view: ProgramInstallation;
+  /** Resolves when `view` has its final state. */
+  readonly ended: Promise<void>;
+}
+
+/** Installs the listed agent programs once for all tenants, and provides them to the agents that start. */
+export class ManagedPrograms {
+  readonly #options: ManagedProgramsOptions;
+  /** The last installation of each program by this process, by the program's ID. */
+  readonly #installations = new Map<string, Installation>();
+  readonly #closing = new AbortController();
+
+  constructor(options: ManagedProgramsOptions) {
+    this.#options = options;
+    options.gateways.serve(PEER_CALL, () => this.#views());
+  }
+
+  /** Follows the source of the home folder. */
+  readonly provide: LaunchSettingsSource = async (starting, { isolation, home }) => {
+    const { catalogue, layout, now } = this.#options;
+    const { tenantCatalogue, session } = starting;
+    const entry = (tenantCatalogue ?? catalogue).entries.get(session.agentType);
+    const program = managedProgramOf(entry);
+    if (entry?.runtime !== "acp" || program === undefined) return {};
+    const folder = new ProgramFolder(layout, program);
+    const env = tenantCatalogue?.tenantAgent(session.agentType)?.definition.env ?? entry.env ?? {};
+    // An image may have another system, and the registry of an entry must not supply the programs of others.
+    if (isolation?.launcher.kind === "command" || Object.keys(env).some((name) => /^npm_config_.*(registry|userconfig)$/i.test(name))) {
+      return { program: ["npx", "-y", `${program.packageName}@${await folder.wantedVersion()}`] };
+    }
+    if (await isProgram(program.command, entry.env?.["PATH"] ?? process.env["PATH"] ?? "")) return {};
+    await mkdir(folder.versions, { recursive: true });
+    // All versions, and also for terminals, which share the agent's sandbox only if they have the same mounts.
+    const mount = { source: folder.versions, target: folder.versions, isWritable: false };
+    const mounted = home && isolation ? { home: { ...home, mounts: [...home.mounts, mount] } } : {};
+    return starting.isTerminal ? mounted : { ...mounted, program: await folder.use(await this.#versionFor(folder, starting), now()) };
+  };
+
+  /** Describes all programs, each with its last installation on any gateway. */
+  async list(): Promise<AgentProgram[]> {
+    const { gateways, layout } = this.#options;
+    const asked = gateways.others.map((peer) =>
+      gateways.call<Record<string, ProgramInstallation>>(peer, PEER_CALL, {}, AbortSignal.timeout(PEER_MS)).catch(() => undefined),
+    );
+    const views = [this.#views(), ...(await Promise.all(asked))];
+    const searchPath = process.env["PATH"] ?? "";
+    return Promise.all(
+      PROGRAMS.map(async (program) => {
+        const { id, name, version, credentials, command, vendorCommand } = program;
+        const usesOwnCommand = await isProgram(command, searchPath);
+        const installed = usesOwnCommand || (await isProgram(vendorCommand, searchPath));
+        const installedVersion = await new ProgramFolder(layout, program).currentVersion();
+        const [installation] = views.flatMap((view) => view?.[id] ?? []).sort((a, b) => b.startedAt.localeCompare(a.startedAt));
+        const optional = omitUndefined({ installedVersion, installation });
+        return { id, name, version, credentials: [...credentials], installed, usesOwnCommand, ...optional };
+      }),
+    );
+  }
+
+  /** Returns the registry's newest version, or the tested one if that is newer. @throws GatewayError AGENT_UNAVAILABLE */
+  async newestVersion(program: Program): Promise<string> {
+    const signal = AbortSignal.any([this.#closing.signal, AbortSignal.timeout(LOOKUP_MS)]);
+    try {
+      const folder = new ProgramFolder(this.#options.layout, program);
+      const latest = await folder.inTemporaryFolder((path) => readLatestVersion(program.packageName, path, signal));
+      if (!new RegExp(SCALARS.ProgramVersion.pattern).test(latest)) throw new Error("The registry has named no version.");
+      return isNewer(latest, program.version) ? latest : program.version;
+    } catch (error) {
+      const reason = signal.aborted ? `The registry did not answer within ${LOOKUP_MS / 1000} seconds.` : (error as Error).message;
+      throw new GatewayError("AGENT_UNAVAILABLE", safeMessage(`The newest version of ${program.name} is unknown. ${reason}`));
+    }
+  }
+
+  /**
+   * Starts to install a version. Agents start it once that has succeeded.
+   *
+   * @throws GatewayError CONFLICT
+   */
+  async choose(program: Program, version: string): Promise<ProgramInstallation> {
+    if (await isProgram(program.command, process.env["PATH"] ?? "")) {
+      throw new GatewayError("CONFLICT", `Agents run the ${program.command} in the gateway's PATH. Update or remove that one.`);
+    }
+    const running = this.#running(program);
+    if (running !== undefined && running.view.version !== version) {
+      throw new GatewayError("CONFLICT", `Version ${running.view.version} is being installed. Try again when that has ended.`);
+    }
+    const folder = new ProgramFolder(this.#options.layout, program);
+    return { ...(running ?? this.#install(folder, version, { isChosen: true })).view };
+  }
+
+  /** Removes the versions that are no longer used. */
+  async sweep(): Promise<void> {
+    const { layout, logger, now } = this.#options;
+    for (const program of PROGRAMS) {
+      const sweeping = new ProgramFolder(layout, program).sweep(now());
+      await sweeping.catch((error: unknown) => logger.warn({ programId: program.id, error }, "removing old programs failed"));
+    }
+  }
+
+  /** Cancels the running installations. */
+  async close(): Promise<void> {
+    this.#closing.abort(new Error("The gateway has shut down."));
+    await Promise.all([...this.#installations.values()].map(({ ended }) => ended));
+  }
+
+  /** Returns the version that an agent starts. Waits for an installation only if no version is installed. @throws AgentError */
+  async #versionFor(folder: ProgramFolder, starting: StartingSession): Promise<string> {
+    const [wanted, current] = [await folder.wantedVersion(), await folder.currentVersion()];
+    if (current === undefined) return waitFor(this.#running(folder.program) ?? this.#install(folder, wanted), starting);
+    const last = this.#installations.get(folder.program.id)?.view;
+    if (current !== wanted && (last === undefined || this.#options.now() - Date.parse(last.startedAt) > COOLDOWN_MS)) {
+      this.#install(folder, wanted);
+    }
+    return current;
+  }
+
+  #install(folder: ProgramFolder, version: string, { isChosen = false } = {}): Installation {
+    const { logger, now } = this.#options;
+    const { id, name, packageName, command } = folder.program;
+    const title = `${name} (${command} ${version})`;
+    const view: ProgramInstallation = {
+      version,
+      state: "running",
+      message: `Installing ${title}`,
+      startedAt: new Date(now()).toISOString(),
+    };
+    let count = 0;
+    const downloaded = () => {
+      view.message = `Installing ${title}, package ${++count}`;
+    };
+    const timeout = AbortSignal.timeout(LIMITS.programInstallTimeout);
+    const signal = AbortSignal.any([this.#closing.signal, timeout]);
+    const run = async () => {
+      try {
+        if (!folder.has(version))
+          await folder.add(version, (path) => installPackage(`${packageName}@${version}`, path, signal, downloaded));
+        if (isChosen) await folder.choose(version);
+        Object.assign(view, { state: "complete", message: `Installed ${title}.` });
+        logger.info({ programId: id, version }, "agent program installed");
+      } catch (error) {
+        const reason = timeout.aborted ? `npm took longer than ${LIMITS.programInstallTimeout / 1000} seconds.` : (error as Error).message;
+        Object.assign(view, { state: "failed", message: safeMessage(`${title} could not be installed. ${reason}`) });
+        logger.warn({ programId: id, version, reason: view.message }, "installing an agent program failed");
+      }
+    };
+    const installation = { view, ended: run() };
+    this.#installations.set(id, installation);
+    return installation;
+  }
+
+  #running({ id }: Program): Installation | undefined {
+    const last = this.#installations.get(id);
+    return last?.view.state === "running" ? last : undefined;
+  }
+
+  #views(): Record<string, ProgramInstallation> {
+    return Object.fromEntries([...this.#installations].map(([id, { view }]) => [id, { ...view }]));
+  }
+}
+
+/** Reports the progress of an installation until it has ended, and returns its version. It continues after an abort. @throws AgentError */
+async function waitFor({ view, ended }: Installation, { report, signal }: StartingSession): Promise<string> {
+  const unfinished = () => new AgentError({ code: "UPSTREAM_TIMEOUT", message: `${view.message}. Try again when that has ended.` });
+  const startedAt = performance.now();
+  while (view.state === "running") {
+    const elapsedMs = Math.round(performance.now() - startedAt);
+    if (!signal.aborted) report?.(elapsedMs, `${view.message}, ${Math.round(elapsedMs / 1000)} s`);
+    await waitAtMost(untilAborted(ended, signal, unfinished), Math.max(REPORT_MS, elapsedMs / 10));
+  }
+  if (view.state === "complete") return view.version;
+  const remedy = "The next turn tries again. To choose another version, see diminuendo agents update.";
+  throw new AgentError({ code: "AGENT_UNAVAILABLE", message: `${view.message}\n${remedy}` });
+}

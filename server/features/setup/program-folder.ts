@@ -1,0 +1,118 @@
+import { randomUUID } from "node:crypto";
+import { existsSync } from "node:fs";
+import { mkdir, readlink, rename, stat, utimes, writeFile } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
+import type { Program } from "../../agents/agent-programs.ts";
+import type { Layout } from "../../core/storage/data-folder/layout.ts";
+import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
+import { namesIn, nullIfAbsent, readIfExists } from "../../core/util/files.ts";
+import { parsedRecord } from "../../core/util/json.ts";
+
+/** Time after its last start for which a replaced version is kept, in ms. Agents may still run it, also on other gateways. */
+const UNUSED_MS = 7 * 86_400_000;
+/** Age at which a temporary folder belongs to a gateway that was killed, in ms. */
+const ABANDONED_MS = 3_600_000;
+const TEMPORARY = "temporary-";
+
+/** Whether a version is newer than another one. Pure. */
+export function isNewer(version: string, other: string): boolean {
+  return version.localeCompare(other, "en", { numeric: true }) > 0;
+}
+
+/** The installed versions of a program. A version appears by one rename and never changes, so gateways share them without a lock. */
+export class ProgramFolder {
+  readonly program: Program;
+  /** Absolute path of the folder with the versions for this kind of machine. */
+  readonly versions: string;
+  readonly #root: string;
+  readonly #choiceFile: string;
+
+  constructor(layout: Layout, program: Program) {
+    this.program = program;
+    this.#root = resolve(layout.program(program.id));
+    this.#choiceFile = join(this.#root, "choice.json");
+    this.versions = join(this.#root, `${process.platform}-${process.arch}`);
+  }
+
+  /** Returns the version that agents should run: the chosen one, until a release of the gateway tests a newer one. */
+  async wantedVersion(): Promise<string> {
+    const { version, tested } = parsedRecord((await readIfExists(this.#choiceFile)) ?? "{}") ?? {};
+    const current = this.program.version;
+    return typeof version === "string" && (tested === current || isNewer(version, current)) ? version : current;
+  }
+
+  async choose(version: string): Promise<void> {
+    await this.inTemporaryFolder(async (folder) => {
+      await writeFile(join(folder, "choice"), JSON.stringify({ version, tested: this.program.version }), { flush: true });
+      await rename(join(folder, "choice"), this.#choiceFile);
+    });
+  }
+
+  has(version: string): boolean {
+    return existsSync(this.#commandIn(join(this.versions, version)));
+  }
+
+  /** Returns the version that agents start: the wanted one if it is installed, else the last used. Undefined if there is none. */
+  async currentVersion(): Promise<string | undefined> {
+    const wanted = await this.wantedVersion();
+    return this.has(wanted) ? wanted : (await byLastChange(this.versions)).find(({ name }) => this.has(name))?.name;
+  }
+
+  /** Records a start of an installed version, and returns the words that run it. */
+  async use(version: string, now: number): Promise<string[]> {
+    const folder = join(this.versions, version);
+    await utimes(folder, new Date(now), new Date(now));
+    const command = this.#commandIn(folder);
+    const file = resolve(dirname(command), await readlink(command).catch(() => command));
+    // A version manager could select the Node.js of the workspace, which may be too old.
+    return /\.[cm]?js$/.test(file) ? [process.execPath, file] : [file];
+  }
+
+  /** Adds a version, unless another gateway is faster. @param install fills an empty folder */
+  async add(version: string, install: (folder: string) => Promise<void>): Promise<void> {
+    await this.inTemporaryFolder(async (folder) => {
+      await install(folder);
+      if (!existsSync(this.#commandIn(folder))) throw new Error(`The package has no command ${this.program.command} for this machine.`);
+      await mkdir(this.versions, { recursive: true });
+      // A cleaner of `node_modules` may have left the rest.
+      if (!this.has(version)) await this.#remove(version);
+      await rename(folder, join(this.versions, version)).catch((error: unknown) => {
+        if (!this.has(version)) throw error;
+      });
+    });
+  }
+
+  /** Calls a function with an empty folder, and removes that afterwards. */
+  async inTemporaryFolder<Result>(use: (folder: string) => Promise<Result>): Promise<Result> {
+    const folder = join(this.#root, TEMPORARY + randomUUID());
+    await mkdir(folder, { recursive: true });
+    return use(folder).finally(() => removeTree(folder));
+  }
+
+  /** Removes the versions that are no longer used, and what killed gateways have left. */
+  async sweep(now: number): Promise<void> {
+    const current = await this.currentVersion();
+    for (const { name, changedAt } of await byLastChange(this.versions)) {
+      if (name !== current && now - changedAt > UNUSED_MS) await this.#remove(name);
+    }
+    for (const { name, changedAt } of await byLastChange(this.#root)) {
+      if (name.startsWith(TEMPORARY) && now - changedAt > ABANDONED_MS) await removeTree(join(this.#root, name));
+    }
+  }
+
+  /** Moves a version away first, so that no agent finds half of it. */
+  async #remove(version: string): Promise<void> {
+    const path = join(this.versions, version);
+    if (existsSync(path)) await this.inTemporaryFolder((folder) => rename(path, join(folder, "removed")).catch(nullIfAbsent));
+  }
+
+  #commandIn(folder: string): string {
+    return join(folder, "node_modules", this.program.file ?? `.bin/${this.program.command}`);
+  }
+}
+
+/** Lists the entries of a folder, the last changed first. */
+async function byLastChange(folder: string): Promise<{ name: string; changedAt: number }[]> {
+  const read = async (name: string) => ({ name, changedAt: (await stat(join(folder, name)).catch(nullIfAbsent))?.mtimeMs ?? 0 });
+  return (await Promise.all((await namesIn(folder)).map(read))).sort((left, right) => right.changedAt - left.changedAt);
+}
