@@ -86,7 +86,7 @@ function withPlugins(project: Project, folder: string, list: Fields): Fields {
     const isOutdated = (path: string) => (added.length > 0 && path === project.workspace) || isDeletedWorkspace(project, path);
     return [id, [...given.filter((one) => !isOutdated(pathOf(one))), ...added]];
   });
-  return plugins.length === 0 ? list : { ...list, plugins: Object.fromEntries(plugins.filter(([, left]) => left?.length !== 0)) };
+  return plugins.length === 0 ? list : { ...list, plugins: Object.fromEntries(plugins.filter(([, left]) => !isDeepStrictEqual(left, []))) };
 }
 
 function isDeletedWorkspace({ sessionFolder, workspace }: Project, path: string): boolean {
