@@ -11,7 +11,8 @@ async function allowed(tenant: FixtureTenant) {
   await tenant.call("Sessions.answer", { path: { sessionId }, body: { requestId, optionId: "always" } });
   await answered;
   await end();
-  return { path: { ruleId: (await tenant.call("PermissionRules.list")).items[0].id } };
+  // Without values, preparing the list would add an item with this fixture.
+  return { path: { ruleId: (await tenant.call("PermissionRules.list", {})).items[0].id } };
 }
 
 export default { requests: { "PermissionRules.delete": allowed } } satisfies Fixture;
