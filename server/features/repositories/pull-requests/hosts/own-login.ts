@@ -12,7 +12,7 @@ const UNATTENDED = {
   SSH_ASKPASS_REQUIRE: "never",
   GCM_INTERACTIVE: "never",
   GH_PROMPT_DISABLED: "1",
-  NO_PROMPT: "1",
+  GLAB_NO_PROMPT: "1",
   GLAB_CHECK_UPDATE: "false",
   ...configVariables([["credential.interactive", "false"]]),
 };
@@ -89,7 +89,8 @@ export async function readToken(source: TokenSource, folder: string, location: s
   });
   if (answer?.exitCode !== 0) return null;
   const text = answer.output.toString().trim();
-  if (source !== "git") return /^[!-9;-~]+$/.test(text) ? text : null;
+  // Some versions of `glab` print warnings before the token.
+  if (source !== "git") return /^[!-9;-~]+$/.exec(text.slice(text.lastIndexOf("\n") + 1))?.[0] ?? null;
   const [user = "", password = ""] = ["username", "password"].map((name) => new RegExp(`^${name}=(.*)$`, "m").exec(text)?.[1]);
   // A token can also be the user name.
   return (password === "" || password === "x-oauth-basic" ? user : `${user}:${password}`) || null;
