@@ -1,5 +1,7 @@
 import { execFile } from "node:child_process";
+import { once } from "node:events";
 import { mkdir, mkdtemp, readdir, readFile, realpath, rename, rm, writeFile } from "node:fs/promises";
+import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -58,6 +60,14 @@ testWith("Linux", "script")(
     await rename(stopped, file);
     const advice = `${localGatewayUrl(env)} cannot be reached. To start it again, run diminuendo in a repository.`;
     await expect(diminuendo("agents")).rejects.toMatchObject({ stderr: expect.stringContaining(advice) });
+    // A listener that is not found among the user's own receives nothing.
+    let received = "";
+    const stranger = createServer((socket) => socket.on("data", (data) => (received += data))).listen(0, "127.0.0.2");
+    onTestFinished(() => void stranger.close());
+    await once(stranger, "listening");
+    await writeFile(file, `1 start http://127.0.0.2:${(stranger.address() as AddressInfo).port} 0.0.0\n`);
+    await expect(diminuendo("agents")).rejects.toMatchObject({ stderr: expect.stringContaining("cannot be reached") });
+    expect(received).toBe("");
     const [first, second] = outputs.map((output) => /Open (\S+)/.exec(output)?.[1]);
     expect(first, outputs.join("")).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/\?repository=/);
     expect(second).toBe(first);

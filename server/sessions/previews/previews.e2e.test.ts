@@ -1,9 +1,12 @@
+import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { readConfig } from "../../core/config/environment.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
@@ -139,4 +142,31 @@ test("outside of development mode, previews need a separate domain", async () =>
   for (const domain of ["https://previews.example", "example.com", "previews.app.example.com"]) {
     expect(() => readConfig({ PUBLIC_URL: "https://app.example.com", PREVIEW_DOMAIN: domain })).toThrow("PREVIEW_DOMAIN");
   }
+});
+
+/** A server that writes what `ps` and `lsof` of macOS print about it. */
+const MAC_SERVER = `const server = net.createServer((socket) => socket.end("reached")).listen(0, "127.0.0.1", () => {
+  const { pid, ppid, env } = process;
+  fs.writeFileSync("ps.out", [pid, ppid, pid, "Ss Mon Jan  6 09:00:00 2025 node DIMINUENDO_AGENT=" + env.DIMINUENDO_AGENT].join(" "));
+  fs.writeFileSync("lsof.out", ["p" + pid, "u501", "f12", "tIPv4", "n127.0.0.1:" + server.address().port, "TST=LISTEN", ""].join("\\n"));
+  console.log("listening");
+})`;
+
+testWith("user namespaces")("with /proc covered, lsof and ps find the ports and processes of a session", async () => {
+  const cwd = await temporaryFolder();
+  for (const name of ["ps", "lsof"]) await writeFile(join(cwd, name), '#!/bin/sh\ncat "$0.out"\n', { mode: 0o755 });
+  const script = `const { NoSandbox } = await import(${JSON.stringify(new URL("../../agents/process/no-sandbox.ts", import.meta.url))});
+    const sandbox = new NoSandbox();
+    const args = ["-e", ${JSON.stringify(MAC_SERVER)}];
+    const server = await sandbox.start({ command: process.execPath, args, cwd: ".", env: {}, shell: false });
+    await events.once(server.stdout, "data");
+    const [port] = await sandbox.ports.list();
+    const answer = await (await sandbox.ports.connect(port))?.toArray();
+    console.log(String(answer), (await sandbox.processes()).map(({ id }) => id === server.pid));
+    await server.kill();
+    process.exit();`;
+  const covered = ["--user", "--map-root-user", "--mount", "sh", "-c", 'mount -t tmpfs tmpfs /proc && exec "$0" -e "$1"'];
+  const env = { PATH: `${cwd}:${process.env["PATH"]}` };
+  const { stdout } = await promisify(execFile)("unshare", [...covered, process.execPath, script], { cwd, env });
+  expect(stdout).toBe("reached [ true ]\n");
 });
