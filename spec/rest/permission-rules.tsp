@@ -76,3 +76,9 @@ interface PermissionRules {
   @raises(ErrorCode.NOT_FOUND)
   delete(@path ruleId: Uuid): Deleted | Problem;
 }
+
+@requirements("rest-v3")
+enum PermissionRuleRules {
+  /** A new member has no permission rules. Withdrawing a rule that the caller does not have fails with `NOT_FOUND`. */
+  `REST-ALLOWED-1`,
+}

@@ -125,6 +125,9 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
         ? { ...answer, status: 404, body: { ...(answer.body as object), status: 404, code: "NOT_FOUND" } }
         : answer,
   })),
+  onHttp({ name: "unknown-rule-withdrawn", rule: "REST-ALLOWED-1", about: "Confirms the withdrawal of an unknown rule." }, () => ({
+    answer: ({ path }, answer) => (path.startsWith("/api/v1/me/permission-rules/") && answer.status === 404 ? DELETED : answer),
+  })),
   onHttp({ name: "credential-readable", rule: "REST-CREDENTIAL-1", about: "Returns the values of credentials." }, () => ({
     answer: ({ path }, answer) =>
       path === "/api/v1/credentials/GITLAB_TOKEN" && answer.status === 200
