@@ -13,7 +13,7 @@ export interface Program {
   readonly command: string;
   /** Command that people run in a terminal. It differs from `command` if the package is an adapter. */
   readonly vendorCommand: string;
-  /** Path of `command` in `node_modules`, if only an install script would link it. */
+  /** Path of `command` in `node_modules`, if only an install script would link it. `BUILD` stands for a name like `linux-x64`. */
   readonly file?: string;
   readonly args?: readonly string[];
   readonly authMethod?: string;
@@ -62,7 +62,7 @@ export const PROGRAMS: readonly Program[] = [
     version: "1.19.5",
     command: "opencode",
     vendorCommand: "opencode",
-    file: `opencode-${process.platform}-${process.arch}/bin/opencode`,
+    file: "opencode-BUILD/bin/opencode",
     args: ["acp"],
     credentials: ["ANTHROPIC_API_KEY", "OPENAI_API_KEY", "GOOGLE_GENERATIVE_AI_API_KEY", "OPENROUTER_API_KEY", "OPENCODE_API_KEY"],
   },

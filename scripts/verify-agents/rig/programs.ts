@@ -25,7 +25,10 @@ export function listedProgram(name: string): Program {
 /** Returns the command line that runs an installed agent. */
 export function installedCommand(name: string): { command: string; args: string[] } {
   const program = listedProgram(name);
-  return commandLineOf(program, programPath(program.file ?? `.bin/${program.command}`));
+  return commandLineOf(
+    program,
+    programPath(program.file?.replace("BUILD", `${process.platform}-${process.arch}`) ?? `.bin/${program.command}`),
+  );
 }
 
 /** Installs the agents, unless the locked versions are there. Returns whether they are installed. */

@@ -12,21 +12,28 @@ import { ALONE } from "../../core/util/gateways.ts";
 import type { StartingSession } from "../../sessions/agent/launch-settings.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { ManagedPrograms } from "./managed-programs.ts";
-import { ProgramFolder } from "./program-folder.ts";
+import { buildFor, ProgramFolder } from "./program-folder.ts";
 import { stubNpm } from "./testing/stub-npm.ts";
 
 const CODEX = PROGRAMS.find(({ id }) => id === "codex") as Program;
 const TESTED = `${CODEX.packageName}@${CODEX.version}`;
 const DAY_MS = 86_400_000;
 
-async function stage(fields: Partial<AcpAgent> = {}) {
+async function stage(fields: Partial<AcpAgent> = {}, devMode = true) {
   const npm = await stubNpm();
   const layout = new Layout(await temporaryFolder());
   const catalogue = new AgentCatalogue({ codex: { runtime: "acp", ...commandLineOf(CODEX, null), ...fields } });
   const clock = { ahead: 0 };
   const open = () => {
     const now = () => Date.now() + clock.ahead;
-    const programs = new ManagedPrograms({ layout, catalogue, gateways: ALONE, logger: pino({ enabled: false }), now });
+    const programs = new ManagedPrograms({
+      config: { devMode },
+      layout,
+      catalogue,
+      gateways: ALONE,
+      logger: pino({ enabled: false }),
+      now,
+    });
     onTestFinished(() => programs.close());
     const start = (given: Partial<StartingSession> = {}, kind = "bubblewrap") =>
       programs.provide({ session: { agentType: "codex" }, signal: new AbortController().signal, ...given } as StartingSession, {
@@ -72,6 +79,25 @@ test("a failed or incomplete installation says why and leaves nothing, and the n
   // As a cleaner of `node_modules` leaves it.
   await mkdir(join(versions, CODEX.version, "rest"), { recursive: true });
   expect((await start()).program).toEqual(wordsOf(CODEX.version));
+});
+
+test("a server that cannot install a program runs the entry as it is written, and tries again in the background", async () => {
+  const { start, ends, calls, clock, versions, wordsOf } = await stage({}, false);
+  vi.stubEnv("NPM_FAULT", "offline");
+  const asWritten = { program: ["npx", "-y", CODEX.packageName], notices: { length: 1 } };
+  expect([await start(), await start(), await calls()]).toMatchObject([asWritten, asWritten, [TESTED]]);
+  vi.stubEnv("NPM_FAULT", "homeless");
+  vi.stubEnv("HOME", join(versions, "missing"));
+  clock.ahead = DAY_MS;
+  expect(await start()).toMatchObject(asWritten);
+  await ends("complete");
+  expect((await start()).program).toEqual(wordsOf(CODEX.version));
+  expect(await readdir(join(versions, CODEX.version))).not.toContain("npm-cache");
+});
+
+test("a build fits the system, and needs no AVX2", () => {
+  const builds = [buildFor("linux", "x64", true), buildFor("linux", "arm64", true), buildFor("darwin", "x64", false)];
+  expect(builds).toEqual(["linux-x64-baseline-musl", "linux-arm64-musl", "darwin-x64-baseline"]);
 });
 
 test("an installation outlasts a cancelled start, excludes another version, and ends with the gateway", async () => {
@@ -125,8 +151,10 @@ test("after an upgrade, the installed version starts until the tested one is ins
 test("nothing is installed for an image, an entry with its own registry, or a command in PATH", async () => {
   const throughNpx = { program: ["npx", "-y", TESTED] };
   expect(await (await stage({ env: { npm_config_registry: "https://npm.example" } })).start()).toEqual(throughNpx);
-  const { programs, start, bin, calls } = await stage();
-  expect(await start({}, "command")).toEqual(throughNpx);
+  const { programs, start, bin, calls, layout } = await stage({ command: "/image/npx" });
+  expect(await start({}, "command")).toEqual({ program: ["/image/npx", "-y", CODEX.packageName] });
+  await new ProgramFolder(layout, CODEX).choose(CODEX.version);
+  expect(await start({}, "command")).toEqual({ program: ["/image/npx", "-y", TESTED] });
   await writeFile(join(bin, "codex-acp"), "", { mode: 0o755 });
   await expect(programs.choose(CODEX, "99.0.0")).rejects.toMatchObject({ code: "CONFLICT" });
   expect([await start(), await calls()]).toEqual([{}, []]);

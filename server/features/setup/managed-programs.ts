@@ -1,7 +1,7 @@
 import { mkdir } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
-import type { AgentProgram, ProgramInstallation } from "../../../generated/gateway/types.ts";
+import type { AcpAgent, AgentProgram, ProgramInstallation } from "../../../generated/gateway/types.ts";
 import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import { isProgram } from "../../agents/agent-problems.ts";
 import { managedProgramOf, PROGRAMS, type Program } from "../../agents/agent-programs.ts";
@@ -25,8 +25,16 @@ const REPORT_MS = 1_000;
 /** Time for which a list waits for another gateway, in ms. */
 const PEER_MS = 2_000;
 const PEER_CALL = "programs.installations";
+const REMEDY = "The next turn tries again. To choose another version, see diminuendo agents update.";
+const NOTICE = {
+  type: "agent.notice",
+  severity: "warning",
+  title: "The agent may not run in its tested version.",
+  description: "The gateway could not install it, so npx has started it. diminuendo agents programs shows why.",
+} as const;
 
 export interface ManagedProgramsOptions extends Pick<ModuleContext, "gateways" | "logger" | "now"> {
+  readonly config: Pick<ModuleContext["config"], "devMode">;
   readonly layout: Layout;
   readonly catalogue: Pick<AgentCatalogue, "entries">;
 }
@@ -50,24 +58,33 @@ export class ManagedPrograms {
   }
 
   /** Follows the source of the home folder. */
-  readonly provide: LaunchSettingsSource = async (starting, { isolation, home }) => {
-    const { catalogue, layout, now } = this.#options;
+  readonly provide: LaunchSettingsSource = async (starting, { isolation, home, notices = [] }) => {
+    const { catalogue, config, layout, now } = this.#options;
     const { tenantCatalogue, session } = starting;
     const entry = (tenantCatalogue ?? catalogue).entries.get(session.agentType);
     const program = managedProgramOf(entry);
     if (entry?.runtime !== "acp" || program === undefined) return {};
     const folder = new ProgramFolder(layout, program);
     const env = tenantCatalogue?.tenantAgent(session.agentType)?.definition.env ?? entry.env ?? {};
-    // An image may have another system, and the registry of an entry must not supply the programs of others.
-    if (isolation?.launcher.kind === "command" || Object.keys(env).some((name) => /^npm_config_.*(registry|userconfig)$/i.test(name))) {
-      return { program: ["npx", "-y", `${program.packageName}@${await folder.wantedVersion()}`] };
+    // An image may have another system, or its own version and no network.
+    const isImage = isolation?.launcher.kind === "command";
+    if (isImage && !folder.hasChoice()) return { program: npxWords(entry, program) };
+    // The registry of an entry must not supply the programs of others.
+    if (isImage || Object.keys(env).some((name) => /^npm_config_.*(registry|userconfig)$/i.test(name))) {
+      return { program: npxWords(entry, program, await folder.wantedVersion()) };
     }
     if (await isProgram(program.command, entry.env?.["PATH"] ?? process.env["PATH"] ?? "")) return {};
     await mkdir(folder.versions, { recursive: true });
     // All versions, and also for terminals, which share the agent's sandbox only if they have the same mounts.
     const mount = { source: folder.versions, target: folder.versions, isWritable: false };
     const mounted = home && isolation ? { home: { ...home, mounts: [...home.mounts, mount] } } : {};
-    return starting.isTerminal ? mounted : { ...mounted, program: await folder.use(await this.#versionFor(folder, starting), now()) };
+    if (starting.isTerminal) return mounted;
+    const version = await this.#versionFor(folder, starting);
+    if (version !== undefined) return { ...mounted, program: await folder.use(version, now()) };
+    const reason = this.#installations.get(program.id)?.view.message;
+    if (config.devMode) throw new AgentError({ code: "AGENT_UNAVAILABLE", message: `${reason}\n${REMEDY}` });
+    // On a server, npx can have a cache, a proxy or a version that the gateway lacks.
+    return { ...mounted, program: npxWords(entry, program), notices: [...notices, NOTICE] };
   };
 
   /** Describes all programs, each with its last installation on any gateway. */
@@ -137,11 +154,18 @@ export class ManagedPrograms {
     await Promise.all([...this.#installations.values()].map(({ ended }) => ended));
   }
 
-  /** Returns the version that an agent starts. Waits for an installation only if no version is installed. @throws AgentError */
-  async #versionFor(folder: ProgramFolder, starting: StartingSession): Promise<string> {
+  /**
+   * Returns the version that an agent starts; undefined if there is none. Waits for an installation only if no version is installed, and on
+   * a server not again after a failure.
+   *
+   * @throws AgentError
+   */
+  async #versionFor(folder: ProgramFolder, starting: StartingSession): Promise<string | undefined> {
     const [wanted, current] = [await folder.wantedVersion(), await folder.currentVersion()];
-    if (current === undefined) return waitFor(this.#running(folder.program) ?? this.#install(folder, wanted), starting);
     const last = this.#installations.get(folder.program.id)?.view;
+    if (current === undefined && (last?.state !== "failed" || this.#options.config.devMode)) {
+      return waitFor(this.#running(folder.program) ?? this.#install(folder, wanted), starting);
+    }
     if (current !== wanted && (last === undefined || this.#options.now() - Date.parse(last.startedAt) > COOLDOWN_MS)) {
       this.#install(folder, wanted);
     }
@@ -192,8 +216,13 @@ export class ManagedPrograms {
   }
 }
 
-/** Reports the progress of an installation until it has ended, and returns its version. It continues after an abort. @throws AgentError */
-async function waitFor({ view, ended }: Installation, { report, signal }: StartingSession): Promise<string> {
+/** Returns the command line of an entry up to its package, optionally with a version. Pure. */
+function npxWords({ command, args = [] }: AcpAgent, { packageName }: Program, version?: string): string[] {
+  return [command, ...args.slice(0, args.indexOf(packageName)), version === undefined ? packageName : `${packageName}@${version}`];
+}
+
+/** Reports the progress of an installation, and returns its version unless it fails. It continues after an abort. @throws AgentError */
+async function waitFor({ view, ended }: Installation, { report, signal }: StartingSession): Promise<string | undefined> {
   const unfinished = () => new AgentError({ code: "UPSTREAM_TIMEOUT", message: `${view.message}. Try again when that has ended.` });
   const startedAt = performance.now();
   while (view.state === "running") {
@@ -201,7 +230,5 @@ async function waitFor({ view, ended }: Installation, { report, signal }: Starti
     if (!signal.aborted) report?.(elapsedMs, `${view.message}, ${Math.round(elapsedMs / 1000)} s`);
     await waitAtMost(untilAborted(ended, signal, unfinished), Math.max(REPORT_MS, elapsedMs / 10));
   }
-  if (view.state === "complete") return view.version;
-  const remedy = "The next turn tries again. To choose another version, see diminuendo agents update.";
-  throw new AgentError({ code: "AGENT_UNAVAILABLE", message: `${view.message}\n${remedy}` });
+  return view.state === "complete" ? view.version : undefined;
 }

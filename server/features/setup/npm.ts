@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
-import { rm, writeFile } from "node:fs/promises";
+import { access, constants, rm, writeFile } from "node:fs/promises";
+import { homedir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { untilAborted } from "../../../packages/async/timeout.ts";
@@ -12,6 +13,8 @@ import { readIfExists } from "../../core/util/files.ts";
 const COMMON = ["--no-workspaces", "--no-update-notifier", "--fetch-retry-mintimeout=1000", "--fetch-retry-maxtimeout=3000"];
 /** Options that override the user's settings. Install scripts would run outside of any sandbox. */
 const INSTALL = ["--ignore-scripts", "--include=optional", "--bin-links", "--install-strategy=hoisted", "--no-global", "--no-audit"];
+/** Folder for npm's cache and logs, if it cannot write its usual one. */
+const OWN_CACHE = "npm-cache";
 /** Maximum size of npm's part of an error message, in lines and in UTF-16 units. */
 const REASON_LINES = 4;
 const REASON_UNITS = 280;
@@ -47,8 +50,9 @@ export async function installPackage(spec: string, folder: string, signal: Abort
   const { packages = {} } = JSON.parse((await readIfExists(lockFile)) ?? "{}") as { packages?: LockedPackages };
   const missing = missingBinary(folder, packages);
   if (missing !== undefined) throw new Error(`npm could not download ${missing}.`);
-  // It has the URLs of the operator's registry, and sandboxes can read it.
+  // They have the URLs of the operator's registry, and sandboxes can read them.
   await rm(lockFile, { force: true });
+  await rm(join(folder, OWN_CACHE), { recursive: true, force: true });
 }
 
 /** Returns a package for this platform that is not installed. They are optional, so npm succeeds although their download has failed. */
@@ -82,7 +86,12 @@ async function runNpm(args: readonly string[], cwd: string, signal: AbortSignal,
     import("../../agents/acp/program/run-program.ts"),
   ]);
   const errors = new LastOutput((line) => line.replace(URL_DETAILS, "$1").replace(/^npm (error|ERR!) /, ""));
-  const npm = await startBySpawner({ command, args: [...args, ...COMMON], cwd, env: npmEnvironment(), shell: false });
+  // The home of a service or a container is often missing or read-only.
+  const cache = await access(homedir(), constants.W_OK).then(
+    () => [],
+    () => [`--cache=${join(cwd, OWN_CACHE)}`],
+  );
+  const npm = await startBySpawner({ command, args: [...args, ...COMMON, ...cache], cwd, env: npmEnvironment(), shell: false });
   npm.stdin.end();
   let count = 0;
   const reading = readStderr(npm.stderr, (line) => {

@@ -5,7 +5,8 @@ import { dirname, join, resolve } from "node:path";
 import type { Program } from "../../agents/agent-programs.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
-import { namesIn, nullIfAbsent, readIfExists } from "../../core/util/files.ts";
+import { syncDisk } from "../../core/util/durable-files.ts";
+import { namesIn, nullIfAbsent, readIfExists, syncPath } from "../../core/util/files.ts";
 import { parsedRecord } from "../../core/util/json.ts";
 
 /** Time after its last start for which a replaced version is kept, in ms. Agents may still run it, also on other gateways. */
@@ -13,10 +14,17 @@ const UNUSED_MS = 7 * 86_400_000;
 /** Age at which a temporary folder belongs to a gateway that was killed, in ms. */
 const ABANDONED_MS = 3_600_000;
 const TEMPORARY = "temporary-";
+/** File of Alpine Linux, the usual system with musl. Others can have musl's loader beside glibc. */
+const MUSL_MARKER = "/etc/alpine-release";
 
 /** Whether a version is newer than another one. Pure. */
 export function isNewer(version: string, other: string): boolean {
   return version.localeCompare(other, "en", { numeric: true }) > 0;
+}
+
+/** Returns the name of the build for a machine. The baseline needs no AVX2, so it runs on every gateway of a cluster. Pure. */
+export function buildFor(platform: string, arch: string, isMusl: boolean): string {
+  return `${platform}-${arch}${arch === "x64" ? "-baseline" : ""}${platform === "linux" && isMusl ? "-musl" : ""}`;
 }
 
 /** The installed versions of a program. A version appears by one rename and never changes, so gateways share them without a lock. */
@@ -41,11 +49,17 @@ export class ProgramFolder {
     return typeof version === "string" && (tested === current || isNewer(version, current)) ? version : current;
   }
 
+  /** Whether an operator has ever chosen a version. */
+  hasChoice(): boolean {
+    return existsSync(this.#choiceFile);
+  }
+
   async choose(version: string): Promise<void> {
     await this.inTemporaryFolder(async (folder) => {
       await writeFile(join(folder, "choice"), JSON.stringify({ version, tested: this.program.version }), { flush: true });
       await rename(join(folder, "choice"), this.#choiceFile);
     });
+    await syncPath(this.#root);
   }
 
   has(version: string): boolean {
@@ -73,12 +87,15 @@ export class ProgramFolder {
     await this.inTemporaryFolder(async (folder) => {
       await install(folder);
       if (!existsSync(this.#commandIn(folder))) throw new Error(`The package has no command ${this.program.command} for this machine.`);
+      // After a power cut, empty files would count as installed.
+      await syncDisk(folder);
       await mkdir(this.versions, { recursive: true });
       // A cleaner of `node_modules` may have left the rest.
       if (!this.has(version)) await this.#remove(version);
       await rename(folder, join(this.versions, version)).catch((error: unknown) => {
         if (!this.has(version)) throw error;
       });
+      await syncPath(this.versions);
     });
   }
 
@@ -107,7 +124,9 @@ export class ProgramFolder {
   }
 
   #commandIn(folder: string): string {
-    return join(folder, "node_modules", this.program.file ?? `.bin/${this.program.command}`);
+    const { file, command } = this.program;
+    const built = file?.replace("BUILD", buildFor(process.platform, process.arch, existsSync(MUSL_MARKER)));
+    return join(folder, "node_modules", built ?? `.bin/${command}`);
   }
 }
 

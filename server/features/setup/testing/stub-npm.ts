@@ -16,6 +16,9 @@ if (fault === "offline") {
 }
 if (fault === "stalled") setInterval(() => undefined, 1000);
 if (fault === "full") console.error("npm warn tar TAR_ENTRY_ERROR ENOSPC: no space left on device, write");
+const cache = process.argv.find((word) => word.startsWith("--cache="))?.slice("--cache=".length);
+if (cache) fs.mkdirSync(cache);
+else if (fault === "homeless") process.exit(1);
 if (command === "view") console.log("99.0.0");
 fs.mkdirSync("node_modules/.bin", { recursive: true });
 fs.writeFileSync("node_modules/agent.js", "");
