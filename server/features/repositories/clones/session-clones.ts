@@ -21,7 +21,7 @@ import { headOf } from "../remotes/mirror-git.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
 import type { RemoteAccess } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
-import { hasToolScripts, scriptVariables } from "../setup/clone-setup.ts";
+import { hasToolScripts, ScriptPorts, scriptVariables } from "../setup/clone-setup.ts";
 import { type CloneQueue, needsClone } from "./clone-queue.ts";
 import type { SetupCommands } from "./setup-commands.ts";
 import { findSource } from "./source-finder.ts";
@@ -48,6 +48,7 @@ const INCLUDED_FILES =
 /** Gives sessions their clones, and their agents access to the remote. */
 export class SessionClones implements SessionRepositories {
   readonly #options: SessionClonesOptions;
+  readonly #ports = new ScriptPorts();
 
   constructor(options: SessionClonesOptions) {
     this.#options = options;
@@ -82,6 +83,7 @@ export class SessionClones implements SessionRepositories {
     const { queue, setups, gitAccess } = this.#options;
     await Promise.all([queue.end(sessionId), setups.end(sessionId)]);
     gitAccess.end(sessionId);
+    this.#ports.release(sessionId);
   }
 
   /** Clones the repository of a session of this gateway, if that has begun and not ended. */
@@ -145,7 +147,7 @@ export class SessionClones implements SessionRepositories {
     const remote = await remotes.ofSession(tenantId, session).catch(() => null);
     const folder = isDevelopment && isolation === undefined && remote?.kind === "folder" ? remote.location : null;
     const defaultBranch = remote && ((await headOf(remote.mirror, "origin")) ?? (await mirrors.defaultBranch(remote)));
-    return scriptVariables(session, workspace, { folder, defaultBranch });
+    return scriptVariables(session, workspace, { folder, defaultBranch, port: String(this.#ports.of(session.id)) });
   }
 
   async #homeWithMirror(

@@ -55,6 +55,26 @@ export async function hasToolScripts(workspace: string): Promise<boolean> {
   return (await statWorkspaceEntry(workspace, STAND_IN).catch(() => null)) !== null;
 }
 
+/** Gives each session of this gateway its own range of ports. */
+export class ScriptPorts {
+  /** The ID of a session by the index of its range. */
+  readonly #owners = new Map<number, string>();
+
+  /** Returns the first port of a session. It is derived from the ID, so that it outlasts a restart, unless another session has that one. */
+  of(sessionId: string): number {
+    const preferred = createHash("sha256").update(sessionId).digest().readUInt32BE() % PORTS.ranges;
+    const ranges = Array.from({ length: PORTS.ranges }, (_, step) => (preferred + step) % PORTS.ranges);
+    const find = (owner?: string) => ranges.find((each) => this.#owners.get(each) === owner);
+    const range = find(sessionId) ?? find() ?? preferred;
+    this.#owners.set(range, sessionId);
+    return PORTS.first + range * PORTS.size;
+  }
+
+  release(sessionId: string): void {
+    for (const [range, owner] of this.#owners) if (owner === sessionId) this.#owners.delete(range);
+  }
+}
+
 /**
  * Returns the variables that the scripts of Conductor and Paseo expect. Pure.
  *
@@ -63,11 +83,9 @@ export async function hasToolScripts(workspace: string): Promise<boolean> {
 export function scriptVariables(
   { id, source }: Pick<SessionRecord, "id" | "source">,
   workspace: string,
-  { folder, defaultBranch }: { readonly folder: string | null; readonly defaultBranch: string | null },
+  { folder, defaultBranch, port }: { readonly folder: string | null; readonly defaultBranch: string | null; readonly port: string },
 ): Record<string, string> {
   const [own, root] = [resolve(workspace), folder ?? join(resolve(workspace), STAND_IN)];
-  // Derived from the ID, so that it is the same after a restart and on every gateway.
-  const port = String(PORTS.first + (createHash("sha256").update(id).digest().readUInt32BE() % PORTS.ranges) * PORTS.size);
   return {
     CONDUCTOR_ROOT_PATH: root,
     CONDUCTOR_WORKSPACE_PATH: own,

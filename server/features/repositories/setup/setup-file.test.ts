@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { ScriptPorts } from "./clone-setup.ts";
 import { hashOf, parseSetup, type SavedSetup } from "./setup-file.ts";
 import { isLocalFile, proposeSetup } from "./setup-proposal.ts";
 
@@ -106,4 +107,13 @@ test("a review is needed for a new repository, and for a file that differs from 
   expect([await Promise.all(needed), await Promise.all(settled)]).toEqual([Array(3).fill(true), Array(3).fill(false)]);
   const atServer = await propose(files, { kind: "git", setupCommand: "make" });
   expect(atServer).toMatchObject({ needsReview: false, notes: [expect.stringContaining("only a folder")] });
+});
+
+test("each session keeps its own ports for the scripts of other tools", () => {
+  const ports = new ScriptPorts();
+  const ids = Array.from({ length: 200 }, (_, index) => `session-${index}`);
+  const given = ids.map((id) => ports.of(id));
+  expect(new Set(given).size).toBe(ids.length);
+  ports.release("session-0");
+  expect(ids.slice(1).map((id) => ports.of(id))).toEqual(given.slice(1));
 });

@@ -23,7 +23,8 @@ test("a file is proposed until it is reviewed, and is replaced only after that",
   expect(await call("POST", "/setup/file")).toMatchObject({ code: "CONFLICT" });
   await call("PATCH", "", { reviewedSetup: changed.hash });
   expect(await call("POST", "/setup/file")).toMatchObject({ isWritten: true });
-  expect(JSON.parse(await readFile(file, "utf8"))).toEqual({ setupCommand: "one", runCommand: "run" });
+  const $schema = expect.stringMatching(/^http:.*\/docs\/json-schema\/RepositoryFile\.json$/);
+  expect(JSON.parse(await readFile(file, "utf8"))).toEqual({ $schema, setupCommand: "one", runCommand: "run" });
 
   await writeFile(file, '{"setupCommand": "one"} // Mine');
   expect(await call("POST", "/setup/file")).toMatchObject({ isWritten: false, content: expect.stringContaining("run") });

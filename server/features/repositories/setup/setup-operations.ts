@@ -5,7 +5,6 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Call } from "../../../core/request/call.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { found, retryOnConflict } from "../../../core/request/resource.ts";
-import { omitUndefined } from "../../../core/util/objects.ts";
 import { writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
@@ -53,9 +52,7 @@ export class SetupOperations implements rest.RepositorySetupsOperations<Call> {
       }
       // A URL has no files to copy, but the folders of colleagues have.
       const settings = setupOf(repository.kind === "folder" ? repository : { ...repository, copyFiles: old?.settings.copyFiles });
-      // The address of a gateway on one person's machine is of no use to the team.
-      const $schema = old?.plain?.$schema ?? config.publicUrl?.replace(/\/?$/, "/docs/json-schema/RepositoryFile.json");
-      const file: RepositoryFile = { ...omitUndefined({ $schema }), ...settings };
+      const file: RepositoryFile = { $schema: old?.plain?.$schema ?? schemaUrl(config), ...settings };
       const content = `${JSON.stringify(file, null, 2)}\n`;
       const folder = old === null || old.plain !== undefined ? workingFolderOf(remote) : null;
       if (folder !== null) {
@@ -81,6 +78,11 @@ export class SetupOperations implements rest.RepositorySetupsOperations<Call> {
       return { repository, remote, findings: await examine(remote, ref) };
     });
   }
+}
+
+/** Without a public address, it leads each colleague to the gateway on their own machine. Pure. */
+function schemaUrl({ publicUrl, port }: ModuleContext["config"]): string {
+  return (publicUrl ?? `http://127.0.0.1:${port}`).replace(/\/?$/, "/docs/json-schema/RepositoryFile.json");
 }
 
 /** @throws GatewayError INVALID_STATE */
