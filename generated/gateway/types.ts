@@ -4477,6 +4477,11 @@ export interface JournalData {
   "permission_rule.created": {
     ruleId: Uuid;
   };
+  /** The rules of a member have allowed a request of an agent. The subject is `sessions/{sessionId}`. */
+  "permission_rule.applied": {
+    turnId: TurnId;
+    kind?: ToolKind;
+  };
   /** A member has withdrawn a permission rule. */
   "permission_rule.deleted": {
     ruleId: Uuid;

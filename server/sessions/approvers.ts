@@ -65,6 +65,8 @@ export interface StandingApprovals {
   keep(person: Person, record: SessionRecord, request: AgentPermission, optionId: string): Promise<void>;
   /** See `AgentContext.isAllowed`. */
   allows(person: Person, record: SessionRecord, request: AgentPermission, optionId?: string): Promise<boolean>;
+  /** Records in the audit log that rules have answered a request. */
+  audit(person: Person, record: SessionRecord, request: AgentPermission, turnId: string): Promise<void>;
 }
 
 /** Enforces the tenant's choice of who approves. An API key counts as its owner. */

@@ -39,12 +39,19 @@ model PermissionRule {
 /** A page of permission rules, newest first. */
 model PermissionRulePage is Page<PermissionRule>;
 
-/** Data of the journal's entries about permission rules. Their subject is `members/{userId}`. */
+/** Data of the journal's entries about permission rules. Their subject is `members/{userId}`, unless they name another. */
 @journalEntries
 model PermissionRuleEntries {
   /** A member has always allowed something in a repository. */
   `permission_rule.created`: {
     ruleId: Uuid;
+  };
+
+  /** The rules of a member have allowed a request of an agent. The subject is `sessions/{sessionId}`. */
+  @withoutContent
+  `permission_rule.applied`: {
+    turnId: TurnId;
+    kind?: ToolKind;
   };
 
   /** A member has withdrawn a permission rule. */

@@ -101,9 +101,11 @@ export class TurnControl {
     const { record, loop, log, hooks } = this.#options;
     const { active } = loop.state;
     if (active === null || active.phase === "stopping") return false;
-    const userId = userOfTurn(active.turn);
-    if (!(await hooks.standingApprovals().allows({ tenantId: log.tenantId, userId }, record, request, optionId))) return false;
-    await this.admitApprover(userId);
+    const person = { tenantId: log.tenantId, userId: userOfTurn(active.turn) };
+    if (!(await hooks.standingApprovals().allows(person, record, request, optionId))) return false;
+    await this.admitApprover(person.userId);
+    // The answer of a person has its own entry.
+    if (optionId === undefined) await hooks.standingApprovals().audit(person, record, request, active.turn.turnId);
     return true;
   }
 

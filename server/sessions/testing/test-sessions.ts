@@ -27,7 +27,7 @@ export const NO_HOOKS: SessionHooks = {
   onTenantOpened: async () => undefined,
   onLoaded: async () => undefined,
   onTitle: () => undefined,
-  standingApprovals: () => ({ keep: async () => undefined, allows: async () => false }),
+  standingApprovals: () => ({ keep: async () => undefined, allows: async () => false, audit: async () => undefined }),
   onProcesses: () => undefined,
   onCommitted: () => undefined,
   startInBackground: () => Promise.reject(new Error("These sessions have no terminals.")),

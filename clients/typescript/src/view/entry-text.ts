@@ -82,6 +82,7 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "sign_in_provider.changed": "changed the single sign-on provider",
   "sign_in_provider.deleted": "deleted the single sign-on provider",
   "permission_rule.created": "always allowed something in a repository.",
+  "permission_rule.applied": "allowed a request by a rule in the session",
   "permission_rule.deleted": "withdrew a permission rule.",
   "personal_credential.changed": "stored a personal credential.",
   "personal_credential.deleted": "deleted a personal credential of",

@@ -41,6 +41,8 @@ test.each(["npm test", "npm  test -- 'a; b'", "cd /two/web && npm test 2>&1 | ta
 test.each([
   ...["npm testing", "npm publish", "X=1 npm test", "npm test && git push", "npm test; rm a", "npm test\nrm a", "npm test & rm a"],
   ...["npm test | sh", "npm test $(rm a)", 'npm test "`rm a`"', "npm test > a", "npm test <(rm a)", "npm test \\' ; rm a ; \\'"],
+  ...["PATH=.; npm test", "export X=1 && npm test", "env X=1 npm test", "npm test $X", 'npm test "$X"', "npm test || rm a"],
+  ...["npm test 2>a", "npm test >> a", "npm test < a", "npm test 2>&1 >a", "npm test |& sh", "npm test 'a\\' '; rm a; ' 'b\\'"],
   ...["cd .. && npm test", "cd /etc && npm test", "cd ~ && npm test", "npm test | tail /etc/passwd", "npm test | grep a b", "cd web"],
 ])("a prefix does not allow %j", (command) => {
   expect(allows(NPM_TEST, askToRun(command, claude("npm test *")), "/two")).toBe(false);
@@ -50,6 +52,7 @@ test("a granted command is asked for if it needs further rights, or the agent of
   const requests = [
     askToRun("npm test", claude("npm test *"), { dangerouslyDisableSandbox: true }),
     askToRun("npm test", codex("npm test"), { cwd: "/etc" }),
+    askToRun("npm test", codex("npm test"), { env: { PATH: "." } }),
     askToRun("npm test", "Yes, and allow this host in the future", { url: "https://example.com" }),
     askToRun("npm test /etc", "Yes, and always allow access to etc/ from this project"),
     askToRun("npm test", "Allow for this session"),

@@ -36,7 +36,7 @@ const CLAUDE_TOOL = /^Yes, and don't ask again for (.+?)(?: commands)?$/s;
 /** Fields of an input that give a command no further rights. */
 const PLAIN_FIELDS: readonly string[] = ["command", "cwd", "description", "timeout", "run_in_background"];
 /** The next operator or word of a command line. There is none for redirections, substitutions, variables, escapes and comments. */
-const TOKEN = /[ \t]*(?:(&&|\|\||[;|\n])|2>&1(?=[\s;|&]|$)|((?:[\p{L}\p{N}_@%+=:,./*?~^-]|'[^']*'|"[^"$`\\!]*")+))/uy;
+const TOKEN = /[ \t]*(?:(&&|\|\||[;|\n])|2>&1(?=[\s;|&]|$)|((?:[\p{L}\p{N}_@%+=:,./*?~^-]|'[^']*(?<!\\)'|"[^"$`\\!]*")+))/uy;
 const RELATIVE_FOLDER = /^(?![/-]|.*\.\.)[\w@./-]+$/;
 /** Commands that only shorten their input. */
 const FILTER = /^(?:(?:head|tail|wc)(?: -[nlc]| -?\d+)*|grep(?: -[iEFvcn]+| -[ABC] ?\d+)* (?:\w+|'[^'-][^']*'|"[^"-][^"]*"))$/;

@@ -3,6 +3,7 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { stub } from "../../../core/request/testing/access-checks.ts";
 import { byUser } from "../../../core/storage/journal-entry.ts";
 import { openTestStorage, registerSession } from "../../../core/storage/testing/test-storage.ts";
+import { TurnControl } from "../../../sessions/runtime/turn-control.ts";
 import { newRecord, type SessionRecord } from "../../../sessions/session-record.ts";
 import { deleteRulesOf, PermissionRules } from "./permission-rules.ts";
 import { askToRun } from "./testing/requests.ts";
@@ -44,6 +45,27 @@ test("a rule holds for its person, repository and agent, and not where strangers
     { metadata: { slack: { thread: "1" } } },
   ];
   for (const fields of others) expect(await rules.allows(ADA, session(fields), TEST)).toBe(false);
+});
+
+test("a request that a rule allows is audited, without its command", async () => {
+  const { storage, rules } = await setUp();
+  const record = session();
+  await rules.keep(ADA, record, TEST, "always");
+  const control = new TurnControl(
+    stub({
+      record,
+      log: { tenantId: "acme" },
+      loop: { state: { active: { turn: { turnId: "first", userId: "ada" } } } },
+      hooks: { standingApprovals: () => rules },
+    }),
+  );
+  control.admitApprover = async () => undefined;
+  const answers = [control.isAllowed(TEST), control.isAllowed(TEST, "always"), control.isAllowed(askToRun("make", "Always allow"))];
+  expect(await Promise.all(answers)).toEqual([true, true, false]);
+  const sql = "SELECT subject, actor, data FROM journal WHERE type = 'permission_rule.applied' AND change IS NOT NULL";
+  expect(await storage.query({ kind: "registry", tenantId: "acme" }, sql, [])).toEqual([
+    { subject: `sessions/${record.id}`, actor: "user:ada", data: '{"turnId":"first","kind":"execute"}' },
+  ]);
 });
 
 test("only its person can withdraw a rule, and it ends with their membership", async () => {

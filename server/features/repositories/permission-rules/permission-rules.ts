@@ -9,9 +9,9 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Person } from "../../../core/request/membership.ts";
 import { listed, pageNewestFirst } from "../../../core/request/paging.ts";
 import { type Columns, fromRows, toSql } from "../../../core/storage/columns.ts";
-import { byUser, journalEntry } from "../../../core/storage/journal-entry.ts";
+import { byUser, eventEntry, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import { isRecord } from "../../../core/util/objects.ts";
+import { isRecord, omitUndefined } from "../../../core/util/objects.ts";
 import { transactAsMember } from "../../../identity/people/members/holdings.ts";
 import type { StandingApprovals } from "../../../sessions/approvers.ts";
 import { type SessionRecord, workspaceOf } from "../../../sessions/session-record.ts";
@@ -83,6 +83,12 @@ export class PermissionRules implements StandingApprovals, rest.PermissionRulesO
     if (target === null || (optionId !== undefined && !this.#chosen(record, request, optionId)?.isComplete)) return false;
     const granted = (await this.#read(person)).filter((rule) => appliesTo(rule, target));
     return allows(granted, request, workspaceOf(this.#options.storage.layout, record));
+  }
+
+  async audit({ tenantId, userId }: Person, { id }: SessionRecord, { kind }: AgentPermission, turnId: string): Promise<void> {
+    const data = { turnId, ...omitUndefined({ kind }) };
+    const draft = { type: "permission_rule.applied", subject: `sessions/${id}`, data, before: null, after: { approved: true } } as const;
+    await this.#options.storage.transact({ kind: "registry", tenantId }, [eventEntry(byUser(userId), draft)]);
   }
 
   async list(request: rest.PermissionRulesListInput, { membership }: Call) {
