@@ -2,11 +2,18 @@ import { isAbsolute, join, relative } from "node:path";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
 import type { HomeFile } from "../process/isolation.ts";
 import type { Environment } from "../process/process-environment.ts";
+import type { AgentEvent } from "../runtime/agent-runtime.ts";
 import { readHomeFile } from "./home-files.ts";
 import { hasModelKey } from "./home-plan.ts";
 import { existingFiles } from "./home-sources.ts";
 
-/** Settings of package managers. Files that have only logins, such as `.netrc` and Cargo's, also open other doors, and are not listed. */
+/** Files that have only logins, and the names of the servers in them. They stay outside, because they also open other doors. */
+const LOGINS: Readonly<Record<string, RegExp>> = {
+  ".netrc": /(?<=\bmachine\s{1,20})[\w.-]+/g,
+  ".cargo/credentials.toml": /(?<=^\[registries\.)[\w-]+/gm,
+};
+
+/** Settings of package managers. */
 const FILES = [
   ...[".npmrc", ".config/pnpm/rc", ".config/pnpm/auth.ini", ".config/pnpm/config.yaml", ".yarnrc", ".yarnrc.yml", ".bunfig.toml"],
   ...[".config/pip/pip.conf", ".pip/pip.conf", ".config/uv/uv.toml", ".config/pypoetry/config.toml", ".config/pypoetry/auth.toml"],
@@ -28,6 +35,7 @@ const LOCATIONS = Object.entries({
   GEMRC: ".gemrc",
   BUNDLE_USER_CONFIG: ".bundle/config",
   GRADLE_USER_HOME: ".gradle",
+  NETRC: ".netrc",
   XDG_CONFIG_HOME: ".config",
 });
 
@@ -53,9 +61,11 @@ export interface PackageMirrors {
   readonly secrets: readonly string[];
   /** Certificates that the settings name. */
   readonly readable: readonly string[];
+  /** Reports of logins that stay outside. */
+  readonly notices: readonly AgentEvent[];
 }
 
-export const NO_MIRRORS: PackageMirrors = { files: [], environment: {}, secrets: [], readable: [] };
+export const NO_MIRRORS: PackageMirrors = { files: [], environment: {}, secrets: [], readable: [], notices: [] };
 
 /**
  * Finds the mirrors of the gateway's user, for a sandbox.
@@ -83,11 +93,24 @@ export async function findPackageMirrors(
   const secrets = variables.flatMap(([name, value]) =>
     SECRET_NAME.test(name) ? value : (value.match(/(?<=\/\/[^\s/:]*:)[^\s/@]+(?=@)/g) ?? []),
   );
+  const settings = [...texts, ...variables.map(([, value]) => value)].join("\n");
   const readable: string[] = [];
-  for (const path of new Set([...texts, ...variables.map(([, value]) => value)].join("\n").match(CERTIFICATE))) {
+  for (const path of new Set(settings.match(CERTIFICATE))) {
     const [file] = await existingFiles([{ path, source: { folder: "/", path } }]);
     const text = file && (await readHomeFile(file.source.folder, file.source.path).catch(() => null));
     if (text && !text.includes("PRIVATE KEY")) readable.push(path);
   }
-  return { files, environment: Object.fromEntries(variables), secrets, readable };
+  const logins = await existingFiles(Object.keys(LOGINS).map((path) => ({ path, source: sourceOf(path) })));
+  const notices = (await Promise.all(logins.map((file) => missingLogins(file, settings)))).flat();
+  return { files, environment: Object.fromEntries(variables), secrets, readable, notices };
+}
+
+/** Reports the mirrors in some settings whose login is in one of `LOGINS`. */
+async function missingLogins({ path, source }: HomeFile, settings: string): Promise<AgentEvent[]> {
+  const text = (await readHomeFile(source.folder, source.path).catch(() => null)) ?? "";
+  const names = [...new Set(text.match(LOGINS[path] ?? /$^/))].filter((name) => settings.includes(name));
+  if (names.length === 0) return [];
+  const title = `Your login for ${names.join(", ")} stays outside of the sandbox, because it is in ~/${path}.`;
+  const description = "To install packages from there, put it into the settings of the package manager, or turn the sandbox off.";
+  return [{ type: "agent.notice", severity: "warning", title, description }];
 }

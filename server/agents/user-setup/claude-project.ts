@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from "node:util";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { excludeFiles } from "../../files/workspace/git-exclusions.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
-import { isWithin } from "../../files/workspace/workspace-path.ts";
+import { isWithin, nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import { readHomeFile, removeFromHome, writeHomeFile } from "../home/home-files.ts";
 import { filesBelow } from "../home/home-sources.ts";
 import { parseSettings } from "../home/settings-files.ts";
@@ -125,10 +125,10 @@ async function withLock(lock: string, work: () => Promise<void>): Promise<void> 
     );
   while (!(await take())) {
     const takenAt = (await stat(lock).catch(() => null))?.mtimeMs;
-    if (takenAt !== undefined && Math.abs(Date.now() - takenAt) > STALE_LOCK_MS) await rmdir(lock);
+    if (takenAt !== undefined && Math.abs(Date.now() - takenAt) > STALE_LOCK_MS) await rmdir(lock).catch(nullIfMissing);
     else await delay(LOCK_PAUSE_MS);
   }
-  await work().finally(() => rmdir(lock));
+  await work().finally(() => rmdir(lock).catch(nullIfMissing));
 }
 
 /** Returns the files of instructions that Claude Code reads in a folder. */

@@ -73,10 +73,11 @@ export class LaunchSettings {
 }
 
 function merged(all: AgentLaunchSettings, given: Partial<AgentLaunchSettings>): AgentLaunchSettings {
-  const { environment = {}, apiKey = null, secrets = [], instructions = "", ...others } = given;
+  const { environment = {}, apiKey = null, secrets = [], instructions = "", notices, ...others } = given;
   return {
     ...all,
     ...omitUndefined(others),
+    ...(notices && { notices: [...(all.notices ?? []), ...notices] }),
     environment: { ...all.environment, ...environment },
     apiKey: apiKey ?? all.apiKey,
     secrets: [...all.secrets, ...secrets],

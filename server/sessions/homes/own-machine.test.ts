@@ -9,8 +9,10 @@ import type { Isolation } from "../../agents/process/isolation.ts";
 import { withUserEnvironment } from "../../agents/process/process-environment.ts";
 import { type AgentLaunchSettings, NO_LAUNCH_SETTINGS } from "../../agents/runtime/agent-runtime.ts";
 import type { Logger } from "../../core/observability/logger.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
 import type { StartingSession } from "../agent/launch-settings.ts";
 import { OwnMachine } from "./own-machine.ts";
+import { SessionHomes } from "./session-homes.ts";
 
 const KEY = "made-up-key-of-the-user";
 const USER = { HOME: "/home/me", CODEX_HOME: "/home/me/codex", PORT: "3000", OPENAI_API_KEY: KEY, DB_PASSWORD: "postgres" };
@@ -49,7 +51,8 @@ test("an entry's variables take precedence, and its server gets no key of the us
 
 test("an agent with a private home stores nothing in the user's folders, while terminals have the user's home", async () => {
   const { CODEX_HOME: _folder, ...others } = USER;
-  expect((await provide({ home: "/private" })).environment).toEqual({ ...others, HOME: "/private" });
+  const { environment, notices } = await provide({ home: "/private" });
+  expect([environment, notices?.length]).toEqual([{ ...others, HOME: "/private" }, 1]);
   expect((await provide({ home: "/private", starting: { isTerminal: true } })).environment).toEqual(USER);
 });
 
@@ -68,4 +71,32 @@ test("a terminal in a sandbox gets the settings of the user's shell, without the
   expect(await readHomeFile(home, ".zshrc")).toMatch(/^export WITHHELD= DB=pg:\/\/me@host\n/);
   expect(await readHomeFile(home, ".aliases")).toBe("alias monkey=ls");
   expect(await readHomeFile(home, ".config/fish/conf.d/mine.fish")).toBe("\nabbr g git\n");
+});
+
+test("a sandbox has the mirrors before the first turn, and then the settings of CLAUDE_CONFIG_DIR", async () => {
+  const files = { ".npmrc": "registry=a", "work/CLAUDE.md": "moved", "work/.claude.json": '{"mcpServers":{"own":{}}}' };
+  const userHome = await folderWith({ ...files, "work/skills/a/SKILL.md": "", ".claude/CLAUDE.md": "usual" });
+  const [layout, workspace] = [new Layout(await folderWith()), await folderWith()];
+  const homes = new SessionHomes({
+    ...{ layout, developerTenant: "dev", inheritsHome: true, directory: { storedTenants: async () => [] }, now: Date.now },
+    catalogue: new AgentCatalogue({ coder: { runtime: "acp", command: "claude-agent-acp" } }),
+    env: { HOME: userHome, CLAUDE_CONFIG_DIR: join(userHome, "work") },
+    logger: { warn: (detail: unknown) => expect.unreachable(JSON.stringify(detail)) } as unknown as Logger,
+  });
+  const isolation = {
+    launcher: { kind: "bubblewrap" },
+    hidden: [],
+    read: [],
+    write: [],
+    hosts: [],
+    sharesNetwork: true,
+  } as unknown as Isolation;
+  const starting = { tenantId: "dev", session: { id: "one", agentType: "coder" }, workspace } as StartingSession;
+  const [earlier, home] = [{ ...NO_LAUNCH_SETTINGS, isolation }, layout.home("one")];
+  const texts = () => Promise.all([".npmrc", ".claude/CLAUDE.md"].map((path) => readHomeFile(home, path)));
+  await homes.provide({ ...starting, isTerminal: true }, earlier);
+  expect(await texts()).toEqual(["registry=a", null]);
+  await homes.provideProject(starting, { ...earlier, ...(await homes.provide(starting, earlier)) });
+  expect([await texts(), await readdir(join(home, ".claude/skills"))]).toEqual([["registry=a", "moved"], ["a"]]);
+  expect(await readHomeFile(home, ".claude.json")).toContain('"own"');
 });

@@ -5,7 +5,7 @@ import { secretsByName } from "../../agents/entry-secrets.ts";
 import { HOME_FOLDER_VARIABLES } from "../../agents/home/home-plan.ts";
 import { KNOWN_HOMES } from "../../agents/known-agents.ts";
 import { type Environment, userEnvironment } from "../../agents/process/process-environment.ts";
-import type { AgentLaunchSettings } from "../../agents/runtime/agent-runtime.ts";
+import type { AgentEvent, AgentLaunchSettings } from "../../agents/runtime/agent-runtime.ts";
 import { KEY_PROVIDERS } from "../../agents/sandbox/keys/key-providers.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { LaunchSettingsSource, StartingSession } from "../agent/launch-settings.ts";
@@ -17,6 +17,14 @@ const MODEL_VARIABLES = [
   ...KNOWN_HOMES.flatMap(({ keyVariables }) => keyVariables),
   ...KEY_PROVIDERS.flatMap(({ urlVariables }) => urlVariables),
 ];
+
+const PRIVATE_HOME: AgentEvent = {
+  type: "agent.notice",
+  severity: "info",
+  title: "This agent has a home folder of its own, with copies of your settings and links to your tools.",
+  description:
+    "The session uses a stored key or sign-in, or has run in a sandbox. For your home folder, start a new session with an agent that is signed in from your terminal.",
+};
 
 export interface OwnMachineOptions extends Pick<ModuleContext, "logger"> {
   readonly homes: Pick<SessionHomes, "provide">;
@@ -50,7 +58,8 @@ export class OwnMachine {
     const program = entry.runtime === "acp" && !starting.isTerminal ? entry : undefined;
     const given = program === undefined ? {} : await homes.provide(starting, asOwn);
     const inherited = inheritedVariables(user, program, earlier, given.home !== undefined);
-    return { ...given, environment: { ...inherited, ...given.environment }, secrets: [...(given.secrets ?? []), ...secretsByName(user)] };
+    const secrets = [...(given.secrets ?? []), ...secretsByName(user)];
+    return { ...given, environment: { ...inherited, ...given.environment }, secrets, ...(given.home && { notices: [PRIVATE_HOME] }) };
   };
 
   /** Adds the settings of the user's shell to the home of a sandbox. */

@@ -61,10 +61,10 @@ export async function prepareHome(preparation: HomePreparation): Promise<void> {
   if (!isDeepStrictEqual(before, after)) await writeHomeRecord(layout, sessionId, after);
 }
 
-/** Gives a new home its links. A home that an agent has used stays as it is, because the agent may be running. */
+/** Gives a new home its links and the settings of the plan. A home that an agent has used stays as it is, because the agent may be running. */
 export async function prepareHomeForTerminal({ plan, ...preparation }: HomePreparation): Promise<void> {
   if ((await readHomeRecord(preparation.layout, preparation.sessionId)) !== null) return;
-  await prepareHome({ ...preparation, plan: { ...plan, settings: [], signIns: [], signInFields: [] }, setup: NO_SETUP });
+  await prepareHome({ ...preparation, plan: { ...plan, signIns: [], signInFields: [] }, setup: NO_SETUP });
 }
 
 /** State of a private home. It is stored beside the home, where the session's programs cannot change it. */

@@ -79,7 +79,8 @@ export class SessionHomes {
     const ofEntries = [...catalogue.entries.values()].flatMap((one) => Object.values(this.#shareable(one, starting, earlier)));
     const setup = await this.#setup(entry, { home, environment: plan.environment, shared: ofEntries }, starting, earlier);
     const mirrors = await this.#mirrors(entry, starting, earlier);
-    const settings = [...plan.settings.filter(({ path }) => !mirrors.files.some((file) => file.path === path)), ...mirrors.files];
+    const ofAgent = plan.settings.filter(({ path }) => !starting.isTerminal && !mirrors.files.some((file) => file.path === path));
+    const settings = [...ofAgent, ...mirrors.files];
     const readable = [...setup.readable, ...mirrors.readable];
     const preparation = { layout, sessionId: session.id, plan: { ...plan, settings }, setup, cache, isolation, gatewayHome, env, warn };
     if (deletesIn === undefined) await (starting.isTerminal ? prepareHomeForTerminal : prepareHome)(preparation);
@@ -96,6 +97,7 @@ export class SessionHomes {
       // These replace the entry's own variables: all tenants would share a cache that it names.
       environment: { ...mirrors.environment, ...cacheEnvironment(cache, home), ...setup.environment, ...plan.environment },
       secrets: mirrors.secrets,
+      notices: mirrors.notices,
       home: {
         path: home,
         mounts: folders.map((path) => ({ source: path, target: path, isWritable: true })),

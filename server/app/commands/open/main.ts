@@ -61,6 +61,9 @@ async function openRepository(folder: string, dataDir: string, flag: SandboxSwit
   const agents = await listAll<Agent>(`${url}/api/v1/agents`);
   print(describeSandbox(sandboxStates(agents), environment["SANDBOX"]));
   if (isNew && changed.length > 0) print(`Sessions do not get what this shell has set for its project, in: ${changed.join(", ")}.`);
+  if (isNew && environment["IN_NIX_SHELL"]) {
+    print("Sessions of all repositories get the tools of this Nix shell. To avoid that, stop the gateway and start it outside.");
+  }
   if (agents.every(({ runtime }) => runtime === "demo")) {
     print("Only demo agents were found. Set up an agent in the browser.");
   }

@@ -46,6 +46,7 @@ test.each<[string, Environment]>([
       ),
     },
   ],
+  ["the temporary folder of Nix", { NIX_BUILD_TOP: "/tmp/nix-shell.a1", TMPDIR: "/tmp/nix-shell.a1" }],
   ["a damaged record", { DIRENV_DIFF: "AAAA" }],
   ["an agent and git", { CLAUDECODE: "1", CODEX_THREAD_ID: "1", DIMINUENDO_TOKEN: "secret", GIT_DIR: ".git", TMUX: "1", PWD: SHOP }],
 ])("nothing remains of %s, and the user's own variables stay", (_name, added) => {

@@ -41,9 +41,11 @@ export interface ShellEnvironment {
  */
 export function withoutProject(shell: Env, repository: string): ShellEnvironment {
   const given = Object.fromEntries(Object.entries(shell).flatMap(([name, value]) => (value === undefined ? [] : [[name, value]])));
-  const { HOME = "/", VIRTUAL_ENV, BERRY_BIN_FOLDER } = given;
+  const { HOME = "/", VIRTUAL_ENV, BERRY_BIN_FOLDER, NIX_BUILD_TOP = "" } = given;
+  // The temporary folder of a shell of Nix can end with that shell.
+  const ofNix = /^.*?\/nix-shell[.-][^/]+/.exec(NIX_BUILD_TOP)?.[0];
   const env = withBaseOfConda(withoutRecordedChanges(given, repository));
-  const roots = [...pathsOf(repository, given), VIRTUAL_ENV, BERRY_BIN_FOLDER, ...condaEnvironments(given)];
+  const roots = [...pathsOf(repository, given), VIRTUAL_ENV, BERRY_BIN_FOLDER, ofNix, ...condaEnvironments(given)];
   // Images of containers name the system's folder as an environment.
   const isNarrow = (root: string) => isAbsolute(root) && !isWithin(root, HOME) && !/^\/(usr(\/local)?)?\/?$/.test(root);
   const mentionsProject = mentionTest(roots.filter((root) => root !== undefined).filter(isNarrow));
