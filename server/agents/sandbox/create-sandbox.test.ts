@@ -14,6 +14,8 @@ test("only createSandbox decides that programs run without a sandbox", () => {
     "server/agents/sandbox/runner/spawner.ts",
     // Copies a folder while no program runs in it.
     "server/features/comparisons/runs/run-workspace.ts",
+    // Installs the programs of agents in the gateway's own folder, without their install scripts.
+    "server/features/setup/npm.ts",
     "server/sessions/git/git-sandboxes.ts",
     // Git on repositories that no session can write.
     "server/sessions/git/git.ts",

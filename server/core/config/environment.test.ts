@@ -59,6 +59,7 @@ test("an empty environment starts dev mode on a loopback address", () => {
     dataDir: "./data",
     dataSync: "interval",
     devMode: true,
+    ownerOnly: false,
     authUrl: null,
     jwksUrl: null,
     authAudience: null,
