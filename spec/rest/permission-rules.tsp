@@ -18,6 +18,7 @@ union PermissionRuleScope {
 
 /** Something that a member has always allowed to an agent in a repository. */
 model PermissionRule {
+  /** ID of the rule. */
   id: Uuid;
 
   /** The registered repository. Absent for one of the GitHub integration. */
@@ -81,7 +82,10 @@ interface PermissionRules {
   @route("/{ruleId}")
   @permission(Permission.sessionRead)
   @raises(ErrorCode.NOT_FOUND)
-  delete(@path ruleId: Uuid): Deleted | Problem;
+  delete(
+    /** ID of the rule. */
+    @path ruleId: Uuid,
+  ): Deleted | Problem;
 }
 
 @requirements("rest-v3")
