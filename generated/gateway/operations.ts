@@ -917,6 +917,7 @@ export interface PermissionRulesListInput {
 export type PermissionRulesListResult = { status: 200; body: PermissionRulePage };
 
 export interface PermissionRulesDeleteInput {
+  /** ID of the rule. */
   ruleId: Uuid;
 }
 

@@ -5862,6 +5862,7 @@ export interface PermissionRequested {
 
 /** Something that a member has always allowed to an agent in a repository. */
 export interface PermissionRule {
+  /** ID of the rule. */
   id: Uuid;
   /** The registered repository. Absent for one of the GitHub integration. */
   repositoryId?: RepositoryId;

@@ -828,6 +828,7 @@ export interface PermissionRulesListParams {
 }
 
 export interface PermissionRulesDeleteParams {
+  /** ID of the rule. */
   readonly ruleId: Uuid;
 }
 

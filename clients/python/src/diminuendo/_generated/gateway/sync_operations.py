@@ -3245,6 +3245,10 @@ class SyncPermissionRulesOperations:
         """Withdraws a permission rule of the caller. It ends at once, also in running turns.
 
         `DELETE /api/v1/me/permission-rules/{ruleId}`. Requires `session:read`.
+
+        Arguments:
+
+        - rule_id: ID of the rule.
         """
         request = Request(
             "DELETE",

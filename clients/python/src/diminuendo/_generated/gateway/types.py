@@ -6684,6 +6684,7 @@ class PermissionRule(TypedDict):
     """Something that a member has always allowed to an agent in a repository."""
 
     id: Uuid
+    """ID of the rule."""
     repositoryId: NotRequired[RepositoryId]
     """The registered repository. Absent for one of the GitHub integration."""
     repositoryName: str
