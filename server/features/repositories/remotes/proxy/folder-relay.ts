@@ -72,10 +72,10 @@ export function answerForServer(options: FolderRelayOptions, git: GitRequest, ta
   }
 }
 
-async function serveFetch({ fetch }: FolderRelayOptions, git: GitRequest, { remote, server }: ServerTarget): Promise<void> {
+async function serveFetch(options: FolderRelayOptions, git: GitRequest, { remote, server }: ServerTarget): Promise<void> {
   const { action, request, response, proxyUrl, repository, suffix } = git;
   const failureOf = (pullRequest?: number) =>
-    fetch(remote, { server, pullRequest }).catch((error: unknown) => {
+    options.fetch(remote, { server, pullRequest }).catch((error: unknown) => {
       if (error instanceof GitError) return error.message;
       throw error;
     });
