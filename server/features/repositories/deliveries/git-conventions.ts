@@ -7,14 +7,14 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import { projectFolder } from "../../../files/workspace/project-folder.ts";
 import { statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
-import { readInside } from "../../../files/workspace/workspace-path.ts";
+import { isWithin, readInside } from "../../../files/workspace/workspace-path.ts";
 import type { LaunchSettingsSource } from "../../../sessions/agent/launch-settings.ts";
 import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import { copyObjects } from "../../../sessions/git/copy-objects.ts";
 import { configVariables, Git, GitError, OUTSIDE } from "../../../sessions/git/git.ts";
 import type { GitPlace } from "../../../sessions/git/git-sandboxes.ts";
-import { existingMirror } from "../../../sessions/git/session-base.ts";
+import { existingMirror, NAMESPACES } from "../../../sessions/git/session-base.ts";
 import { wasIsolated } from "../../../sessions/homes/prepare-home.ts";
 import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
@@ -53,7 +53,9 @@ interface Situation {
 /** Instruction for an agent that cannot reach the user's key. */
 const SIGNED_LATER =
   "The user signs commits with a key that is outside of your sandbox. Commit without a signature: your commits are signed " +
-  "when they are pushed or merged, which changes their hashes.";
+  "when the user pushes or merges them, which changes their hashes. You cannot push unsigned commits.";
+/** Instruction for an agent whose git lacks the user's global settings. */
+const NO_GLOBAL_HOOKS = "The user's global git hooks are outside of your sandbox, and do not run. Tell the user so when you commit.";
 const NO_COMMIT = "0".repeat(40);
 
 /** Applies the hooks, signing and settings of the user's own git to the sessions on their folders. Does nothing on a team's server. */
@@ -69,8 +71,11 @@ export class GitConventions {
     const folder = await this.#folderOf(tenantId, session);
     if (folder === null) return {};
     await this.#update(folder, session, isolation !== undefined);
-    const signs = isolation !== undefined && signsCommits(await folderSettings(folder).catch(() => []));
-    return signs && session.inPlaceFolder === null ? { instructions: SIGNED_LATER } : {};
+    if (isolation === undefined) return {};
+    const settings = await folderSettings(folder).catch(() => []);
+    if (session.inPlaceFolder === null) return signsCommits(settings) ? { instructions: SIGNED_LATER } : {};
+    const hooks = settings.findLast(({ key }) => key === "core.hookspath");
+    return hooks === undefined || isWithin(folder, resolve(folder, hooks.file)) ? {} : { instructions: NO_GLOBAL_HOOKS };
   };
 
   /** Returns the conventions for a request; null if the session has no folder of the user. @throws GitError */
@@ -152,21 +157,27 @@ export class SessionConventions {
    * @param published the commits of the branches at the server, if the work is pushed. No unsigned commit may then be added to them
    */
   async signWork(commit: string, published?: readonly string[]): Promise<string> {
-    const { tenantId, session, signer, store, folder } = this.#situation;
+    const { signer, store, folder } = this.#situation;
     if (signer === null) return this.#adopt(commit, (await signedCopies(store)).get(commit));
-    const git = folderGit(folder).with({ GIT_ALTERNATE_OBJECT_DIRECTORIES: JSON.stringify(join(store.path, "objects")) });
-    const mirror = await existingMirror(this.#options.storage.layout, tenantId, session.record);
-    const listing = ["--git-dir=.", "for-each-ref", "--format=%(objectname) %(refname)"];
-    const mirrored = mirror === null ? [] : (await Git.outside(mirror).text(listing)).split("\n").filter((line) => line !== "");
-    const idsOf = (lines: readonly string[]) => [...(published ?? []), ...lines.map((line) => line.slice(0, 40))];
-    const own = await listCommits(git, [commit, "--not", "--all"], idsOf(mirrored));
+    const own = await this.#newCommits(commit, "anywhere", published);
     const signed = await this.#adopt(commit, (await signCommits(signer, store, own, (await folderAuthor(folder))?.email)).get(commit));
     if (published === undefined) return signed;
-    const ofServers = mirrored.filter((line) => !/ refs\/(heads|tags)\//.test(line));
-    const unsigned = (await listCommits(git, [signed, "--not", "--remotes"], idsOf(ofServers))).filter(({ isSigned }) => !isSigned);
+    const unsigned = (await this.#newCommits(signed, "at servers", published)).filter(({ isSigned }) => !isSigned);
     if (unsigned.length === 0) return signed;
     const named = unsigned.slice(0, 5).map(({ id }) => id.slice(0, 10));
     throw unsignedError(`The push would publish unsigned commits of your folder or of others (${unsigned.length}): ${named.join(", ")}.`);
+  }
+
+  /**
+   * Rejects a sandboxed program's push of unsigned commits if the user signs. Signing them would let it use the key for anything.
+   *
+   * @param published the commits of the branches at the server
+   */
+  async checkSigned(commit: string, published: readonly string[]): Promise<void> {
+    const { signer, isIsolated } = this.#situation;
+    if (signer === null || !isIsolated) return;
+    if ((await this.#newCommits(commit, "at servers", published)).every(({ isSigned }) => isSigned)) return;
+    throw new GatewayError("INVALID_STATE", "The user signs commits, and these are unsigned. Ask the user to review and push them.");
   }
 
   /** Runs `pre-push`. @param previous commit of the branch at the server */
@@ -215,6 +226,17 @@ export class SessionConventions {
       const lines = error instanceof GatewayError ? (error.data.details ?? []).filter((detail) => detail.path === "").slice(-5) : [];
       return safeMessage([error, ...lines].map(({ message }) => message).join(" "));
     }
+  }
+
+  /** Lists a commit and its ancestors, without the published ones and those that the folder or the mirror knows of. */
+  async #newCommits(commit: string, known: "anywhere" | "at servers", published: readonly string[] = []) {
+    const { tenantId, session, store, folder } = this.#situation;
+    const git = folderGit(folder).with({ GIT_ALTERNATE_OBJECT_DIRECTORIES: JSON.stringify(join(store.path, "objects")) });
+    const mirror = await existingMirror(this.#options.storage.layout, tenantId, session.record);
+    const [ofFolder, ...ofMirror] = known === "anywhere" ? ["--all"] : ["--remotes", "refs/remotes/", NAMESPACES];
+    const listing = ["--git-dir=.", "for-each-ref", "--format=%(objectname)", ...ofMirror];
+    const mirrored = mirror === null ? [] : (await Git.outside(mirror).text(listing)).split("\n").filter((id) => id !== "");
+    return listCommits(git, [commit, "--not", ofFolder], [...published, ...mirrored]);
   }
 
   /** Gives the workspace the signed copy of a commit, and checks it out if the original is. Returns the copy, or else the commit. */

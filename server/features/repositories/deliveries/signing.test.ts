@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { Git } from "../../../sessions/git/git.ts";
 import { createRepository } from "../../../test/fixtures/git-repository.ts";
+import { SessionConventions } from "./git-conventions.ts";
 import { listCommits, Signer, signCommits } from "./signing.ts";
 import { sh, signingProgram } from "./testing/test-review.ts";
 
@@ -33,4 +34,14 @@ test("unsigned commits get copies that differ only in signature and parents, onc
   ]) {
     await expect(new Signer(folder, [setting]).sign(path, head)).rejects.toThrow("from the repository's own files");
   }
+});
+
+test("a sandboxed program gets no signature, and pushes no unsigned commit if the user signs", async () => {
+  const folder = await createRepository();
+  const head = await sh(folder, "git rev-parse HEAD");
+  const situation = { folder, store: { path: join(folder, ".git") }, session: { record: { source: null, repository: null } }, signer: {} };
+  const check = (isIsolated: boolean, ...published: string[]) =>
+    new SessionConventions({ storage: {} } as never, { ...situation, isIsolated } as never).checkSigned(head, published);
+  await expect(check(true)).rejects.toThrow("Ask the user to review and push");
+  await Promise.all([check(true, head), check(false)]);
 });

@@ -37,7 +37,7 @@ export interface PushRequest extends Omit<NewPush, "pushBack"> {
   readonly preferred: string | null;
   /** For a folder: the URL and the branch, in place of the remote that its settings choose and the session's own branch. */
   readonly to?: { readonly url: string; readonly branch: string };
-  /** Set if git in the session pushes. It would record the commit that it has sent, so a signed copy cannot take its place. */
+  /** Set if git in the session pushes. The gateway signs nothing for it. */
   readonly isOfProgram?: true;
   /** Branch that a pull request will be for. It must exist, and lack the commit. */
   readonly base?: string;
@@ -77,10 +77,9 @@ export class Pusher {
       const pushed = await this.#withRemote(request, store, async (access) => {
         const branches = await remoteBranches(access, signal);
         const conventions = await this.#options.conventions.of(request.remote.tenantId, request.session, request);
-        const commit = (await conventions?.signWork(request.commit, [...branches.values()])) ?? request.commit;
-        if (request.isOfProgram && commit !== request.commit) {
-          throw new GatewayError("INVALID_STATE", `The commits have now been signed with the user's key. Push again, with ${commit}.`);
-        }
+        let { commit } = request;
+        if (request.isOfProgram) await conventions?.checkSigned(commit, [...branches.values()]);
+        else commit = (await conventions?.signWork(commit, [...branches.values()])) ?? commit;
         return { commit, ...(await this.#push({ ...request, commit, signal, store, access, branches, conventions })) };
       });
       await this.#track(request, pushed);
