@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { git } from "../../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { moveClone } from "./clone.ts";
-import { isUnconfigured, readConfig, writeConfig, writeRefs } from "./clone-config.ts";
+import { clonedServers, isUnconfigured, readConfig, writeConfig, writeRefs } from "./clone-config.ts";
 import { abbreviatedPaths } from "./git-data.ts";
 
 const CORE = "[core]\n\trepositoryformatversion = 0\n\tfilemode = true\n\tbare = false\n\tlogallrefupdates = true\n";
@@ -58,6 +58,13 @@ test("the author and the remote are added once, and no value can add a setting",
     'branch.a"b.merge=refs/heads/a"b',
     "push.autosetupremote=true",
   ]);
+});
+
+test("a clone remembers the URLs that its remotes had in the folder", async () => {
+  const root = await folderWith({ ".git/config": CORE });
+  const servers = Object.entries({ origin: "work:acme/shop.git", backup: "/my disk/shop" }).map(([name, url]) => ({ name, url }));
+  await writeConfig(root, { author: { name: "Ada", email: "ada" }, url: "http://folder.invalid/site.git", ref: "main", servers });
+  expect(await clonedServers(root)).toEqual(servers);
 });
 
 test("a repository is unconfigured until it has any setting of its own, such as an author without a remote", async () => {

@@ -100,7 +100,10 @@ function remoteSections({ url, ref, servers = [], remote }: CloneSettings): Reco
   if (url === null) return {};
   const own = { name: ownRemoteName(servers), url };
   const { name: first } = servers[0] ?? own;
-  const remotes = [...servers, own].map(({ name, url }) => [`remote "${name}"`, { url, fetch: `+${HEADS}*:refs/remotes/${name}/*` }]);
+  const remotes = [...servers, own].map(({ name, url }) => [
+    `remote "${name}"`,
+    { url, fetch: `+${HEADS}*:refs/remotes/${name}/*`, ...(name !== own.name && { folderUrl: url }) },
+  ]);
   return {
     ...Object.fromEntries(remotes),
     [`branch ${quoted(ref)}`]: { remote: remote ?? own.name, merge: HEADS + ref },
@@ -109,6 +112,13 @@ function remoteSections({ url, ref, servers = [], remote }: CloneSettings): Reco
     // Otherwise git cannot choose between the remotes that have a branch.
     ...(servers.length > 0 && { checkout: { defaultRemote: first } }),
   };
+}
+
+/** Returns the remotes that a clone has from its folder, with the URLs that they had there. Its programs can have changed the answer. */
+export async function clonedServers(root: string): Promise<NonNullable<CloneRemotes["servers"]>> {
+  const config = await readConfig(root).catch(() => "");
+  const found = config.matchAll(/^\[remote "([\w.-]+)"\]\n(?:\t.*\n){0,9}?\tfolderUrl = "?([^"\p{Cc}]{1,2048})/gmu);
+  return [...found].map(([, name = "", url = ""]) => ({ name, url }));
 }
 
 /** Returns the name that a clone has for the repository itself. Pure. */

@@ -22,6 +22,7 @@ import type { Mirrors } from "../remotes/mirrors.ts";
 import type { RemoteAccess } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import { hasToolScripts, ScriptPorts, scriptVariables } from "../setup/clone-setup.ts";
+import { clonedServers } from "./clone-config.ts";
 import { type CloneQueue, needsClone } from "./clone-queue.ts";
 import type { SetupCommands } from "./setup-commands.ts";
 import { findSource } from "./source-finder.ts";
@@ -169,10 +170,11 @@ export class SessionClones implements SessionRepositories {
     tenantId: string,
     session: Pick<SessionRecord, "id" | "source" | "repository" | "restrictions">,
   ): Promise<RemoteAccess | null> {
-    const { remotes, gitAccess } = this.#options;
+    const { remotes, gitAccess, storage } = this.#options;
     try {
       const remote = await remotes.ofSession(tenantId, session);
-      return remote && (await gitAccess.forSession(remote, session));
+      const cloned = remote?.isOwn ? await clonedServers(resolve(storage.layout.workspace(session.id))) : [];
+      return remote && (await gitAccess.forSession(remote, session, cloned));
     } catch (error) {
       if (error instanceof GatewayError) return null;
       throw error;

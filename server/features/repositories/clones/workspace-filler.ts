@@ -12,6 +12,7 @@ import { readHead } from "../../../sessions/git/read-head.ts";
 import { sessionBase } from "../../../sessions/git/session-base.ts";
 import type { CleanCheckout } from "../../../sessions/git/take-checkpoint.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
+import { omittedServers } from "../folders/folder-servers.ts";
 import { type Author, folderAuthor } from "../folders/user-git.ts";
 import { limitedDownload } from "../remotes/download.ts";
 import type { GitAccess } from "../remotes/git-access.ts";
@@ -91,7 +92,7 @@ export class WorkspaceFiller {
       if (start.ref === UNKNOWN_REF) start = { ...start, ref: (await mirrors.defaultBranch(remote)) ?? "main" };
     }
     const { ref, commit, head } = start;
-    notes.push(...start.notes);
+    notes.push(...start.notes, ...(remote?.isOwn ? await omittedServers(remote.location) : []));
     const [access, author] = await Promise.all([
       remote && this.#options.gitAccess.forSession(remote, session),
       this.#authorOf(tenantId, session, remote),

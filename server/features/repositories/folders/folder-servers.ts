@@ -2,6 +2,7 @@ import { resolve } from "node:path";
 import { startTimeout } from "../../../../packages/async/timeout.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import { configVariables, type Git, GitError, NO_HOOKS } from "../../../sessions/git/git.ts";
+import { folderSettings, settingValue } from "./user-git.ts";
 import { gitWithUserLogins } from "./user-logins.ts";
 
 /** A remote that is configured in a user's folder. */
@@ -16,8 +17,6 @@ export interface FolderServer {
   readonly trackedBy: readonly string[];
 }
 
-type Setting = readonly [key: string, value: string];
-
 /** Keys that have a remote's URL, if its name can be part of a ref and of a URL. */
 const URL_KEY = /^remote\.(\w+(?:[.-]\w+)*)\.url$/;
 /** Keys that decide how git reaches a server. */
@@ -28,15 +27,23 @@ const LIST_MS = 20_000;
 /** Returns the remotes of a folder, first the one that takes new branches; none unless it is the user's own. @throws GitError */
 export async function folderServers({ location, isOwn }: { location: string; isOwn?: boolean }): Promise<FolderServer[]> {
   if (!isOwn) return [];
-  const settings = await settingsOf(location);
-  const first = (wanted: string) => settings.find(([key]) => key === wanted)?.[1];
-  const names = new Set(settings.flatMap(([key, value]) => (value === "" ? [] : (URL_KEY.exec(key)?.[1] ?? []))));
-  const preferred = [new Map(settings).get("remote.pushdefault") ?? "", "origin"].filter((name) => names.has(name));
+  const settings = await folderSettings(location);
+  const first = (wanted: string) => settings.find(({ key }) => key === wanted)?.value;
+  const names = new Set(settings.flatMap(({ key, value }) => (value === "" ? [] : (URL_KEY.exec(key)?.[1] ?? []))));
+  const preferred = [settingValue(settings, "remote.pushdefault") ?? "", "origin"].filter((name) => names.has(name));
   return [...new Set([...preferred, ...names])].map((name) => {
     const fetchUrl = first(`remote.${name}.url`) ?? "";
-    const trackedBy = settings.flatMap(([key, value]) => (value === name ? (/^branch\.(.+)\.remote$/.exec(key)?.[1] ?? []) : []));
+    const trackedBy = settings.flatMap(({ key, value }) => (value === name ? (/^branch\.(.+)\.remote$/.exec(key)?.[1] ?? []) : []));
     return { name, url: publicUrl(location, fetchUrl), fetchUrl, pushUrl: first(`remote.${name}.pushurl`) ?? fetchUrl, trackedBy };
   });
+}
+
+/** Returns a sentence about the remotes that `folderServers` leaves out, if there are any. @throws GitError */
+export async function omittedServers(folder: string): Promise<string[]> {
+  const keys = (await folderSettings(folder)).map(({ key }) => key).filter((key) => !URL_KEY.test(key));
+  const names = new Set(keys.flatMap((key) => /^remote\.(.+)\.url$/.exec(key)?.[1] ?? []));
+  if (names.size === 0) return [];
+  return [`The clone lacks these remotes, whose names have other characters than A-Z, digits, _, - and dots: ${[...names].join(", ")}.`];
 }
 
 /** Returns the remote that has the pull requests: that of the original project if the user works on a fork. Pure. */
@@ -71,25 +78,18 @@ export async function listServer(
   const { exitCode, output, lines } = await listing.finally(cancel);
   if (exitCode === 0) return output.toString();
   const reasons = lines.filter((line) => !/^(?:Please make sure|and the repository exists|fatal: Could not read from remote|@)/.test(line));
-  throw failure(reasons.map((line) => line.replace(/^(?:fatal|error|remote): /, "").replace(/\?[^\s']+/, "")).join(" "));
+  // Git names the user of a URL, which can be a token, when it lacks the password.
+  const shown = reasons.map((line) => line.replace(/^(?:fatal|error|remote): /, "").replace(/\?[^\s']+|(?<=https?:\/\/)[^\s/]*@/g, ""));
+  throw failure(shown.join(" "));
 }
 
 /** Returns git that writes to a mirror, and reaches servers as git in the folder does. */
-export async function mirrorGitWithLogins(folder: string, mirror: string, more: readonly Setting[] = []): Promise<Git> {
+export async function mirrorGitWithLogins(folder: string, mirror: string, more: readonly (readonly string[])[] = []): Promise<Git> {
   return gitWithUserLogins(folder, { GIT_DIR: mirror, ...(await transportVariables(folder, more)) });
 }
 
 /** Returns the variables by which git in another repository reaches servers as it does in a folder, without the user's other settings. */
-export async function transportVariables(folder: string, more: readonly Setting[] = []): Promise<Record<string, string>> {
-  const transport = (await settingsOf(folder)).filter(([key]) => TRANSPORT_KEY.test(key));
+export async function transportVariables(folder: string, more: readonly (readonly string[])[] = []): Promise<Record<string, string>> {
+  const transport = (await folderSettings(folder)).flatMap(({ key, value }) => (TRANSPORT_KEY.test(key) ? [[key, value]] : []));
   return { GIT_CONFIG_GLOBAL: "/dev/null", GIT_CONFIG_NOSYSTEM: "1", ...configVariables([...transport, ...NO_HOOKS, ...more]) };
-}
-
-/** Returns the settings of git in a folder, with those of the user and the machine. */
-async function settingsOf(folder: string): Promise<Setting[]> {
-  const entries = (await gitWithUserLogins(folder).text(["config", "--list", "-z"])).split("\0").slice(0, -1);
-  return entries.map((entry) => {
-    const [key = "", ...lines] = entry.split("\n");
-    return [key, lines.length === 0 ? "true" : lines.join("\n")];
-  });
 }

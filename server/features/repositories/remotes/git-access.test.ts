@@ -150,6 +150,11 @@ test("the remotes of a folder are only for the user's own machine, hide their lo
   const access = await gitAccess.forSession(own, SESSION);
   expect([access.servers, JSON.stringify(access).includes(TOKEN)]).toEqual([[{ name: "team", url }], false]);
   expect(await shell(access, `git clone -q ${url} work; git -C work push origin HEAD:other`)).toContain("can push only its own branch");
+  const moved = await gitAccess.forSession(own, SESSION, [{ name: "team", url: "/former/shop.git" }]);
+  expect(await shell(moved, "git ls-remote /former/shop.git")).toContain("refs/heads/");
+  await git(folder, "remote", "set-url", "team", url.replace("://", "://expired@"));
+  const warning = await shell(access, "git -C work fetch");
+  expect([warning.includes("could-not-read-Password"), warning.includes("expired")]).toEqual([true, false]);
 });
 
 test("a mirror has no stash, survives a killed git, and keeps dropped history when it combines its packs", async () => {

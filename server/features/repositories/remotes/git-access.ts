@@ -42,8 +42,10 @@ export class GitAccess {
    * Gives the programs of a session access to its remote, and to no other repository, until `end`. The user's own folder includes its remotes.
    *
    * They may push only as `mayPushTo` permits; in a read-only session, nothing.
+   *
+   * @param cloned the remotes of the folder when it was cloned. A URL that the folder no longer has leads to the remote of the same name
    */
-  async forSession(remote: Remote, session: GitHolder): Promise<RemoteAccess> {
+  async forSession(remote: Remote, session: GitHolder, cloned: RemoteAccess["servers"] = []): Promise<RemoteAccess> {
     const { id: sessionId, restrictions } = session;
     const { proxy, remotes, failures } = this.#options;
     const rights =
@@ -75,7 +77,9 @@ export class GitAccess {
         throw error;
       });
     const access = await proxy.open(sessionId, { isValid: () => this.serves(remote.tenantId, sessionId), answer });
-    const others = servers.map((server) => [server.url, `${serversPath}${server.name}.git`] as const);
+    const moved = cloned.filter(({ url }) => !servers.some((server) => server.url === url));
+    const former = servers.flatMap(({ name }) => moved.find((each) => each.name === name) ?? []);
+    const others = [...servers, ...former].map((server) => [server.url, `${serversPath}${server.name}.git`] as const);
     const project = kind === "github" ? url : projectServer(servers)?.url;
     const environment = { ...gitEnvironment(access.url, url, formerLocations, others), ...githubVariables(project) };
     return { url, environment, secrets: [access.key], gitProxy: access.listener, servers: servers.map(({ name, url }) => ({ name, url })) };
