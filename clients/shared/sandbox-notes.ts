@@ -76,7 +76,11 @@ export function agentChoicesOf(
 }
 
 /** The things that an agent without a sandbox can do: in any case, in an automatic mode or by a policy, and after an answer. */
-const EXPOSURES = { always: "can work", unasked: "can act without asking,", offered: "repeats what you always allow without asking," };
+const EXPOSURES = {
+  always: "can work",
+  unasked: "can act without asking,",
+  offered: "will not ask again if you choose to always allow this. It works",
+};
 
 /** Returns the sentence about agents without a sandbox. */
 export function unsandboxedText(agents: readonly Agent[], exposure: keyof typeof EXPOSURES): string {

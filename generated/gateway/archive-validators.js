@@ -133,11 +133,11 @@ const schema_7f0248ac586d = {"type":"object","properties":{"optionId":{"type":"s
 
 const schema_8aa546904c18 = {"type":"string","enum":["none","github","slack","stripe","standard"]};
 
+const schema_91a23733bfd9 = {"type":"object","properties":{"repositoryId":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"$ref":"spec://protocol/#/$defs/RepositoryKind"},"name":{"type":"string"},"ref":{"$ref":"spec://protocol/#/$defs/GitReference"},"remote":{"type":"string","maxLength":250,"pattern":"^\\w[\\w.-]*$"},"pullRequest":{"$ref":"spec://protocol/#/$defs/PullRequestNumber"},"pullRequestUrl":{"type":"string"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"branch":{"$ref":"spec://protocol/#/$defs/GitReference"},"includeUncommitted":{"type":"boolean"},"state":{"type":"string","enum":["cloning","ready","failed"]},"progress":{"type":"integer","minimum":0,"maximum":100},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["repositoryId","kind","name","ref","branch","includeUncommitted","state"]};
+
 const schema_9878f4c5e6fc = {"type":"string","enum":["running","testing","ready","stopped","kept"]};
 
 const schema_9a2c357fd8bb = {"type":"object","properties":{"type":{"type":"string","const":"file_changed"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"},"mode":{"$ref":"spec://protocol/#/$defs/FileMode"},"change":{"type":"string","enum":["created","modified","deleted"]},"baseline":{"$ref":"spec://protocol/#/$defs/FileBaseline"},"earlier":{"type":"string","enum":["absent","unknown"]}},"required":["type","sessionId","seq","ts","turnId","path","iteration","size","hash","change"]};
-
-const schema_a4682a8b2756 = {"type":"object","properties":{"repositoryId":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"$ref":"spec://protocol/#/$defs/RepositoryKind"},"name":{"type":"string"},"ref":{"$ref":"spec://protocol/#/$defs/GitReference"},"remote":{"type":"string","maxLength":250,"pattern":"^\\w[\\w.-]*$"},"pullRequest":{"$ref":"spec://protocol/#/$defs/PullRequestNumber"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"branch":{"$ref":"spec://protocol/#/$defs/GitReference"},"includeUncommitted":{"type":"boolean"},"state":{"type":"string","enum":["cloning","ready","failed"]},"progress":{"type":"integer","minimum":0,"maximum":100},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["repositoryId","kind","name","ref","branch","includeUncommitted","state"]};
 
 const schema_a5503637e5f9 = {"type":"string","enum":["MON","TUE","WED","THU","FRI","SAT","SUN"]};
 
@@ -14588,23 +14588,35 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.head !== undefined){
-let data6 = data.head;
+if(data.pullRequestUrl !== undefined){
 const _errs29 = errors;
-const _errs30 = errors;
-if(errors === _errs30){
-if(typeof data6 === "string"){
-if(data6.length > 250 && func_0044e423799d(data6) > 250){
+if(typeof data.pullRequestUrl !== "string"){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/pullRequestUrl",schemaPath:"#/properties/pullRequestUrl/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs29 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.head !== undefined){
+let data7 = data.head;
+const _errs31 = errors;
+const _errs32 = errors;
+if(errors === _errs32){
+if(typeof data7 === "string"){
+if(data7.length > 250 && func_0044e423799d(data7) > 250){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data6.length < 1){
+if(data7.length < 1){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data6)){
+if(!pattern_4ba7c4dde302.test(data7)){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -14616,29 +14628,29 @@ validate_type_SessionSource.errors = [{instancePath:instancePath+"/head",schemaP
 return false;
 }
 }
-var valid0 = _errs29 === errors;
+var valid0 = _errs31 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.branch !== undefined){
-let data7 = data.branch;
-const _errs32 = errors;
-const _errs33 = errors;
-if(errors === _errs33){
-if(typeof data7 === "string"){
-if(data7.length > 250 && func_0044e423799d(data7) > 250){
+let data8 = data.branch;
+const _errs34 = errors;
+const _errs35 = errors;
+if(errors === _errs35){
+if(typeof data8 === "string"){
+if(data8.length > 250 && func_0044e423799d(data8) > 250){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/branch",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data7.length < 1){
+if(data8.length < 1){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/branch",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data7)){
+if(!pattern_4ba7c4dde302.test(data8)){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/branch",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -14650,33 +14662,16 @@ validate_type_SessionSource.errors = [{instancePath:instancePath+"/branch",schem
 return false;
 }
 }
-var valid0 = _errs32 === errors;
+var valid0 = _errs34 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.includeUncommitted !== undefined){
-const _errs35 = errors;
+const _errs37 = errors;
 if(typeof data.includeUncommitted !== "boolean"){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/includeUncommitted",schemaPath:"#/properties/includeUncommitted/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
-var valid0 = _errs35 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.state !== undefined){
-let data9 = data.state;
-const _errs37 = errors;
-if(typeof data9 !== "string"){
-validate_type_SessionSource.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if(!(((data9 === "cloning") || (data9 === "ready")) || (data9 === "failed"))){
-validate_type_SessionSource.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema_a4682a8b2756.properties.state.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs37 === errors;
@@ -14685,26 +14680,16 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.progress !== undefined){
-let data10 = data.progress;
+if(data.state !== undefined){
+let data10 = data.state;
 const _errs39 = errors;
-if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
-validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+if(typeof data10 !== "string"){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(errors === _errs39){
-if((typeof data10 == "number") && (isFinite(data10))){
-if(data10 > 100 || isNaN(data10)){
-validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100},message:"must be <= 100"}];
+if(!(((data10 === "cloning") || (data10 === "ready")) || (data10 === "failed"))){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema_91a23733bfd9.properties.state.enum},message:"must be equal to one of the allowed values"}];
 return false;
-}
-else {
-if(data10 < 0 || isNaN(data10)){
-validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
-return false;
-}
-}
-}
 }
 var valid0 = _errs39 === errors;
 }
@@ -14712,13 +14697,40 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.message !== undefined){
-let data11 = data.message;
+if(data.progress !== undefined){
+let data11 = data.progress;
 const _errs41 = errors;
-const _errs42 = errors;
-if(errors === _errs42){
-if(typeof data11 === "string"){
-if(data11.length > 500 && func_0044e423799d(data11) > 500){
+if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs41){
+if((typeof data11 == "number") && (isFinite(data11))){
+if(data11 > 100 || isNaN(data11)){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100},message:"must be <= 100"}];
+return false;
+}
+else {
+if(data11 < 0 || isNaN(data11)){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs41 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.message !== undefined){
+let data12 = data.message;
+const _errs43 = errors;
+const _errs44 = errors;
+if(errors === _errs44){
+if(typeof data12 === "string"){
+if(data12.length > 500 && func_0044e423799d(data12) > 500){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/message",schemaPath:"spec://protocol/#/$defs/ErrorMessage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
@@ -14728,10 +14740,11 @@ validate_type_SessionSource.errors = [{instancePath:instancePath+"/message",sche
 return false;
 }
 }
-var valid0 = _errs41 === errors;
+var valid0 = _errs43 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

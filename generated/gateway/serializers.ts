@@ -1788,6 +1788,7 @@ export function serializeSessionSource(value: SessionSource): string {
   let json = "{\"repositoryId\":\"" + value.repositoryId + "\",\"kind\":" + (JSON.stringify(value.kind) ?? "null") + ",\"name\":" + JSON.stringify(value.name) + ",\"ref\":" + JSON.stringify(value.ref) + ",\"branch\":" + JSON.stringify(value.branch) + ",\"includeUncommitted\":" + value.includeUncommitted + ",\"state\":\"" + value.state + "\"";
   if (value.remote !== undefined) json += ",\"remote\":" + JSON.stringify(value.remote);
   if (value.pullRequest !== undefined) json += ",\"pullRequest\":" + jsonNumber(value.pullRequest);
+  if (value.pullRequestUrl !== undefined) json += ",\"pullRequestUrl\":" + JSON.stringify(value.pullRequestUrl);
   if (value.head !== undefined) json += ",\"head\":" + JSON.stringify(value.head);
   if (value.progress !== undefined) json += ",\"progress\":" + jsonNumber(value.progress);
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);

@@ -76,6 +76,9 @@ model SessionSource {
   /** Number of the pull request that the session began from. */
   pullRequest?: PullRequestNumber;
 
+  /** Page of that pull request. Absent if the gateway does not know it. */
+  pullRequestUrl?: string;
+
   /** Branch of `remote` that the session began from, which `pushBack` writes. Absent for the default branch, and for a fork's pull request. */
   head?: GitReference;
 

@@ -95,7 +95,7 @@ async function withLogin<Answer>(rest: RestClient, sessionId: string, send: () =
     if (ownLogin === undefined) throw error;
     const repositoryId = (await rest.sessions.read({ sessionId })).body.source?.repositoryId ?? "";
     const agreement = `diminuendo repositories update ${repositoryId} --own-login ${harmless(ownLogin)}`;
-    const question = `Use your login of gh, glab or git for pull requests at ${harmless(ownLogin)}? The token is neither stored nor given to agents. [y/N]`;
+    const question = `Use your login of gh, glab or git for pull requests at ${harmless(ownLogin)}? The token is not stored or passed on, but agents without a sandbox can read your login themselves. [y/N]`;
     if (!isYes(await askToConfirm(question, `${agreement}, which lets pull requests use your login of gh, glab or git`))) {
       throw new CommandError(`Nothing was changed. To agree later, or for another web address, run: ${agreement}`);
     }

@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import type { Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { GitIcon } from "./git-icons.tsx";
-import { PullRequestLink } from "./pull-request.tsx";
+import { HostLink, PullRequestLink } from "./pull-request.tsx";
 import { originOf, shortHash } from "./session-origin.ts";
 
 /** The repository of a session with its branch and its pull request, or the progress of cloning it. */
@@ -22,6 +22,7 @@ export function RepositoryLine({ session, view }: { session: Session; view: Sess
       </span>
     );
   if (state === "failed") return <span class="bad cut">{name} could not be cloned.</span>;
+  const { source } = session;
   const checkpoint = view?.checkpoint;
   const branch = checkpoint === undefined ? (origin.branch ?? origin.ref) : (checkpoint.branch ?? shortHash(checkpoint.head ?? ""));
   return (
@@ -31,6 +32,14 @@ export function RepositoryLine({ session, view }: { session: Session; view: Sess
         <GitIcon name="branch" size={13} /> {branch}
         {origin.ref !== undefined && origin.ref !== branch && ` into ${origin.ref}`}
       </span>
+      {source?.pullRequest !== undefined && (
+        <span class="pull-request-link">
+          <HostLink url={source.pullRequestUrl}>
+            <GitIcon name="pullRequest" size={14} />
+            From <span class="unseen">pull request </span>#{source.pullRequest}
+          </HostLink>
+        </span>
+      )}
       {session.pullRequest !== undefined && <PullRequestLink pullRequest={session.pullRequest} />}
     </>
   );

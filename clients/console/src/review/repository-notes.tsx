@@ -25,13 +25,12 @@ export function CloneNote({ session }: { session: Session }): JSX.Element | null
     <p class={state === "failed" ? "note bad" : "note"}>
       <Icon name="alert" />
       <span>
-        {visibleText(message ?? `${name} could not be cloned.`)}
-        {state === "failed" && (
-          <>
-            <br />
-            The next turn tries again.
-          </>
-        )}
+        {(message ?? `${name} could not be cloned.`).split("\n").map((line) => (
+          <span key={line} class="clone-note">
+            {visibleText(line)}
+          </span>
+        ))}
+        {state === "failed" && <span class="clone-note">The next turn tries again.</span>}
       </span>
     </p>
   );

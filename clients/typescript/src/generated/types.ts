@@ -6869,6 +6869,8 @@ export interface SessionSource {
   remote?: string;
   /** Number of the pull request that the session began from. */
   pullRequest?: PullRequestNumber;
+  /** Page of that pull request. Absent if the gateway does not know it. */
+  pullRequestUrl?: string;
   /** Branch of `remote` that the session began from, which `pushBack` writes. Absent for the default branch, and for a fork's pull request. */
   head?: GitReference;
   /** The session's own branch. Its programs can push no other one. */

@@ -45,7 +45,7 @@ test("a clone reports steps of five percent, then its ref and notes, and removes
   expect(await Promise.all(runs)).toEqual([null, null]);
   expect(reports).toEqual([
     ...[5, 10, 23, 28].map((progress) => ({ source: { ...SOURCE, state: "cloning", progress } })),
-    { source: { ...SOURCE, ref: "trunk", message: "One. Two." } },
+    { source: { ...SOURCE, ref: "trunk", message: "One.\nTwo." } },
   ]);
   expect(take).toHaveBeenCalledExactlyOnceWith("acme", expect.anything(), expect.any(AbortSignal), FILLED.checkout);
   expect(cloned).toHaveBeenCalledOnce();

@@ -106,7 +106,7 @@ export class CloneQueue {
       await git.checkpoints.take(tenantId, session, signal, checkout).catch(warn("the first checkpoint of a clone failed"));
       await session.cloned(signal).catch(warn("storing the first versions of files failed"));
       if (signal.aborted) return CANCELLED;
-      await report({ state: "ready", ...start, ...(notes.length > 0 && { message: safeMessage(notes.join(" ")) }) });
+      await report({ state: "ready", ...start, ...(notes.length > 0 && { message: safeMessage(notes.join("\n")) }) });
       const used = [layout.uncommitted(sessionId), layout.pendingSetup(sessionId)];
       await Promise.all(used.map((path) => removeTree(path))).catch(warn("removing the inputs of a clone failed"));
       return null;

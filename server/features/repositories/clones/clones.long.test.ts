@@ -266,7 +266,10 @@ test("a session uses only reviewed settings and says so, and scripts of other to
     const { id, source } = await open({ source: { repositoryId, ref } });
     return [source?.message, await shell(id, "cat ran .env 2>/dev/null; echo .")];
   };
-  expect(await start()).toEqual([expect.stringContaining("conductor.json was left out, because nobody has reviewed"), "."]);
+  expect(await start()).toEqual([
+    expect.stringMatching(`conductor.json was left out, because nobody has reviewed.* setup ${repositoryId}$`),
+    ".",
+  ]);
   const { settings, hash } = (await (await gateway.request("GET", `${path}/setup`)).json()) as SetupProposal;
   await gateway.request("PATCH", path, { body: { ...settings, reviewedSetup: hash } });
   await git(folder, "checkout", "-qb", "other");

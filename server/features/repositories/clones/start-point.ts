@@ -11,12 +11,15 @@ import { isGitReference, UNKNOWN_REF } from "./source-finder.ts";
 
 export interface StartPointOptions {
   readonly mirrors: Pick<Mirrors, "fetch">;
-  /** See `PullRequests.baseOf`. */
-  readonly pullRequests: { baseOf(remote: Remote, server: FolderServer | undefined, number: number): Promise<string | null> };
+  /** See `PullRequests`. */
+  readonly pullRequests: {
+    baseOf(remote: Remote, server: FolderServer | undefined, number: number): Promise<string | null>;
+    addressOf(remote: Remote, server: FolderServer | undefined): Promise<string | null>;
+  };
 }
 
 /** The place in a mirror at which a session begins. */
-export interface StartPoint extends Pick<SessionSource, "ref" | "head"> {
+export interface StartPoint extends Pick<SessionSource, "ref" | "head" | "pullRequestUrl"> {
   /** Set unless it is `ref` of the repository itself. */
   readonly commit?: string;
   /** Sentences about what may be outdated. */
@@ -54,7 +57,8 @@ export async function fetchStartPoint(
   const failure = await fetch(server);
   const names = pullRequest === undefined ? [`refs/heads/${ref}`] : pullRequestRefs(pullRequest).map((refs) => `${refs}head`);
   const refs = names.map((name) => mirroredRef(server?.name, name));
-  const commit = (await resolveRevisions(Git.outside(remote.mirror), refs, signal)).find((found) => found !== null);
+  const commits = await resolveRevisions(Git.outside(remote.mirror), refs, signal);
+  const commit = commits.find((found) => found !== null);
   const subject = pullRequest === undefined ? `branch ${ref}` : `pull request ${pullRequest}`;
   if (commit === undefined) throw new GitError(failure ?? `The repository has no ${subject}.`);
   const notes = failure === null ? [] : [`The ${subject} is as it was last fetched.`, failure];
@@ -70,7 +74,13 @@ export async function fetchStartPoint(
   // The branch of a fork is not at the server.
   const [head, other] = branches.filter((branch) => branch.commit === commit).map(({ name }) => name);
   const isWritable = server !== undefined && head !== undefined && other === undefined && ![main ?? head, base].includes(head);
-  return { ref: base, commit, notes, ...(isWritable && isGitReference(head) && { head }) };
+  const page = pageOf(await options.pullRequests.addressOf(remote, server), pullRequest, commits[0] === null);
+  return { ref: base, commit, notes, ...page, ...(isWritable && isGitReference(head) && { head }) };
+}
+
+/** Returns the page of a pull request. GitHub and Gitea name it differently, but both lead to it from the issue with its number. Pure. */
+function pageOf(address: string | null, number: number, isAtGitlab: boolean): Pick<StartPoint, "pullRequestUrl"> {
+  return address === null ? {} : { pullRequestUrl: `${address}/${isAtGitlab ? "-/merge_requests" : "issues"}/${number}` };
 }
 
 /** Returns what a session on the folder's own branch lacks. @param failure of the fetch; null if it has succeeded, undefined if it is late */

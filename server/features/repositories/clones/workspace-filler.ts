@@ -44,7 +44,7 @@ export interface WorkspaceFillerOptions extends Pick<ModuleContext, "storage">, 
   readonly isDevelopment: boolean;
 }
 
-export interface FilledWorkspace extends Pick<StartPoint, "ref" | "head"> {
+export interface FilledWorkspace extends Pick<StartPoint, "ref" | "head" | "pullRequestUrl"> {
   /** Sentences about what the clone lacks. */
   readonly notes: readonly string[];
   /** Undefined if the workspace may have uncommitted files. */
@@ -91,8 +91,8 @@ export class WorkspaceFiller {
       start = await fetchStartPoint(this.#options, remote, session.source ?? { ref: base.ref }, signal);
       if (start.ref === UNKNOWN_REF) start = { ...start, ref: (await mirrors.defaultBranch(remote)) ?? "main" };
     }
-    const { ref, commit, head } = start;
-    notes.push(...start.notes, ...(remote?.isOwn ? await omittedServers(remote.location) : []));
+    const { ref, commit, notes: outdated, ...found } = start;
+    notes.push(...outdated, ...(remote?.isOwn ? await omittedServers(remote.location) : []));
     const [access, author] = await Promise.all([
       remote && this.#options.gitAccess.forSession(remote, session),
       this.#authorOf(tenantId, session, remote),
@@ -158,7 +158,7 @@ export class WorkspaceFiller {
     const ofFolder = (base.remote !== undefined && access) || {};
     const checkout = await (remote === null || folder !== null ? fillWith(ofFolder) : gitAccess.forGateway(remote, fillWith));
     if (remote?.setupCommand) await planSetup(layout, session.id, remote.setupCommand);
-    return { ref, ...(head !== undefined && { head }), notes, checkout };
+    return { ref, ...found, notes, checkout };
   }
 
   async #authorOf(tenantId: string, { createdBy }: SessionRecord, remote: Remote | null): Promise<Author> {

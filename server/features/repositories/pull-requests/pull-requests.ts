@@ -92,6 +92,13 @@ export class PullRequests {
     }
   }
 
+  /** Returns the web address of a repository; null if it has none. @param server the remote of a folder */
+  async addressOf({ location }: Remote, server: FolderServer | undefined): Promise<string | null> {
+    if (server !== undefined) return webAddress(location, server.url).catch(() => null);
+    const url = /^https?:/i.test(location) ? URL.parse(location) : null;
+    return url && url.origin + url.pathname.replace(/(\.git)?\/?$/, "");
+  }
+
   /**
    * Pushes a commit, and updates the open pull request of its branch or creates one.
    *

@@ -14,6 +14,8 @@ const STAND_IN = ".git/root-files";
 /** The ports of sessions: ranges of ten, below those that systems assign. */
 const PORTS = { first: 20_000, ranges: 1200, size: 10 };
 
+type Registered = SavedSetup & { readonly id: string };
+
 /** The consequences of the set-up files for a new clone. */
 export interface CloneSetup {
   /** A sentence if the set-up of a file is left out. */
@@ -29,24 +31,27 @@ export interface CloneSetup {
  * @param saved null if the repository is not registered
  * @param commit the start of the clone, if it is a pull request or a branch of a remote
  */
-export async function prepareSetup(clone: string, folder: string | null, saved: SavedSetup | null, commit?: string): Promise<CloneSetup> {
-  const files = await withLocalFiles(await readFiles(clone, SETUP_FILES), folder);
+export async function prepareSetup(clone: string, folder: string | null, saved: Registered | null, commit?: string): Promise<CloneSetup> {
+  const committed = await readFiles(clone, SETUP_FILES);
+  const files = await withLocalFiles(committed, folder);
   const file = await parseSetup(files);
   const commands = [saved?.setupCommand, saved?.runCommand, saved?.testCommand].join();
   const hasScripts = TOOL_FILES.some((path) => files.has(path)) || /conductor|paseo/i.test(commands);
   if (hasScripts) await writeWorkspaceFile(clone, `${STAND_IN}/.keep`, "").catch(nullIfOutside);
-  return { notes: file === null ? [] : leftOutNotes(file, saved, commit), standIn: hasScripts ? STAND_IN : undefined };
+  // If the commit has none of the files, they are those of the folder.
+  const ref = committed.size > 0 ? commit : undefined;
+  return { notes: file === null ? [] : leftOutNotes(file, saved, ref), standIn: hasScripts ? STAND_IN : undefined };
 }
 
-function leftOutNotes(file: FileSetup, saved: SavedSetup | null, commit: string | undefined): string[] {
+function leftOutNotes(file: FileSetup, saved: Registered | null, commit: string | undefined): string[] {
   const leftOut = `The set-up in ${file.path} was left out`;
   if (saved === null) return [`${leftOut}, because the repository is not registered.`];
   const instead = Object.keys(setupOf(saved)).length > 0 ? " The saved settings apply." : "";
   if (file.problem !== undefined) return [`${leftOut}. ${file.problem}${instead}`];
-  const command = "diminuendo repositories setup REPOSITORY";
-  const place = commit === undefined ? `on the start page, or with ${command}` : `with ${command} --ref ${commit.slice(0, 12)}`;
+  const command = `diminuendo repositories setup ${saved.id}`;
+  const place = commit === undefined ? `on the start page, or with: ${command}` : `with: ${command} --ref ${commit.slice(0, 12)}`;
   return isUnreviewed(file, saved)
-    ? [`${leftOut}, because nobody has reviewed this version of it.${instead} For new sessions, review it ${place}.`]
+    ? [`${leftOut}, because nobody has reviewed this version of it.${instead} For new sessions, review it ${place}`]
     : [];
 }
 

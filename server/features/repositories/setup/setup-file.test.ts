@@ -35,12 +35,16 @@ test.each([
   ["diminuendo.json", "", ", line 1, column 1: This is not valid JSON."],
   ["diminuendo.json", "\n[]", ", line 2, column 1: The file must contain an object."],
   ["diminuendo.json", '{"a": {"copyFiles": []},\n"copyFiles": ["],", 1]}', ", line 2, column 21: copyFiles/1 must be string."],
-  ["diminuendo.json", '{ "testCommand": " " }', ", line 1, column 3: testCommand must not be blank."],
   ["diminuendo.json", null, " must be a regular file of at most 65536 bytes."],
   [".conductor/settings.toml", "[scripts]\nsetup = secret", ", line 2, column 9: This is not valid TOML."],
   ["conductor.json", '{"scripts": {"setup": "\\u0000"}}', ": The value for setupCommand must not contain a null character."],
 ])("%s with %j is invalid", async (path, text, problem) => {
   expect(await parse({ [path]: text })).toMatchObject({ settings: {}, problem: path + problem });
+});
+
+test("an empty command means none", async () => {
+  const file = await parse({ "diminuendo.json": { setupCommand: "", runCommand: "make", testCommand: " " } });
+  expect(file?.settings).toEqual({ runCommand: "make" });
 });
 
 test("Conductor's settings are layered, and replace its older file", async () => {

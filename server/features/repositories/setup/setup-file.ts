@@ -20,6 +20,7 @@ export const SETUP_FILES: readonly string[] = [OWN_FILE, ...TOOL_FILES, INCLUDE_
 /** Maximum size of a file that is read. */
 export const MAX_FILE_BYTES = 64 * 1024;
 
+const COMMANDS = ["setupCommand", "runCommand", "testCommand"] as const;
 const FIELDS = ["setupCommand", "copyFiles", "runCommand", "testCommand", "testPaths", "testTimeLimitMs"] as const;
 /** Maximum number of unused fields that are named. */
 const MAX_NAMED = 20;
@@ -68,7 +69,9 @@ export async function parseSetup(files: FileContents): Promise<FileSetup | null>
 
 /** @throws TextFileError */
 function parseOwnFile(text: string): Omit<FileSetup, "path"> {
-  const fields = parseObject(text, OWN_FILE);
+  const isEmptyCommand = ([name, value]: [string, unknown]) =>
+    COMMANDS.some((field) => field === name) && typeof value === "string" && value.trim() === "";
+  const fields = Object.fromEntries(Object.entries(parseObject(text, OWN_FILE)).filter((entry) => !isEmptyCommand(entry)));
   const offsets = fieldOffsets(blankComments(text));
   const at = (path: string) => `${OWN_FILE}, ${lineAndColumn(text, offsets.get(path) ?? 0)}: ${path.slice(1)}`;
   const violation = violationOf(fields);
@@ -129,7 +132,7 @@ export function violationOf(settings: object): ErrorDetail | undefined {
 
 /** Like `violationOf`, for the rules that the schema does not express. Pure. */
 export function textViolationOf(settings: Partial<SavedSetup> | RepositoryPatch): ErrorDetail | undefined {
-  for (const field of ["setupCommand", "runCommand", "testCommand"] as const) {
+  for (const field of COMMANDS) {
     if (settings[field]?.includes("\0")) return { path: `/${field}`, message: "must not contain a null character" };
     // The shell exits with 0 for a blank command, so every attempt would pass.
     if (field !== "setupCommand" && settings[field]?.trim() === "") return { path: `/${field}`, message: "must not be blank" };

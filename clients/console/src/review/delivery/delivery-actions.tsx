@@ -14,7 +14,7 @@ import { Button } from "../../ui/button.tsx";
 import { Menu, MenuItem } from "../../ui/menu.tsx";
 import { useDialog } from "../../ui/use-dialog.ts";
 import { GitIcon } from "../git-icons.tsx";
-import { originOf, shortHash } from "../session-origin.ts";
+import { originOf, shortHash, updatablePullRequest } from "../session-origin.ts";
 import { CommitDialog, HookDialog } from "./commit-dialog.tsx";
 import { DeliveryDialog, DeliveryOutcome } from "./delivery-dialog.tsx";
 import { ACTION_NAMES, type DeliveryAction, offeredActions } from "./offered-actions.ts";
@@ -59,16 +59,21 @@ export function DeliveryActions({
   const delivery = view.workspaceEvents
     .filter((event) => event.type === "commit.delivered")
     .findLast(({ commit }) => commit === branch.head);
+  const began = updatablePullRequest(session);
   const situation = {
     kind: originOf(session)?.kind,
     mayChange: mayChange(session),
     isDevMode: SIGN_IN === null,
     changes: branch,
     pullRequest,
+    updatesSource: began !== undefined,
   };
   const { next, others } = offeredActions({ ...situation, isDelivered: delivery !== undefined });
-  const nameOf = (action: DeliveryAction) =>
-    action === "pullRequest" && pullRequest?.state === "open" ? "Update pull request" : ACTION_NAMES[action];
+  const names = {
+    ...ACTION_NAMES,
+    ...(began !== undefined && { push: `Update pull request #${began}`, pullRequest: "Create another pull request" }),
+    ...(pullRequest?.state === "open" && { pullRequest: "Update pull request" }),
+  };
   const begin = (action: DeliveryAction) => {
     setOutdated(false);
     if (action === "patch") attempt(savePatch(session, shown));
@@ -96,7 +101,7 @@ export function DeliveryActions({
           <Menu label="Deliver" icon="open" isLabelled>
             {others.map((action) => (
               <MenuItem key={action} onClick={() => begin(action)}>
-                {nameOf(action)}
+                {names[action]}
               </MenuItem>
             ))}
           </Menu>
@@ -109,7 +114,7 @@ export function DeliveryActions({
             onClick={() => begin(next)}
           >
             <GitIcon name={next === "commit" || next === "pullRequest" ? next : "branch"} />
-            {nameOf(next)}
+            {names[next]}
           </Button>
         )}
       </span>

@@ -8,7 +8,7 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Problem, useAction } from "../../ui/form.tsx";
 import { askAgent } from "../ask-agent.ts";
-import { originOf } from "../session-origin.ts";
+import { originOf, updatablePullRequest } from "../session-origin.ts";
 import { AlsoPublished } from "./also-published.tsx";
 import { ACTION_NAMES, switchCommand } from "./offered-actions.ts";
 import { useSkippedSteps } from "./skipped-steps.tsx";
@@ -53,7 +53,9 @@ export function DeliveryDialog({ session, how, reviewed, branch, onCommit, onClo
     null,
   );
   const [hasConflicts, setHasConflicts] = useState(false);
-  const [pushBack, setPushBack] = useState(false);
+  const began = how === "push" ? updatablePullRequest(session) : undefined;
+  const [pushBack, setPushBack] = useState(began !== undefined);
+  const action = pushBack && began !== undefined ? `Update pull request #${began}` : ACTION_NAMES[how];
   const head = how === "push" ? session.source?.head : undefined;
   const { id: sessionId } = session;
   const origin = originOf(session);
@@ -90,7 +92,7 @@ export function DeliveryDialog({ session, how, reviewed, branch, onCommit, onClo
     );
   };
   return (
-    <Dialog title={ACTION_NAMES[how]} class="review-dialog" onClose={onClose}>
+    <Dialog title={action} class="review-dialog" onClose={onClose}>
       <div role="status">
         {outcome === null ? (
           visibleText(EFFECTS[how]((pushBack ? head : origin?.branch) ?? reviewed.branch ?? ""))
@@ -126,7 +128,7 @@ export function DeliveryDialog({ session, how, reviewed, branch, onCommit, onClo
         )}
         {outcome === null && !needsMerge && (
           <Button variant={replacement.isNeeded ? "danger" : "primary"} disabled={isBusy} onClick={() => run(deliver)}>
-            {replacement.isNeeded ? "Replace the branch" : ACTION_NAMES[how]}
+            {replacement.isNeeded ? "Replace the branch" : action}
           </Button>
         )}
       </div>

@@ -7,7 +7,15 @@ const changes = {
   commits: [{ commit: "b", subject: "Fix" }],
   totals: { files: 1, additions: 1, deletions: 0 },
 };
-const COMMITTED = { kind: "folder", mayChange: true, isDevMode: false, changes, pullRequest: undefined, isDelivered: false };
+const COMMITTED = {
+  kind: "folder",
+  mayChange: true,
+  isDevMode: false,
+  changes,
+  pullRequest: undefined,
+  updatesSource: false,
+  isDelivered: false,
+};
 
 test.each([
   ["uncommitted work", { changes: { ...changes, hasUncommitted: true } }, "commit", ["branch", "merge", "apply", "patch"]],
@@ -24,6 +32,7 @@ test.each([
   ["a pushed commit", { kind: "gitea", isDelivered: true }, "pullRequest", ["push", "patch"]],
   ["an outdated pull request", { kind: "github", pullRequest: { state: "open", commit: "a" } }, "pullRequest", ["push", "patch"]],
   ["a current pull request", { kind: "gitlab", pullRequest: { state: "open", commit: "b" } }, undefined, ["pullRequest", "push", "patch"]],
+  ["a start from a pull request", { isDevMode: true, updatesSource: true }, "push", ["branch", "merge", "apply", "pullRequest", "patch"]],
   ["a session without a repository", { kind: undefined }, undefined, ["patch"]],
   ["a viewer", { mayChange: false }, undefined, ["patch"]],
 ] as const)("the actions fit %s", (_, situation, next, others) => {

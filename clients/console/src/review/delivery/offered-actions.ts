@@ -23,6 +23,8 @@ interface Situation {
   /** The changes of the whole branch. */
   readonly changes: Pick<ChangedFilePage, "head" | "hasUncommitted" | "onlyPersonalUncommitted" | "commits" | "totals">;
   readonly pullRequest: Pick<SessionPullRequest, "state" | "commit"> | undefined;
+  /** Whether a push can update the pull request that the session began from. */
+  readonly updatesSource: boolean;
   /** Whether HEAD was pushed, or brought to the folder. */
   readonly isDelivered: boolean;
 }
@@ -36,7 +38,7 @@ const ACTIONS_ON_COMMITS: Readonly<Record<string, readonly DeliveryAction[]>> = 
 };
 
 /** Returns the next step for the changes, undefined if none is left, and the other possible actions. Pure. */
-export function offeredActions({ kind, mayChange, isDevMode, changes, pullRequest, isDelivered }: Situation): {
+export function offeredActions({ kind, mayChange, isDevMode, changes, pullRequest, updatesSource, isDelivered }: Situation): {
   next: DeliveryAction | undefined;
   others: DeliveryAction[];
 } {
@@ -45,7 +47,8 @@ export function offeredActions({ kind, mayChange, isDevMode, changes, pullReques
   if (!mayChange) return { next: undefined, others: patch };
   const ofCommits = commits.length > 0 ? (ACTIONS_ON_COMMITS[kind ?? ""] ?? []) : [];
   const byRemote: DeliveryAction[] = commits.length > 0 && kind === "folder" && isDevMode ? ["push", "pullRequest"] : [];
-  const first = pullRequest?.state === "open" && byRemote.length > 0 ? "pullRequest" : ofCommits[0];
+  const update = pullRequest?.state === "open" ? "pullRequest" : updatesSource ? "push" : undefined;
+  const first = (byRemote.length > 0 ? update : undefined) ?? ofCommits[0];
   const isDone = first === "pullRequest" ? pullRequest?.commit === head && pullRequest.state !== "closed" : isDelivered;
   const next = hasUncommitted && !onlyPersonalUncommitted ? "commit" : isDone ? undefined : first;
   const apply: DeliveryAction[] = kind === "folder" && patch.length > 0 ? ["apply"] : [];

@@ -99,7 +99,8 @@ export function PullRequestDialog({ session, reviewed, branch, onCommit, onClose
           <>
             <p class="warning" role="alert">
               May Diminuendo use your own login for pull requests of this repository? It asks gh, glab or git for your token when it needs
-              it, sends it only to this server, and neither stores it nor gives it to agents. You can withdraw this under Repositories.
+              it, sends it only to this server, and does not store it. Agents without a sandbox can read your login themselves, whatever you
+              answer. You can withdraw this under Repositories.
             </p>
             <Field key={login} label="Web address of the repository" name="ownLogin" type="url" defaultValue={login} autoComplete="off" />
           </>

@@ -369,6 +369,8 @@ class SessionSource(TypedDict):
     """Remote of the folder that has `ref` and `pullRequest`. Absent if the session began from the folder itself, or from a server."""
     pullRequest: NotRequired[PullRequestNumber]
     """Number of the pull request that the session began from."""
+    pullRequestUrl: NotRequired[str]
+    """Page of that pull request. Absent if the gateway does not know it."""
     head: NotRequired[GitReference]
     """Branch of `remote` that the session began from, which `pushBack` writes. Absent for the default branch, and for a fork's pull request."""
     branch: GitReference
