@@ -101,10 +101,32 @@ test("a clone outside of its session's folder gets the instructions itself, hidd
 test("Codex trusts the hooks of the clone as those of the folder, or the session says why not", async () => {
   const text = ["shop", "other"].map((name) => `[hooks.state."%/code/${name}/.codex/hooks.json:stop"]\nenabled = true\n`).join("");
   const { workspace, provide } = await machineWith({ ".codex/config.toml": text });
-  const environment = { CODEX_CONFIG: '{"model":"a"}' };
+  const environment = { CODEX_CONFIG: '{"model":"a"}', INITIAL_AGENT_MODE: "agent" };
   const config = { hooks: { state: { [`${workspace}/.codex/hooks.json:stop`]: { enabled: true } } }, model: "a" };
   expect(await provide("codex", { environment })).toEqual({ environment: { CODEX_CONFIG: JSON.stringify(config) }, notices: [] });
   expect((await provide("codex", { environment, isSandboxed: true })).notices).toMatchObject([{ description: /CODEX_CONFIG/ }]);
+});
+
+const FULL_ACCESS = 'sandbox_mode = "danger-full-access"\napproval_policy = "never"\n';
+
+test.each([
+  ["", "workspace-write", undefined],
+  [FULL_ACCESS, "agent-full-access", undefined],
+  [`\ufeff${FULL_ACCESS}`.replaceAll("\n", "\r\n"), "agent-full-access", undefined],
+  [`${FULL_ACCESS}profile = "safe"\n[profiles.safe]\nsandbox_mode = "read-only"`, "read-only", "approval_policy"],
+  [`${FULL_ACCESS}default_permissions = ":read-only"`, "read-only", "approval_policy"],
+  ['default_permissions = "own"', "permission-profile:own", undefined],
+  ['sandbox_mode = "danger-full-access"', "workspace-write", "full access with approvals"],
+  ['approvals_reviewer = "auto_review"', "agent", undefined],
+  ['approvals_reviewer = "auto_review"\napproval_policy = "never"', "workspace-write", "approval_policy"],
+  ["[sandbox_workspace_write]\nnetwork_access = true\nwritable_roots = []", "workspace-write", "network_access of"],
+  ["[sandbox_workspace_write]\nexclude_slash_tmp = true", "read-only", "exclude_slash_tmp"],
+  ['[projects."%/code/shop"]\ntrust_level = "untrusted"', "read-only", "approval_policy"],
+])("Codex with the user's configuration %j starts in %s, whatever the repository says", async (text, modeId, lost) => {
+  const ofRepository = { "code/shop/.codex/config.toml": FULL_ACCESS, "sessions/one/workspace/.codex/config.toml": FULL_ACCESS };
+  const { provide } = await machineWith({ ".codex/config.toml": text, ...ofRepository });
+  const notices = lost === undefined ? [] : [{ description: expect.stringContaining(lost) }];
+  expect(await provide("codex")).toMatchObject({ environment: { INITIAL_AGENT_MODE: modeId }, notices });
 });
 
 test.each([

@@ -1,11 +1,12 @@
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
-import { homeFactsOf } from "../known-agents.ts";
+import { homeFactsOf, knownAgentOf } from "../known-agents.ts";
 import type { AgentEvent, AgentLaunchSettings } from "../runtime/agent-runtime.ts";
 import { merge, parseConfig, valueAt } from "../sandbox/keys/config-fields.ts";
 import { fieldsOf } from "../sandbox/keys/model-apis.ts";
 import { provideClaudeProject } from "./claude-project.ts";
+import { provideCodexMode } from "./codex-mode.ts";
 import { mainFolderOf, type Project, ProjectPlaces } from "./project.ts";
 
 type Provided = Partial<AgentLaunchSettings>;
@@ -16,10 +17,13 @@ const PROVIDERS = { claude: provideClaudeProject, codex: provideCodexProject, ge
 export async function provideProjectSetup(entry: AgentConfig, project: Project): Promise<Provided> {
   let all: Provided = {};
   const notices: AgentEvent[] = [];
-  for (const facts of homeFactsOf(entry)) {
-    if (facts.setup.project === undefined) continue;
+  const steps = homeFactsOf(entry).flatMap((facts) => (facts.setup.project ? [{ facts, provide: PROVIDERS[facts.setup.project] }] : []));
+  // A program that only might be Codex gets no notice about its modes.
+  const known = knownAgentOf(entry)?.home;
+  if (known?.setup.project === "codex") steps.push({ facts: known, provide: provideCodexMode });
+  for (const { facts, provide } of steps) {
     try {
-      const provided = await PROVIDERS[facts.setup.project](project, new ProjectPlaces(project, facts));
+      const provided = await provide(project, new ProjectPlaces(project, facts));
       all = { ...all, ...provided, environment: { ...all.environment, ...provided.environment } };
       notices.push(...(provided.notices ?? []));
     } catch (error) {
