@@ -42,6 +42,7 @@ test.each<[string, Record<string, string | object>, (string | undefined)[]]>([
   ],
   ["Pipfile Pipfile.lock tests/__init__.py", {}, ["pipenv sync --dev", undefined, "pipenv run python -m unittest"]],
   ["requirements.txt setup.py tests/conftest.py", {}, [`${VENV} -r requirements.txt -e .`, undefined, ".venv/bin/python -m pytest"]],
+  ["requirements.txt", { "pyproject.toml": "[project]\n[tool.uv]" }, [`${VENV} -r requirements.txt -e .`]],
   ["Cargo.toml Cargo.lock src/main.rs", {}, ["cargo fetch --locked", "cargo run", "cargo test"]],
   ["go.mod cmd/server/main.go docs/requirements.txt", {}, ["go mod download", "go run ./cmd/server", "go test ./..."]],
   ["Gemfile .rspec bin/rails", {}, ["bundle install", "bin/rails server", "bundle exec rspec"]],

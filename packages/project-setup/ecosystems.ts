@@ -124,7 +124,9 @@ function pythonManager(root: ProjectFolder): [install: string, prefix: string] |
   if (has(root, "pdm.lock")) return ["pdm install", "pdm run "];
   if (has(root, "poetry.lock") || pyprojectHas(root, "[tool.poetry")) return ["poetry install", "poetry run "];
   if (has(root, "Pipfile")) return [has(root, "Pipfile.lock") ? "pipenv sync --dev" : "pipenv install --dev", "pipenv run "];
-  return pyprojectHas(root, "[tool.uv") ? [uv, "uv run "] : undefined;
+  // Without a lock file, settings for uv do not show that the user has it. Pip installs requirements, but no workspace.
+  const needsUv = packages !== "" || !has(root, "requirements.txt");
+  return needsUv && pyprojectHas(root, "[tool.uv") ? [uv, "uv run "] : undefined;
 }
 
 function pipInstall(root: ProjectFolder): string {

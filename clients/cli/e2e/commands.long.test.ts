@@ -60,10 +60,7 @@ test("an unknown agent leads to the list of agents", async () => {
 test("run rejects permissions unless it may approve them, and says so", async () => {
   const [rejected, approved] = await Promise.all([run("run", "Write a greeting"), run("run", "Write a greeting", "--approve", "--json")]);
   expect(rejected).toMatchObject({ code: 0, errors: "Rejected: Run node hello.mjs. --approve grants permissions.\n" });
-  expect(approved).toMatchObject({
-    code: 0,
-    errors: expect.stringMatching(/^No sandbox: Coding agent \(demo\) can act without asking.*\n$/),
-  });
+  expect(approved).toMatchObject({ code: 0, errors: "" });
   expect(JSON.parse(approved.output)).toMatchObject({
     outcome: "complete",
     stopReason: "end_turn",

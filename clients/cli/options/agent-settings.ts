@@ -1,5 +1,5 @@
 import type { RestClient, SettingValues } from "#sdk";
-import { type AgentChoice, actsUnasked, lacksSandbox, unsandboxedText } from "../../shared/sandbox-notes.ts";
+import { type AgentChoice, actsUnasked, lacksSandbox, SANDBOX_SWITCH, unsandboxedText } from "../../shared/sandbox-notes.ts";
 import type { Options } from "../arguments.ts";
 import { collect } from "../collect.ts";
 import { UsageError } from "../errors.ts";
@@ -31,14 +31,16 @@ export function readSettings({ mode, model, option = [] }: SettingArguments): { 
 }
 
 /**
- * Writes a line to standard error if agents without a sandbox are about to act without asking. Never rejects.
+ * Writes a line to standard error, if that is a terminal and agents without a sandbox are about to act without asking. Never rejects.
  *
  * @param approves whether their requests get approved without a person
  */
 export async function noteMissingSandbox(rest: RestClient, choices: readonly AgentChoice[], approves = false): Promise<void> {
+  if (!process.stderr.isTTY) return;
   const agents = await collect(rest.agents.list()).catch(() => []);
   const unasked = agents.filter((agent) => lacksSandbox(agent) && actsUnasked(agent, choices, approves));
-  if (unasked.length > 0) process.stderr.write(`${harmless(unsandboxedText(unasked, "unasked"))} To get one, see: diminuendo agents\n`);
+  const remedy = unasked.every(({ sandbox }) => sandbox?.cause === undefined) ? SANDBOX_SWITCH : "To get one, see: diminuendo agents";
+  if (unasked.length > 0) process.stderr.write(`${harmless(unsandboxedText(unasked, "unasked"))} ${remedy}\n`);
 }
 
 function readOption(written: string): readonly [string, string | boolean] {

@@ -6,6 +6,7 @@ import type { AcpAgent } from "../../../generated/gateway/types.ts";
 import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import { withoutNpx } from "../agent-programs.ts";
 import { modelKeyNames } from "../entry-secrets.ts";
+import { withVirtualEnvironment } from "../home/virtual-environment.ts";
 import { knownAgentNamed, knownAgentOf } from "../known-agents.ts";
 import { sessionMcpServers } from "../mcp/agent-servers.ts";
 import type { McpFailure } from "../mcp/mcp-failure.ts";
@@ -134,9 +135,12 @@ export class AcpRuntime implements AgentRuntime {
     const given = context.launchSettings.environment;
     const withoutCredentials = Object.fromEntries(Object.entries(given).filter(([name]) => !credentials.includes(name)));
     const root = await realpath(context.workspace);
-    const environment = { ...minimalEnvironment(process.env), ...withoutCredentials };
-    const ofUser = await checkHooks(context, this.#environment(context));
-    const group = await startProgram(this.#entry, context.sandbox, root, this.#environment(context), context.launchSettings.program);
+    const activated = (env: Environment) => withVirtualEnvironment(env, root, context.launchSettings);
+    const environment = await activated({ ...minimalEnvironment(process.env), ...withoutCredentials });
+    const env = this.#environment(context);
+    const ofAgent = await activated(env);
+    const ofUser = await checkHooks(context, ofAgent);
+    const group = await startProgram(this.#entry, context.sandbox, root, ofAgent, context.launchSettings.program, env["PATH"]);
     // An agent whose sign-in has expired would send its first line to its provider as the code. It rejects an empty one by itself.
     if (knownAgentOf(this.#entry)?.signIn?.announcement !== undefined) group.stdin.write("\n");
     const notices = [...mcpFailures, ...ofUser, ...(context.launchSettings.notices ?? [])];

@@ -123,6 +123,8 @@ export interface TurnOutput {
 export interface AgentLaunchSettings {
   /** Variables for the environment of the agent's process. */
   readonly environment: Readonly<Record<string, string>>;
+  /** Whether the session's programs use the environment of Python in its workspace. See `withVirtualEnvironment`. */
+  readonly activatesPython?: boolean | undefined;
   /** The tenant's own key for the agent's model; null if it has none. */
   readonly apiKey: string | null;
   /** The tenant's own credentials for the secret headers of the agent's model, by name. */

@@ -1,10 +1,9 @@
 import { text } from "node:stream/consumers";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
-import type { McpFailure } from "../mcp/mcp-failure.ts";
 import type { HookNeed, Isolation } from "../process/isolation.ts";
-import type { Environment } from "../process/process-environment.ts";
+import { type Environment, isOwnMachine } from "../process/process-environment.ts";
 import { missingProgramAdvice } from "../process/sandbox.ts";
-import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
+import { type AgentContext, AgentError, type AgentEvent } from "../runtime/agent-runtime.ts";
 
 /** Prints the index of each pair of a test and a value in its arguments that fails, and then the number of pairs. */
 const CHECK = `n=0
@@ -24,13 +23,13 @@ echo $n`;
  * Tests inside of the sandbox that the agent's hooks have what they need. Agents continue without a hook that fails to start.
  *
  * @param env the agent's environment
- * @returns the MCP servers of the user that lack something
+ * @returns events about the MCP servers of the user that lack something
  * @throws AgentError that names the hook, what it lacks, and the remedy
  */
 export async function checkHooks(
   { sandbox, workspace, launchSettings: { home, isolation } }: Pick<AgentContext, "sandbox" | "workspace" | "launchSettings">,
   env: Environment,
-): Promise<McpFailure[]> {
+): Promise<AgentEvent[]> {
   const needs = home?.hookNeeds ?? [];
   if (isolation === undefined || needs.length === 0) return [];
   const args = ["-c", CHECK, "sh", ...needs.flatMap(({ test, value }) => [test, value])];
@@ -42,8 +41,11 @@ export async function checkHooks(
   const unmet = indexes.flatMap((index) => needs[index] ?? []);
   const need = unmet.find(({ isServer }) => !isServer);
   if (need === undefined && (indexes.at(-1) === needs.length || needs.every(({ isServer }) => isServer))) {
-    const servers = unmet.filter((one) => one === unmet.find(({ hook }) => hook === one.hook));
-    return servers.map((one) => ({ type: "mcp_server.failed", name: one.hook, reason: unmetNeedText(one, isolation, workspace) }));
+    return [...new Set(unmet.map(({ hook }) => hook))].map((name) => {
+      const own = unmet.filter(({ hook }) => hook === name);
+      const fatal = own.find(({ test }) => test !== "variable");
+      return fatal ? { type: "mcp_server.failed", name, reason: unmetNeedText(fatal, isolation, workspace) } : variablesNotice(name, own);
+    });
   }
   const message =
     need === undefined
@@ -52,10 +54,19 @@ export async function checkHooks(
   throw new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
 }
 
+/** A server may run without its variables, so it does not count as failed. */
+function variablesNotice(server: string, variables: readonly HookNeed[]): AgentEvent {
+  const names = [...new Set(variables.map(({ name }) => name))].join(", ");
+  const remedy = isOwnMachine(process.env)
+    ? "To give it your variables, run diminuendo --no-sandbox"
+    : `Add ${names} to passEnv of the agent's entry.`;
+  const title = `The MCP server ${server} may not work: it lacks a variable.`;
+  return { type: "agent.notice", severity: "warning", code: "NOT_IN_SANDBOX", title, description: `The sandbox lacks ${names}. ${remedy}` };
+}
+
 function unmetNeedText({ name, test, value, isServer }: HookNeed, isolation: Isolation, workspace: string): string {
   if (test === "host") return `It connects to ${name}, which the sandbox rejects. ${value}`;
   if (test === "event") return `The agent skips ${name} hooks over ACP. Remove the hook, or give the agent's entry other settings.`;
-  if (test === "variable") return `It needs the variable ${name}, which the sandbox lacks. Add it to passEnv of the agent's entry.`;
   if (test === "engine") return `It needs ${name}, which does not work in a sandbox. Run the server outside, and give the agent its URL.`;
   if (test === "output") return `It writes to ${name}, which is not writable there. Let it write to a path that starts with ~/.`;
   if (test === "command") {

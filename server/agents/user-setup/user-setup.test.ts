@@ -232,5 +232,9 @@ test("the user's MCP servers and imported texts are shown to the user's sessions
   ]);
   const launchSettings = { ...NO_LAUNCH_SETTINGS, isolation: testIsolation(), home: { path: home, mounts: [], hookNeeds: setup.needs } };
   const failures = await checkHooks({ sandbox: new NoSandbox(), workspace, launchSettings }, { PATH: "/bin" });
-  expect(failures.map(({ name, reason }) => `${name}: ${reason}`).join()).toMatch(/^key: .*TOKEN.*boxed: .*docker.*near: .*SANDBOX_HOSTS/);
+  expect(failures).toMatchObject([
+    { type: "agent.notice", title: expect.stringContaining("server key"), description: expect.stringContaining("TOKEN") },
+    { type: "mcp_server.failed", name: "boxed", reason: expect.stringContaining("docker") },
+    { type: "mcp_server.failed", name: "near", reason: expect.stringContaining("SANDBOX_HOSTS") },
+  ]);
 });

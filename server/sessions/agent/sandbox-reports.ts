@@ -24,6 +24,7 @@ const NO_LISTENER = /ECONNREFUSED|Connection refused/i;
 const OWN_LOOPBACK: AgentEvent = {
   type: "agent.notice",
   severity: "info",
+  code: "NOT_IN_SANDBOX",
   title: "A connection has failed. The sandbox has its own localhost, without the services of your machine.",
   description:
     "To reach them, run diminuendo --no-sandbox, or start the gateway with their ports, as in SANDBOX_HOSTS=public,localhost:5432",

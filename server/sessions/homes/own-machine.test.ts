@@ -16,6 +16,7 @@ import { SessionHomes } from "./session-homes.ts";
 
 const KEY = "made-up-key-of-the-user";
 const USER = { HOME: "/home/me", CODEX_HOME: "/home/me/codex", PORT: "3000", OPENAI_API_KEY: KEY, DB_PASSWORD: "postgres" };
+const SANDBOXED = { isolation: { launcher: { kind: "bubblewrap" } } as Isolation };
 
 interface Situation {
   readonly user?: Record<string, string>;
@@ -39,9 +40,15 @@ function provide({ user = USER, entry, starting, earlier, home }: Situation) {
 }
 
 test("only the user's own sessions without a sandbox get their variables, whose secrets stay out of the log", async () => {
-  expect(await provide({})).toEqual({ environment: USER, secrets: [KEY] });
+  expect(await provide({})).toEqual({ environment: USER, secrets: [KEY], activatesPython: true });
   expect(await provide({ starting: { tenantId: "acme" } })).toEqual({});
-  expect(await provide({ earlier: { isolation: {} as Isolation } })).toEqual({});
+  expect((await provide({ earlier: SANDBOXED })).environment).toBeUndefined();
+});
+
+test("a sandbox names what it lacks of the user's terminal", async () => {
+  const user = { ...USER, SSH_AUTH_SOCK: "/agent", XDG_SEAT: "0", PGHOST: "db" };
+  const { notices } = await provide({ user, earlier: SANDBOXED, entry: { env: { PORT: "1" } } });
+  expect(notices).toMatchObject([{ description: expect.stringContaining("your ssh-agent and your variables DB_PASSWORD, PGHOST. To") }]);
 });
 
 test("an entry's variables take precedence, and its server gets no key of the user", async () => {
@@ -63,7 +70,7 @@ test("a terminal in a sandbox gets the settings of the user's shell, without the
     ...{ ".aliases": "alias monkey=ls", ".secrets": "", ".old": "", ".profile": "", ".oh-my-zsh/oh-my-zsh.sh": "" },
   });
   const home = await folderWith();
-  const situation = { user: { HOME: userHome }, home, earlier: { isolation: {} as Isolation } };
+  const situation = { user: { HOME: userHome }, home, earlier: SANDBOXED };
   const ofAgent = await provide(situation);
   expect([ofAgent.home?.readable, await readdir(home)]).toEqual([[join(userHome, ".oh-my-zsh")], []]);
   expect(await provide({ ...situation, starting: { isTerminal: true } })).toEqual(ofAgent);

@@ -4,7 +4,7 @@ import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { secretsByName } from "../../agents/entry-secrets.ts";
 import { HOME_FOLDER_VARIABLES } from "../../agents/home/home-plan.ts";
 import { KNOWN_HOMES } from "../../agents/known-agents.ts";
-import { type Environment, userEnvironment } from "../../agents/process/process-environment.ts";
+import { type Environment, minimalEnvironment, userEnvironment } from "../../agents/process/process-environment.ts";
 import type { AgentEvent, AgentLaunchSettings } from "../../agents/runtime/agent-runtime.ts";
 import { KEY_PROVIDERS } from "../../agents/sandbox/keys/key-providers.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
@@ -17,6 +17,15 @@ const MODEL_VARIABLES = [
   ...KNOWN_HOMES.flatMap(({ keyVariables }) => keyVariables),
   ...KEY_PROVIDERS.flatMap(({ urlVariables }) => urlVariables),
 ];
+
+/** Variables of the system, the desktop and the terminal, which nobody misses, and those that a sandbox sets by itself. */
+const UNREMARKABLE = [
+  /^(_|(XDG|LC|DBUS|GTK|GDK|QT|GNOME|KDE|WAYLAND|DESKTOP|SESSION|SYSTEMD|XPC|WSL2?|SSH|GPG|ITERM|KITTY|VTE|VSCODE|NVM|HOMEBREW|ZSH|LESS)_)/,
+  /^(LOGNAME|HOSTNAME|MAIL|LANGUAGE|DISPLAY|XAUTHORITY|COLORTERM|LS_?COLORS|(MAN|INFO|F)PATH|LESS\w*|PAGER|EDITOR|VISUAL|BROWSER|ZSH)$/,
+  /^((https?|all|no)_proxy|COMMAND_MODE|SSL_CERT_(FILE|DIR)|NODE_EXTRA_CA_CERTS)$/i,
+];
+/** Maximum number of variables that a notice names. */
+const MAX_NAMES = 12;
 
 const PRIVATE_HOME: AgentEvent = {
   type: "agent.notice",
@@ -47,19 +56,28 @@ export class OwnMachine {
 
   /** Takes the place of `SessionHomes.provide`. */
   readonly provide: LaunchSettingsSource = async (starting, earlier) => {
-    const { homes, catalogue, developerTenant } = this.#options;
+    const { homes, catalogue, developerTenant, env } = this.#options;
     const user = starting.tenantId === developerTenant ? this.#user : null;
     const { entry } = (starting.tenantCatalogue ?? catalogue).driven(starting.session.agentType);
     if (user === null || entry === undefined || entry.runtime === "podium") return homes.provide(starting, earlier);
     // The user has also added the agents of this tenant.
     const asOwn = { ...earlier, tenantLimits: undefined };
-    if (earlier.isolation !== undefined) return this.#withShell(user, starting, await homes.provide(starting, asOwn));
+    // A container has the `PATH` of its image.
+    const activatesPython = starting.deletesIn === undefined && (earlier.isolation?.launcher.kind ?? "bubblewrap") === "bubblewrap";
     // Only an agent program can need a private home: for a stored key or sign-in, or because its conversation is there.
     const program = entry.runtime === "acp" && !starting.isTerminal ? entry : undefined;
+    if (earlier.isolation !== undefined) {
+      const given = await this.#withShell(user, starting, await homes.provide(starting, asOwn));
+      const passed = { ...minimalEnvironment(env, program?.passEnv), ...program?.env, ...earlier.environment, ...given.environment };
+      // Once the agent has answered, the session has shown the notice.
+      const lacks = program !== undefined && !starting.session.outputTokens ? lackNotices(user, passed) : [];
+      return { ...given, activatesPython, notices: [...(given.notices ?? []), ...lacks] };
+    }
     const given = program === undefined ? {} : await homes.provide(starting, asOwn);
     const inherited = inheritedVariables(user, program, earlier, given.home !== undefined);
     const secrets = [...(given.secrets ?? []), ...secretsByName(user)];
-    return { ...given, environment: { ...inherited, ...given.environment }, secrets, ...(given.home && { notices: [PRIVATE_HOME] }) };
+    const environment = { ...inherited, ...given.environment };
+    return { ...given, environment, activatesPython, secrets, ...(given.home && { notices: [PRIVATE_HOME] }) };
   };
 
   /** Adds the settings of the user's shell to the home of a sandbox. */
@@ -76,6 +94,20 @@ export class OwnMachine {
     // The agent has the same readable paths as a terminal, so that they can share a sandbox.
     return { ...given, home: { ...home, readable: [...(home.readable ?? []), ...shellFolders(shell.userHome)] } };
   }
+}
+
+/** Returns a notice that names what a sandbox lacks of the user's terminal; none if it lacks nothing. Pure. */
+function lackNotices(user: Environment, passed: Environment): AgentEvent[] {
+  const known = [...Object.keys(passed), ...MODEL_VARIABLES, ...HOME_FOLDER_VARIABLES];
+  const names = Object.keys(user).filter((name) => !known.includes(name) && !UNREMARKABLE.some((pattern) => pattern.test(name)));
+  const more = names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : "";
+  const lacking = [
+    ...(user["SSH_AUTH_SOCK"] ? ["your ssh-agent"] : []),
+    ...(names.length > 0 ? [`your variables ${names.sort().slice(0, MAX_NAMES).join(", ")}${more}`] : []),
+  ];
+  const description = `It lacks ${lacking.join(" and ")}. To work without a sandbox, run diminuendo --no-sandbox`;
+  const title = "The sandbox does not have all that your terminal has.";
+  return lacking.length === 0 ? [] : [{ type: "agent.notice", severity: "info", title, description }];
 }
 
 /**

@@ -9,6 +9,7 @@ import type {
   ScreenUpdate,
   SessionProcess,
 } from "../../../generated/gateway/types.ts";
+import { withVirtualEnvironment } from "../../agents/home/virtual-environment.ts";
 import { minimalEnvironment } from "../../agents/process/process-environment.ts";
 import type { Sandbox } from "../../agents/process/sandbox.ts";
 import type { AgentEvent, AgentLaunchSettings } from "../../agents/runtime/agent-runtime.ts";
@@ -189,7 +190,7 @@ export class SessionTerminals {
     if (hasChanged) this.#gateway.send(this.summary);
   }
 
-  #open({
+  async #open({
     process: { id: processId, command },
     entry,
     workspace,
@@ -202,11 +203,12 @@ export class SessionTerminals {
     const share = { sharing: this.sharing, role: "terminals" } as const;
     const report = (event: AgentEvent) => this.#report(new SecretValues(launchSettings.secrets).removeFrom(event));
     this.#sandbox ??= createSandbox({ entry, workspace, launchSettings, share, warn, report, reportsAllHosts: true });
+    const env = { LANG: "C.UTF-8", ...minimalEnvironment(process.env), ...launchSettings.environment, ...TERMINAL_VARIABLES };
     return PtyProcess.start({
       sandbox: this.#sandbox,
       isolation: launchSettings.isolation,
       cwd: resolve(workspace),
-      env: { LANG: "C.UTF-8", ...minimalEnvironment(process.env), ...launchSettings.environment, ...TERMINAL_VARIABLES },
+      env: await withVirtualEnvironment(env, workspace, launchSettings),
       command,
       columns,
       rows,

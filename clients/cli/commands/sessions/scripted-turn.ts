@@ -35,6 +35,8 @@ const TITLE_LENGTH = 200;
 const OUTPUT_LENGTH = 2000;
 /** Events that are reported without a terminal, too. */
 const IMPORTANT: readonly string[] = ["agent.retrying", "mcp_server.failed", "sandbox.limit_exceeded"];
+/** Codes of the notices that are reported without a terminal, too. */
+const IMPORTANT_NOTICES: readonly unknown[] = ["HOST_NOT_PERMITTED", "NOT_IN_SANDBOX"];
 
 const TURN_OUTCOMES = { turn_complete: "complete", turn_stopped: "stopped", turn_error: "failed" } as const;
 
@@ -86,7 +88,7 @@ export class ScriptedTurn {
       if (event.type === "permission_requested") this.#answer(event.requestId, this.#decide(event));
       else if (event.type === "question_requested") this.#answer(event.requestId, { dismissed: true });
       // A script's log has to explain a delay of minutes, missing tools, killed programs and rejected hosts, too.
-      const isImportant = IMPORTANT.includes(event.type) || (event.type === "agent.notice" && event.code === "HOST_NOT_PERMITTED");
+      const isImportant = IMPORTANT.includes(event.type) || (event.type === "agent.notice" && IMPORTANT_NOTICES.includes(event.code));
       if (isImportant && !process.stderr.isTTY) process.stderr.write(`${formatEvent(event, before, this.#style)}\n`);
       else if (event.type !== "turn_started") this.report(formatEvent(event, before, this.#style));
     }

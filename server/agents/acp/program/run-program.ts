@@ -2,6 +2,7 @@ import { resolve } from "node:path";
 import type { Readable } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
 import type { AcpAgent } from "../../../../generated/gateway/types.ts";
+import { findProgram } from "../../agent-problems.ts";
 import { OutputThrottle } from "../../process/output-flow.ts";
 import type { Environment } from "../../process/process-environment.ts";
 import type { RunningProcess } from "../../process/process-group.ts";
@@ -26,6 +27,7 @@ const STDERR_LINE_END = /\r\n|\n|\r/;
  * Starts the program of an entry in the catalogue.
  *
  * @param words see `AgentLaunchSettings.program`
+ * @param searchPath the folders in which the program is found, if `env` has further ones
  * @throws AgentError if it cannot be started
  */
 export async function startProgram(
@@ -34,12 +36,16 @@ export async function startProgram(
   cwd: string,
   env: Environment,
   words: readonly string[] = [],
+  searchPath = env["PATH"],
 ): Promise<RunningProcess> {
   const [first = command, ...leading] = words;
   // Resolve a relative path against the gateway's working directory, never against the workspace, which users can write to.
   const program = first.includes("/") ? resolve(first) : first;
   try {
-    return await sandbox.start({ command: program, args: [...leading, ...args], cwd, env, shell: false });
+    const start = { command: program, args: [...leading, ...args], cwd, env, shell: false };
+    if (searchPath === undefined || searchPath === env["PATH"] || first.includes("/")) return await sandbox.start(start);
+    const found = await findProgram(program, searchPath);
+    return await sandbox.start(found === null ? { ...start, env: { ...env, PATH: searchPath } } : { ...start, command: found });
   } catch (error) {
     if (error instanceof AgentError) throw error;
     const { code = "unknown error" } = error as NodeJS.ErrnoException;

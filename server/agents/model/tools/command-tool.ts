@@ -4,6 +4,7 @@ import { withoutEscapes } from "../../../core/util/text.ts";
 import { relativeToWorkspace } from "../../../files/workspace/workspace-path.ts";
 import { HostedTerminals } from "../../acp/requests/hosted-terminals.ts";
 import { type TerminalHandler, TerminalRequests } from "../../acp/requests/terminal-requests.ts";
+import { withVirtualEnvironment } from "../../home/virtual-environment.ts";
 import type { Environment } from "../../process/process-environment.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
 import { Terminals, terminalSink } from "../../terminals/terminals.ts";
@@ -35,6 +36,8 @@ export interface CommandToolOptions extends Pick<AgentContext, "startInBackgroun
   readonly host: AgentContext["host"];
   /** Variables of every command. */
   readonly environment: Environment;
+  /** See `AgentLaunchSettings`. */
+  readonly activatesPython?: boolean | undefined;
   readonly warn: AgentContext["warn"];
 }
 
@@ -69,7 +72,7 @@ interface CommandRequest {
 
 async function execute({ command, folder, timeout }: CommandRequest, options: CommandToolOptions, run: ToolRun): Promise<ToolOutcome> {
   const { root } = options;
-  const { terminals, create, close } = openTerminals(options, run);
+  const { terminals, create, close } = await openTerminals(options, run);
   const activity = setInterval(() => run.output.text(""), ACTIVITY_MS);
   try {
     const { terminalId } = await create({ command, cwd: folder === "" ? root : folder });
@@ -119,7 +122,8 @@ interface OpenTerminals {
 }
 
 /** Opens the terminals of a call: those of the editor that started the turn, or those of the gateway. */
-function openTerminals({ sandbox, root, host, environment, warn }: CommandToolOptions, { output, toolCallId }: ToolRun): OpenTerminals {
+async function openTerminals(options: CommandToolOptions, { output, toolCallId }: ToolRun): Promise<OpenTerminals> {
+  const { sandbox, root, host, environment, warn } = options;
   const sink = terminalSink(output, toolCallId);
   const hosting = host()?.terminals ?? null;
   if (hosting !== null) {
@@ -132,7 +136,7 @@ function openTerminals({ sandbox, root, host, environment, warn }: CommandToolOp
   }
   const own = new Terminals(sandbox);
   own.output = sink;
-  const requests = new TerminalRequests(root, own, environment);
+  const requests = new TerminalRequests(root, own, await withVirtualEnvironment(environment, root, options));
   return { terminals: requests, create: (request) => requests.create({ ...request, sessionId: "" }), close: () => own.killAll() };
 }
 

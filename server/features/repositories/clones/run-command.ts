@@ -1,6 +1,7 @@
 import type { Readable } from "node:stream";
 import type { ProcessExited } from "../../../../generated/gateway/types.ts";
 import { startTimeout, waitAtMost } from "../../../../packages/async/timeout.ts";
+import { withVirtualEnvironment } from "../../../agents/home/virtual-environment.ts";
 import { minimalEnvironment } from "../../../agents/process/process-environment.ts";
 import { AgentError } from "../../../agents/runtime/agent-runtime.ts";
 import { createSandbox, type SandboxOptions } from "../../../agents/sandbox/create-sandbox.ts";
@@ -49,7 +50,7 @@ export async function runCommand(
     warn: (message, detail) => logger.warn({ ...detail }, message),
   });
   try {
-    const env = { ...minimalEnvironment(process.env), ...environment };
+    const env = await withVirtualEnvironment({ ...minimalEnvironment(process.env), ...environment }, workspace, launchSettings);
     const running = await sandbox.start({ command: "/bin/sh", args: ["-c", SUPERVISOR, "sh", command], cwd: workspace, env, shell: false });
     const late = new AbortController();
     const stopTimeout = startTimeout(timeLimitMs, () => late.abort());

@@ -1206,7 +1206,8 @@ class AgentNotice(TypedDict):
     code: NotRequired[str]
     """Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
     connection, and `description` names the setting that permits it. A turn has one such notice for each of at most five hosts, and one
-    without `host` for all further ones.
+    without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
+    the gateway's machine.
     """
     host: NotRequired[str]
     """The destination of a rejected connection, as `host:port`."""
@@ -6870,7 +6871,8 @@ class ProcessNotice(TypedDict):
     code: NotRequired[str]
     """Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
     connection, and `description` names the setting that permits it. A turn has one such notice for each of at most five hosts, and one
-    without `host` for all further ones.
+    without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
+    the gateway's machine.
     """
     host: NotRequired[str]
     """The destination of a rejected connection, as `host:port`."""
