@@ -15067,8 +15067,11 @@ const _errs13 = errors;
 const _errs14 = errors;
 let valid4 = false;
 const _errs15 = errors;
-if(typeof data3 !== "string"){
-const err6 = {instancePath:instancePath+"/ownLogin",schemaPath:"#/properties/ownLogin/anyOf/0/type",keyword:"type",params:{type: "string"},message:"must be string"};
+const _errs16 = errors;
+if(errors === _errs16){
+if(typeof data3 === "string"){
+if(data3.length > 4096 && func_0044e423799d(data3) > 4096){
+const err6 = {instancePath:instancePath+"/ownLogin",schemaPath:"spec://protocol/#/$defs/RemoteAddress/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"};
 if(vErrors === null){
 vErrors = [err6];
 }
@@ -15077,12 +15080,9 @@ vErrors.push(err6);
 }
 errors++;
 }
-var _valid1 = _errs15 === errors;
-valid4 = valid4 || _valid1;
-if(!valid4){
-const _errs17 = errors;
-if(data3 !== null){
-const err7 = {instancePath:instancePath+"/ownLogin",schemaPath:"#/properties/ownLogin/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+else {
+if(data3.length < 1){
+const err7 = {instancePath:instancePath+"/ownLogin",schemaPath:"spec://protocol/#/$defs/RemoteAddress/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err7];
 }
@@ -15091,16 +15091,43 @@ vErrors.push(err7);
 }
 errors++;
 }
-var _valid1 = _errs17 === errors;
-valid4 = valid4 || _valid1;
 }
-if(!valid4){
-const err8 = {instancePath:instancePath+"/ownLogin",schemaPath:"#/properties/ownLogin/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+}
+else {
+const err8 = {instancePath:instancePath+"/ownLogin",schemaPath:"spec://protocol/#/$defs/RemoteAddress/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err8];
 }
 else {
 vErrors.push(err8);
+}
+errors++;
+}
+}
+var _valid1 = _errs15 === errors;
+valid4 = valid4 || _valid1;
+if(!valid4){
+const _errs18 = errors;
+if(data3 !== null){
+const err9 = {instancePath:instancePath+"/ownLogin",schemaPath:"#/properties/ownLogin/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err9];
+}
+else {
+vErrors.push(err9);
+}
+errors++;
+}
+var _valid1 = _errs18 === errors;
+valid4 = valid4 || _valid1;
+}
+if(!valid4){
+const err10 = {instancePath:instancePath+"/ownLogin",schemaPath:"#/properties/ownLogin/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err10];
+}
+else {
+vErrors.push(err10);
 }
 errors++;
 validate_whole_RepositoryPatch.errors = vErrors;
@@ -15117,20 +15144,6 @@ vErrors = null;
 }
 }
 }
-if(errors === _errs13){
-if(typeof data3 === "string"){
-if(data3.length > 4096 && func_0044e423799d(data3) > 4096){
-validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/ownLogin",schemaPath:"#/properties/ownLogin/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
-return false;
-}
-else {
-if(data3.length < 1){
-validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/ownLogin",schemaPath:"#/properties/ownLogin/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
 var valid0 = _errs13 === errors;
 }
 else {
@@ -15139,38 +15152,15 @@ var valid0 = true;
 if(valid0){
 if(data.setupCommand !== undefined){
 let data4 = data.setupCommand;
-const _errs19 = errors;
 const _errs20 = errors;
-let valid5 = false;
 const _errs21 = errors;
+let valid6 = false;
 const _errs22 = errors;
-if(errors === _errs22){
+const _errs23 = errors;
+if(errors === _errs23){
 if(typeof data4 === "string"){
 if(data4.length > 4000 && func_0044e423799d(data4) > 4000){
-const err9 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
-if(vErrors === null){
-vErrors = [err9];
-}
-else {
-vErrors.push(err9);
-}
-errors++;
-}
-else {
-if(data4.length < 1){
-const err10 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
-if(vErrors === null){
-vErrors = [err10];
-}
-else {
-vErrors.push(err10);
-}
-errors++;
-}
-}
-}
-else {
-const err11 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
+const err11 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
 if(vErrors === null){
 vErrors = [err11];
 }
@@ -15179,13 +15169,9 @@ vErrors.push(err11);
 }
 errors++;
 }
-}
-var _valid2 = _errs21 === errors;
-valid5 = valid5 || _valid2;
-if(!valid5){
-const _errs24 = errors;
-if(data4 !== null){
-const err12 = {instancePath:instancePath+"/setupCommand",schemaPath:"#/properties/setupCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+else {
+if(data4.length < 1){
+const err12 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err12];
 }
@@ -15194,11 +15180,10 @@ vErrors.push(err12);
 }
 errors++;
 }
-var _valid2 = _errs24 === errors;
-valid5 = valid5 || _valid2;
 }
-if(!valid5){
-const err13 = {instancePath:instancePath+"/setupCommand",schemaPath:"#/properties/setupCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+}
+else {
+const err13 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err13];
 }
@@ -15206,49 +15191,14 @@ else {
 vErrors.push(err13);
 }
 errors++;
-validate_whole_RepositoryPatch.errors = vErrors;
-return false;
-}
-else {
-errors = _errs20;
-if(vErrors !== null){
-if(_errs20){
-vErrors.length = _errs20;
-}
-else {
-vErrors = null;
 }
 }
-}
-var valid0 = _errs19 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.copyFiles !== undefined){
-const _errs26 = errors;
-if(!(validate_type_CopyFiles(data.copyFiles, {instancePath:instancePath+"/copyFiles",parentData:data,parentDataProperty:"copyFiles",rootData}))){
-vErrors = vErrors === null ? validate_type_CopyFiles.errors : vErrors.concat(validate_type_CopyFiles.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs26 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.runCommand !== undefined){
-let data6 = data.runCommand;
-const _errs27 = errors;
-const _errs28 = errors;
-let valid7 = false;
-const _errs29 = errors;
-const _errs30 = errors;
-if(errors === _errs30){
-if(typeof data6 === "string"){
-if(data6.length > 4000 && func_0044e423799d(data6) > 4000){
-const err14 = {instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
+var _valid2 = _errs22 === errors;
+valid6 = valid6 || _valid2;
+if(!valid6){
+const _errs25 = errors;
+if(data4 !== null){
+const err14 = {instancePath:instancePath+"/setupCommand",schemaPath:"#/properties/setupCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err14];
 }
@@ -15257,9 +15207,11 @@ vErrors.push(err14);
 }
 errors++;
 }
-else {
-if(data6.length < 1){
-const err15 = {instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
+var _valid2 = _errs25 === errors;
+valid6 = valid6 || _valid2;
+}
+if(!valid6){
+const err15 = {instancePath:instancePath+"/setupCommand",schemaPath:"#/properties/setupCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err15];
 }
@@ -15267,11 +15219,49 @@ else {
 vErrors.push(err15);
 }
 errors++;
-}
-}
+validate_whole_RepositoryPatch.errors = vErrors;
+return false;
 }
 else {
-const err16 = {instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
+errors = _errs21;
+if(vErrors !== null){
+if(_errs21){
+vErrors.length = _errs21;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs20 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.copyFiles !== undefined){
+const _errs27 = errors;
+if(!(validate_type_CopyFiles(data.copyFiles, {instancePath:instancePath+"/copyFiles",parentData:data,parentDataProperty:"copyFiles",rootData}))){
+vErrors = vErrors === null ? validate_type_CopyFiles.errors : vErrors.concat(validate_type_CopyFiles.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs27 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.runCommand !== undefined){
+let data6 = data.runCommand;
+const _errs28 = errors;
+const _errs29 = errors;
+let valid8 = false;
+const _errs30 = errors;
+const _errs31 = errors;
+if(errors === _errs31){
+if(typeof data6 === "string"){
+if(data6.length > 4000 && func_0044e423799d(data6) > 4000){
+const err16 = {instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
 if(vErrors === null){
 vErrors = [err16];
 }
@@ -15280,13 +15270,9 @@ vErrors.push(err16);
 }
 errors++;
 }
-}
-var _valid3 = _errs29 === errors;
-valid7 = valid7 || _valid3;
-if(!valid7){
-const _errs32 = errors;
-if(data6 !== null){
-const err17 = {instancePath:instancePath+"/runCommand",schemaPath:"#/properties/runCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+else {
+if(data6.length < 1){
+const err17 = {instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err17];
 }
@@ -15295,11 +15281,10 @@ vErrors.push(err17);
 }
 errors++;
 }
-var _valid3 = _errs32 === errors;
-valid7 = valid7 || _valid3;
 }
-if(!valid7){
-const err18 = {instancePath:instancePath+"/runCommand",schemaPath:"#/properties/runCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+}
+else {
+const err18 = {instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err18];
 }
@@ -15307,37 +15292,14 @@ else {
 vErrors.push(err18);
 }
 errors++;
-validate_whole_RepositoryPatch.errors = vErrors;
-return false;
-}
-else {
-errors = _errs28;
-if(vErrors !== null){
-if(_errs28){
-vErrors.length = _errs28;
-}
-else {
-vErrors = null;
 }
 }
-}
-var valid0 = _errs27 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.testCommand !== undefined){
-let data7 = data.testCommand;
-const _errs34 = errors;
-const _errs35 = errors;
-let valid9 = false;
-const _errs36 = errors;
-const _errs37 = errors;
-if(errors === _errs37){
-if(typeof data7 === "string"){
-if(data7.length > 4000 && func_0044e423799d(data7) > 4000){
-const err19 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
+var _valid3 = _errs30 === errors;
+valid8 = valid8 || _valid3;
+if(!valid8){
+const _errs33 = errors;
+if(data6 !== null){
+const err19 = {instancePath:instancePath+"/runCommand",schemaPath:"#/properties/runCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err19];
 }
@@ -15346,9 +15308,11 @@ vErrors.push(err19);
 }
 errors++;
 }
-else {
-if(data7.length < 1){
-const err20 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
+var _valid3 = _errs33 === errors;
+valid8 = valid8 || _valid3;
+}
+if(!valid8){
+const err20 = {instancePath:instancePath+"/runCommand",schemaPath:"#/properties/runCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err20];
 }
@@ -15356,11 +15320,37 @@ else {
 vErrors.push(err20);
 }
 errors++;
-}
-}
+validate_whole_RepositoryPatch.errors = vErrors;
+return false;
 }
 else {
-const err21 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
+errors = _errs29;
+if(vErrors !== null){
+if(_errs29){
+vErrors.length = _errs29;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs28 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.testCommand !== undefined){
+let data7 = data.testCommand;
+const _errs35 = errors;
+const _errs36 = errors;
+let valid10 = false;
+const _errs37 = errors;
+const _errs38 = errors;
+if(errors === _errs38){
+if(typeof data7 === "string"){
+if(data7.length > 4000 && func_0044e423799d(data7) > 4000){
+const err21 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
 if(vErrors === null){
 vErrors = [err21];
 }
@@ -15369,13 +15359,9 @@ vErrors.push(err21);
 }
 errors++;
 }
-}
-var _valid4 = _errs36 === errors;
-valid9 = valid9 || _valid4;
-if(!valid9){
-const _errs39 = errors;
-if(data7 !== null){
-const err22 = {instancePath:instancePath+"/testCommand",schemaPath:"#/properties/testCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+else {
+if(data7.length < 1){
+const err22 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err22];
 }
@@ -15384,11 +15370,10 @@ vErrors.push(err22);
 }
 errors++;
 }
-var _valid4 = _errs39 === errors;
-valid9 = valid9 || _valid4;
 }
-if(!valid9){
-const err23 = {instancePath:instancePath+"/testCommand",schemaPath:"#/properties/testCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+}
+else {
+const err23 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err23];
 }
@@ -15396,47 +15381,14 @@ else {
 vErrors.push(err23);
 }
 errors++;
-validate_whole_RepositoryPatch.errors = vErrors;
-return false;
-}
-else {
-errors = _errs35;
-if(vErrors !== null){
-if(_errs35){
-vErrors.length = _errs35;
-}
-else {
-vErrors = null;
 }
 }
-}
-var valid0 = _errs34 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.testPaths !== undefined){
-const _errs41 = errors;
-if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
-vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs41 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.testTimeLimitMs !== undefined){
-let data9 = data.testTimeLimitMs;
-const _errs42 = errors;
-const _errs43 = errors;
-let valid11 = false;
-const _errs44 = errors;
-const _errs45 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-const err24 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+var _valid4 = _errs37 === errors;
+valid10 = valid10 || _valid4;
+if(!valid10){
+const _errs40 = errors;
+if(data7 !== null){
+const err24 = {instancePath:instancePath+"/testCommand",schemaPath:"#/properties/testCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err24];
 }
@@ -15445,10 +15397,11 @@ vErrors.push(err24);
 }
 errors++;
 }
-if(errors === _errs45){
-if((typeof data9 == "number") && (isFinite(data9))){
-if(data9 > 3600000 || isNaN(data9)){
-const err25 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"};
+var _valid4 = _errs40 === errors;
+valid10 = valid10 || _valid4;
+}
+if(!valid10){
+const err25 = {instancePath:instancePath+"/testCommand",schemaPath:"#/properties/testCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err25];
 }
@@ -15456,10 +15409,47 @@ else {
 vErrors.push(err25);
 }
 errors++;
+validate_whole_RepositoryPatch.errors = vErrors;
+return false;
 }
 else {
-if(data9 < 1000 || isNaN(data9)){
-const err26 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"};
+errors = _errs36;
+if(vErrors !== null){
+if(_errs36){
+vErrors.length = _errs36;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs35 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.testPaths !== undefined){
+const _errs42 = errors;
+if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
+vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs42 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.testTimeLimitMs !== undefined){
+let data9 = data.testTimeLimitMs;
+const _errs43 = errors;
+const _errs44 = errors;
+let valid12 = false;
+const _errs45 = errors;
+const _errs46 = errors;
+if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
+const err26 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err26];
 }
@@ -15468,15 +15458,10 @@ vErrors.push(err26);
 }
 errors++;
 }
-}
-}
-}
-var _valid5 = _errs44 === errors;
-valid11 = valid11 || _valid5;
-if(!valid11){
-const _errs47 = errors;
-if(data9 !== null){
-const err27 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(errors === _errs46){
+if((typeof data9 == "number") && (isFinite(data9))){
+if(data9 > 3600000 || isNaN(data9)){
+const err27 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"};
 if(vErrors === null){
 vErrors = [err27];
 }
@@ -15485,11 +15470,9 @@ vErrors.push(err27);
 }
 errors++;
 }
-var _valid5 = _errs47 === errors;
-valid11 = valid11 || _valid5;
-}
-if(!valid11){
-const err28 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+else {
+if(data9 < 1000 || isNaN(data9)){
+const err28 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"};
 if(vErrors === null){
 vErrors = [err28];
 }
@@ -15497,21 +15480,51 @@ else {
 vErrors.push(err28);
 }
 errors++;
+}
+}
+}
+}
+var _valid5 = _errs45 === errors;
+valid12 = valid12 || _valid5;
+if(!valid12){
+const _errs48 = errors;
+if(data9 !== null){
+const err29 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err29];
+}
+else {
+vErrors.push(err29);
+}
+errors++;
+}
+var _valid5 = _errs48 === errors;
+valid12 = valid12 || _valid5;
+}
+if(!valid12){
+const err30 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err30];
+}
+else {
+vErrors.push(err30);
+}
+errors++;
 validate_whole_RepositoryPatch.errors = vErrors;
 return false;
 }
 else {
-errors = _errs43;
+errors = _errs44;
 if(vErrors !== null){
-if(_errs43){
-vErrors.length = _errs43;
+if(_errs44){
+vErrors.length = _errs44;
 }
 else {
 vErrors = null;
 }
 }
 }
-var valid0 = _errs42 === errors;
+var valid0 = _errs43 === errors;
 }
 else {
 var valid0 = true;
@@ -15519,9 +15532,9 @@ var valid0 = true;
 if(valid0){
 if(data.reviewedSetup !== undefined){
 let data10 = data.reviewedSetup;
-const _errs49 = errors;
 const _errs50 = errors;
-if(errors === _errs50){
+const _errs51 = errors;
+if(errors === _errs51){
 if(typeof data10 === "string"){
 if(!pattern_48c63f0ee138.test(data10)){
 validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/reviewedSetup",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{64}$"},message:"must match pattern \""+"^[0-9a-f]{64}$"+"\""}];
@@ -15533,7 +15546,7 @@ validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/reviewedSe
 return false;
 }
 }
-var valid0 = _errs49 === errors;
+var valid0 = _errs50 === errors;
 }
 else {
 var valid0 = true;

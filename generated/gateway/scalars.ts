@@ -151,6 +151,8 @@ export const SCALARS = {
   PullRequestPage: { pattern: "^https?://\\S+$", maxLength: 2000 },
   /** Correlation ID chosen by the client. */
   Ref: { minLength: 1, maxLength: 64 },
+  /** Web address of a remote, such as `https://github.com/acme/shop`. */
+  RemoteAddress: { minLength: 1, maxLength: 4096 },
   /** ID of a registered repository, assigned by the gateway. */
   RepositoryId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** Name of a repository at GitHub. */

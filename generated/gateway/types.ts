@@ -6578,6 +6578,9 @@ export interface RecordedStep {
 /** Correlation ID chosen by the client. */
 export type Ref = string;
 
+/** Web address of a remote, such as `https://github.com/acme/shop`. */
+export type RemoteAddress = string;
+
 /** Renames a session. */
 export interface RenameSession {
   type: "rename_session";
@@ -6598,7 +6601,7 @@ export interface Repository {
   /** Credential of the tenant with the token for the server. */
   credential?: CredentialName;
   /** Web address of the folder's remote for which the gateway's user has agreed that pull requests use their own login. */
-  ownLogin?: string;
+  ownLogin?: RemoteAddress;
   /** Command that runs in each new clone before its first turn, such as `npm ci`. */
   setupCommand?: SetupCommand;
   /** Ignored files of a folder that each new clone gets, such as `.env`. */
@@ -6704,7 +6707,7 @@ export interface RepositoryPatch {
    * gateway's user has in `gh`, `glab` or git's credential helper, until the remote or `location` changes. Null withdraws that. The caller
    * also needs `credential:manage`. Fails with `FORBIDDEN` outside of development mode.
    */
-  ownLogin?: string | null;
+  ownLogin?: RemoteAddress | null;
   /** New command for new clones. */
   setupCommand?: SetupCommand | null;
   /** New list of ignored files for new clones. It may be empty. */

@@ -5,6 +5,11 @@ using Protocol;
 @OpenAPI.tagMetadata("Repositories", #{ description: "Git repositories that sessions work on.", `x-position`: 25 })
 namespace Diminuendo;
 
+/** Web address of a remote, such as `https://github.com/acme/shop`. */
+@minLength(1)
+@maxLength(4096)
+scalar RemoteAddress extends string;
+
 /** Display name of a repository. */
 @minLength(1)
 @maxLength(200)
@@ -58,7 +63,7 @@ model Repository {
   credential?: CredentialName;
 
   /** Web address of the folder's remote for which the gateway's user has agreed that pull requests use their own login. */
-  ownLogin?: string;
+  ownLogin?: RemoteAddress;
 
   ...RepositorySetup;
 
@@ -135,9 +140,7 @@ model RepositoryPatch {
    * gateway's user has in `gh`, `glab` or git's credential helper, until the remote or `location` changes. Null withdraws that. The caller
    * also needs `credential:manage`. Fails with `FORBIDDEN` outside of development mode.
    */
-  @minLength(1)
-  @maxLength(4096)
-  ownLogin?: string | null;
+  ownLogin?: RemoteAddress | null;
 
   /** New command for new clones. */
   setupCommand?: SetupCommand | null;

@@ -7108,6 +7108,10 @@ class RecordedRunPage(TypedDict):
     """Pass it as `cursor` to get the next page. Null on the last page."""
 
 
+RemoteAddress: TypeAlias = str
+"""Web address of a remote, such as `https://github.com/acme/shop`."""
+
+
 class RenameSession(TypedDict):
     """Renames a session."""
 
@@ -7129,7 +7133,7 @@ class Repository(TypedDict):
     """Real path of the folder, or URL of the repository."""
     credential: NotRequired[CredentialName]
     """Credential of the tenant with the token for the server."""
-    ownLogin: NotRequired[str]
+    ownLogin: NotRequired[RemoteAddress]
     """Web address of the folder's remote for which the gateway's user has agreed that pull requests use their own login."""
     setupCommand: NotRequired[SetupCommand]
     """Command that runs in each new clone before its first turn, such as `npm ci`."""
@@ -7198,7 +7202,7 @@ class RepositoryPatch(TypedDict):
     """
     credential: NotRequired[Optional[CredentialName]]
     """New credential. The caller also needs `credential:manage`."""
-    ownLogin: NotRequired[Optional[str]]
+    ownLogin: NotRequired[Optional[RemoteAddress]]
     """Web address of a remote of the folder, such as `https://github.com/acme/shop`. It agrees that pull requests there use the token that the
     gateway's user has in `gh`, `glab` or git's credential helper, until the remote or `location` changes. Null withdraws that. The caller
     also needs `credential:manage`. Fails with `FORBIDDEN` outside of development mode.
