@@ -93,3 +93,16 @@ test("the same spec has no changes, however it is written", () => {
   ) as Sample;
   expect(found(sample(), shuffled)).toEqual([]);
 });
+
+test.each([
+  ["Settings", true],
+  ["JournalData", false],
+])("a new required property of the published type %s breaks clients: %s", (name, breaking) => {
+  const [before, after] = [sample(), sample()];
+  for (const version of [before, after]) {
+    version.chat.published = [name];
+    version.chat.$defs[name] = { type: "object", properties: {} };
+  }
+  after.chat.$defs[name] = { type: "object", properties: { added: { type: "string" } }, required: ["added"] };
+  expect(found(before, after)).toEqual([["field-added", `${name}/added`, breaking]]);
+});

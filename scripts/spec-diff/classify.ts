@@ -148,10 +148,13 @@ function compareEvents(changes: Changes, schemas: SchemaComparison, before: Prot
   }
 }
 
+/** Published types that no client writes. `JournalData` has a property for each type of entry. */
+const WRITTEN_BY_SERVER: ReadonlySet<string> = new Set(["JournalData"]);
+
 /** Compares types of files, and types that both sides write. Old values must stay valid, and new ones must be known. */
 function comparePublished(schemas: SchemaComparison, before: ProtocolModel, after: ProtocolModel): void {
   for (const name of before.published.filter((one) => after.published.includes(one))) {
-    schemas.compare(name, reference(name), reference(name), "client");
+    if (!WRITTEN_BY_SERVER.has(name)) schemas.compare(name, reference(name), reference(name), "client");
     schemas.compare(name, reference(name), reference(name), "server");
   }
 }
