@@ -125,6 +125,8 @@ const pattern_668b8b9d00da = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*$", "");
 
 const pattern_66ab37f81b78 = new RegExp("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$", "");
 
+const pattern_6ee73f3ba280 = new RegExp("^[^\\x00\\n]*$", "");
+
 const pattern_720510e26251 = new RegExp("^[0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?$", "");
 
 const pattern_857023d3b8b2 = new RegExp("^https?://[^\\s?#]+$", "");
@@ -166,8 +168,6 @@ const pattern_d861e1330525 = new RegExp("^https?://[^\\s?#@]+$", "");
 const pattern_dd9462c1ae0b = new RegExp("^(body|headers)([.][A-Za-z0-9_-]+)+$", "");
 
 const pattern_de4d23c11cb6 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "");
-
-const pattern_e80b1772a5c9 = new RegExp("^[^\\x00]*$", "");
 
 const pattern_eaf2efaeafc8 = new RegExp("^[a-z][a-z0-9_.]{0,99}$", "");
 
@@ -13431,8 +13431,8 @@ let data0 = data.command;
 const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
-if(!pattern_e80b1772a5c9.test(data0)){
-validate_whole_NewSessionProcess.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/pattern",keyword:"pattern",params:{pattern: "^[^\\x00]*$"},message:"must match pattern \""+"^[^\\x00]*$"+"\""}];
+if(!pattern_6ee73f3ba280.test(data0)){
+validate_whole_NewSessionProcess.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/pattern",keyword:"pattern",params:{pattern: "^[^\\x00\\n]*$"},message:"must match pattern \""+"^[^\\x00\\n]*$"+"\""}];
 return false;
 }
 else {

@@ -5643,7 +5643,7 @@ export interface NewSessionPreview {
 
 /** Request body for starting a process. */
 export interface NewSessionProcess {
-  /** Command for the shell. By default the shell is interactive. */
+  /** Command for the shell, on one line. By default the shell is interactive. */
   command?: string;
   columns?: TerminalColumns;
   rows?: TerminalRows;

@@ -15,10 +15,10 @@ model SessionProcessList {
 
 /** Request body for starting a process. */
 model NewSessionProcess {
-  /** Command for the shell. By default the shell is interactive. */
+  /** Command for the shell, on one line. By default the shell is interactive. */
   @minLength(1)
   @maxLength(10000)
-  @pattern("^[^\\x00]*$")
+  @pattern("^[^\\x00\\n]*$")
   command?: string;
 
   columns?: TerminalColumns = 80;

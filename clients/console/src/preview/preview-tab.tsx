@@ -19,6 +19,7 @@ import { Drawing } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
+import { onOneLine } from "./one-line.ts";
 import { NewTabButton, PreviewFrame } from "./preview-frame.tsx";
 
 /** Number of entries of the workspace's folder that are searched for a package. */
@@ -145,12 +146,12 @@ function StartOffer({ sessionId, repositoryId, processes, revision }: StartOffer
   const { value: command } = useLoaded(() => findCommand(sessionId, repositoryId), [revision]);
   const { run, isBusy, problem } = useAction();
   // After an installation the offered command is only the end of the one that runs.
-  const last = processes.findLast((process) => command !== null && process.command?.endsWith(command));
+  const last = processes.findLast((process) => command !== null && process.command?.endsWith(onOneLine(command)));
   const isRunning = last !== undefined && last.exitCode === undefined;
   const start = async (command: string) => {
     // A session has room for few processes.
     if (last !== undefined) await rest.sessionProcesses.delete({ sessionId, processId: last.id });
-    await rest.sessionProcesses.create({ sessionId, body: { command } });
+    await rest.sessionProcesses.create({ sessionId, body: { command: onOneLine(command) } });
   };
   return (
     <div class="start-offer">

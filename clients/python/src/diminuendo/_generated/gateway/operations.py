@@ -2667,7 +2667,7 @@ class SessionProcessesOperations:
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
           different request, or if the first request is still being processed.
-        - command: Command for the shell. By default the shell is interactive.
+        - command: Command for the shell, on one line. By default the shell is interactive.
         """
         request = Request(
             "POST",

@@ -6494,7 +6494,7 @@ class NewSessionProcess(TypedDict):
     """Request body for starting a process."""
 
     command: NotRequired[str]
-    """Command for the shell. By default the shell is interactive."""
+    """Command for the shell, on one line. By default the shell is interactive."""
     columns: NotRequired[TerminalColumns]
     rows: NotRequired[TerminalRows]
 
