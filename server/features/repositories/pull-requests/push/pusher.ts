@@ -76,7 +76,8 @@ export class Pusher {
       const store = await this.#storeWith({ ...request, signal });
       const pushed = await this.#withRemote(request, store, async (access) => {
         const branches = await remoteBranches(access, signal);
-        const conventions = await this.#options.conventions.of(request.remote.tenantId, request.session, request);
+        const { session, remote, skipHooks = false, skipSigning = false } = request;
+        const conventions = await this.#options.conventions.of(remote.tenantId, session, { skipHooks, skipSigning });
         let { commit } = request;
         if (request.isOfProgram) await conventions?.checkSigned(commit, [...branches.values()]);
         else commit = (await conventions?.signWork(commit, [...branches.values()])) ?? commit;
