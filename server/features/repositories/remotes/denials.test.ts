@@ -1,3 +1,4 @@
+import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -298,4 +299,20 @@ test("a transfer of Git LFS has the headers that the server names, and follows f
   expect((await send(access, [suffix, "junk"])).status).toBe(422);
   expect((await send(access, [suffix, "{}".padEnd(4 * 1024 * 1024)])).status).toBe(200);
   expect((await send(access, [suffix, "{}".padEnd(4 * 1024 * 1024 + 1)])).status).toBe(413);
+});
+
+test("a proxy for its owner alone rejects a connection whose user is unknown, despite its key", async () => {
+  const server = await answering();
+  const open = async () => {
+    const { forSession, send } = await prepared(server, { proxy: new GitProxy(join(await temporaryFolder(), "git-proxy"), true) });
+    const access = await forSession();
+    return () => send(access, ["git-upload-pack", "0000"]);
+  };
+  const [own, unknown] = [await open(), await open()];
+  expect(await own()).toMatchObject(PASSED);
+  // No socket of the machine has this port.
+  const disguise = (message: unknown) => Object.defineProperty((message as { socket: object }).socket, "remotePort", { value: 0 });
+  subscribe("net.server.socket", disguise);
+  onTestFinished(() => void unsubscribe("net.server.socket", disguise));
+  expect(await unknown()).toEqual(denied("only its own user"));
 });
