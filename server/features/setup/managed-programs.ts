@@ -30,7 +30,7 @@ const NOTICE = {
   type: "agent.notice",
   severity: "warning",
   title: "The agent may not run in its tested version.",
-  description: "The gateway could not install it, so npx has started it. diminuendo agents programs shows why.",
+  description: "The gateway could not install it, so npx has started it. To see why, run: diminuendo agents programs",
 } as const;
 
 export interface ManagedProgramsOptions extends Pick<ModuleContext, "gateways" | "logger" | "now"> {
