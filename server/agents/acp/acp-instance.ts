@@ -66,8 +66,12 @@ export interface AcpInstanceOptions {
   readonly root: string;
   /** Environment of commands in terminals. */
   readonly environment: Environment;
+  /** Environment of the agent's program. */
+  readonly ofAgent: Environment;
   readonly group: RunningProcess;
-  /** Events about what the agent lacks, such as MCP servers. Its first turn reports them. */
+  /** MCP servers that have failed at this start. The first turn reports them. */
+  readonly failures: readonly AgentEvent[];
+  /** Events about what the agent lacks of its set-up. The first turn reports those that the former process did not have. */
   readonly notices: readonly AgentEvent[];
 }
 
@@ -94,8 +98,8 @@ export class AcpInstance implements AgentInstance, RequestContext {
   readonly #stream: AgentStream;
   readonly #connection: ClientConnection;
   readonly #authentication: Authentication;
-  /** Failures that no turn has reported yet. */
-  readonly #notices: AgentEvent[];
+  /** Null once a turn has reported them. */
+  #lacking: Pick<AcpInstanceOptions, "failures" | "notices"> | null;
   #session: OpenSession | null = null;
   #restorer: ContextRestorer | null = null;
   #writer: SessionWriter | null = null;
@@ -114,12 +118,12 @@ export class AcpInstance implements AgentInstance, RequestContext {
   /** Whether the gateway is shutting the agent down. Its exit is then no failure. */
   #isShuttingDown = false;
 
-  constructor({ entry, context, root, environment, group, notices }: AcpInstanceOptions) {
+  constructor({ entry, context, root, environment, ofAgent, group, failures, notices }: AcpInstanceOptions) {
     this.root = root;
     this.#context = context;
     this.#terminals = new Terminals(context.sandbox);
     this.#group = group;
-    this.#notices = [...notices];
+    this.#lacking = { failures, notices };
     this.terminals = new TerminalRequests(root, this.#terminals, environment);
     this.#command = entry.command;
     this.#secrets = new ConfiguredSecrets(entry, process.env, context.launchSettings.secrets);
@@ -169,6 +173,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
       entry,
       setup: this.#setup,
       isPersonal: context.launchSettings.isPersonal,
+      sharedHomeEnvironment: context.launchSettings.home === undefined ? ofAgent : undefined,
     });
     const [connection, authentication] = [this.#connection, this.#authentication];
     this.#prompts = new AgentPrompts({
@@ -373,7 +378,10 @@ export class AcpInstance implements AgentInstance, RequestContext {
     const mayDiscard = this.known?.discardsCommandContext === true && slashCommandOf(input.text) !== undefined;
     const completed = await this.#restorer.complete(blocks, (event) => turn.output.emit(event), mayDiscard);
     // After `context.restored`, which must be the agent's first event.
-    for (const notice of this.#notices.splice(0)) turn.output.emit(notice);
+    if (this.#lacking !== null && this.#writer !== null) {
+      for (const event of [...this.#lacking.failures, ...this.#writer.replaceNotices(this.#lacking.notices)]) turn.output.emit(event);
+      this.#lacking = null;
+    }
     this.#reports.passTo(turn.output);
     return completed;
   }

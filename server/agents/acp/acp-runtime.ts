@@ -128,7 +128,7 @@ export class AcpRuntime implements AgentRuntime {
   /** @param use the first requests to the agent. If they fail, it is killed. */
   async #start(
     context: AgentContext,
-    mcpFailures: readonly McpFailure[],
+    failures: readonly McpFailure[],
     use = (instance: AcpInstance) => instance.open(),
   ): Promise<AcpInstance> {
     const credentials = [...(this.#entry.credentials ?? []), ...modelKeyNames(this.#entry)];
@@ -143,8 +143,8 @@ export class AcpRuntime implements AgentRuntime {
     const group = await startProgram(this.#entry, context.sandbox, root, ofAgent, context.launchSettings.program, env["PATH"]);
     // An agent whose sign-in has expired would send its first line to its provider as the code. It rejects an empty one by itself.
     if (knownAgentOf(this.#entry)?.signIn?.announcement !== undefined) group.stdin.write("\n");
-    const notices = [...mcpFailures, ...ofUser, ...(context.launchSettings.notices ?? [])];
-    const instance = new AcpInstance({ entry: this.#entry, context, root, environment, group, notices });
+    const notices = [...ofUser, ...(context.launchSettings.notices ?? [])];
+    const instance = new AcpInstance({ entry: this.#entry, context, root, environment, ofAgent, group, failures, notices });
     const abandon = () => void instance.kill();
     context.signal.addEventListener("abort", abandon);
     try {

@@ -162,7 +162,7 @@ export interface AgentLaunchSettings {
   readonly sourceFolder?: string | undefined;
   /** Additions to `KnownAgent.sessionMeta`. */
   readonly sessionMeta?: Readonly<Record<string, unknown>> | undefined;
-  /** Events for the first turn, about what the agent lacks. */
+  /** Events about what the agent lacks. The first turn shows those that are new in the session. */
   readonly notices?: readonly AgentEvent[] | undefined;
   /** Words that replace the command of a managed program; see `withoutNpx`. Absent if that command is on the `PATH`. */
   readonly program?: readonly string[] | undefined;

@@ -58,7 +58,7 @@ export class ManagedPrograms {
   }
 
   /** Follows the source of the home folder. */
-  readonly provide: LaunchSettingsSource = async (starting, { isolation, home, notices = [] }) => {
+  readonly provide: LaunchSettingsSource = async (starting, { isolation, home }) => {
     const { catalogue, config, layout, now } = this.#options;
     const { tenantCatalogue, session } = starting;
     const entry = (tenantCatalogue ?? catalogue).entries.get(session.agentType);
@@ -84,7 +84,7 @@ export class ManagedPrograms {
     const reason = this.#installations.get(program.id)?.view.message;
     if (config.devMode) throw new AgentError({ code: "AGENT_UNAVAILABLE", message: `${reason}\n${REMEDY}` });
     // On a server, npx can have a cache, a proxy or a version that the gateway lacks.
-    return { ...mounted, program: npxWords(entry, program), notices: [...notices, NOTICE] };
+    return { ...mounted, program: npxWords(entry, program), notices: [NOTICE] };
   };
 
   /** Describes all programs, each with its last installation on any gateway. */

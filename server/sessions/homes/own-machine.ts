@@ -69,8 +69,7 @@ export class OwnMachine {
     if (earlier.isolation !== undefined) {
       const given = await this.#withShell(user, starting, await homes.provide(starting, asOwn));
       const passed = { ...minimalEnvironment(env, program?.passEnv), ...program?.env, ...earlier.environment, ...given.environment };
-      // Once the agent has answered, the session has shown the notice.
-      const lacks = program !== undefined && !starting.session.outputTokens ? lackNotices(user, passed) : [];
+      const lacks = program === undefined ? [] : lackNotices(user, passed);
       return { ...given, activatesPython, notices: [...(given.notices ?? []), ...lacks] };
     }
     const given = program === undefined ? {} : await homes.provide(starting, asOwn);

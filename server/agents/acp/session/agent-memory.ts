@@ -1,8 +1,8 @@
-import { randomUUID } from "node:crypto";
+import { hash, randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { parsedRecord } from "../../../core/util/json.ts";
 import { isRecord, omitUndefined } from "../../../core/util/objects.ts";
-import type { AgentContext, AgentCopies, AgentMemory } from "../../runtime/agent-runtime.ts";
+import type { AgentContext, AgentCopies, AgentEvent, AgentMemory } from "../../runtime/agent-runtime.ts";
 import { textField } from "../json-fields.ts";
 import type { FormerCost } from "../updates/cost-counter.ts";
 
@@ -29,6 +29,8 @@ export interface StoredSession {
   readonly revision?: string;
   /** Workspace of a fork, until the agent was notified that the paths in its session are those of the original. */
   readonly movedTo?: string;
+  /** Hashes of the notices about the agent's set-up that the session has shown, and that still applied at its last start. */
+  readonly notices?: readonly string[];
 }
 
 /** Reads the session stored by a former process of an agent. Returns null if there is none, or it is invalid. */
@@ -41,7 +43,7 @@ export function parseStoredSession(text: string | null): StoredSession | null {
   const stored = parsedRecord(text ?? "");
   const acpSessionId = stored === null ? undefined : textField(stored, "acpSessionId");
   if (stored === null || acpSessionId === undefined) return null;
-  const { attempts, copies } = stored;
+  const { attempts, copies, notices } = stored;
   return {
     acpSessionId,
     ...omitUndefined({
@@ -52,6 +54,7 @@ export function parseStoredSession(text: string | null): StoredSession | null {
       program: textField(stored, "program"),
       revision: textField(stored, "revision"),
       movedTo: textField(stored, "movedTo"),
+      notices: Array.isArray(notices) ? notices.filter((one) => typeof one === "string") : undefined,
     }),
   };
 }
@@ -111,6 +114,15 @@ export class SessionWriter {
   /** Stores a new `revision`. */
   revise(): void {
     this.#write({ ...this.#session, revision: randomUUID() });
+  }
+
+  /** Stores the notices of this start. Returns those that are new. */
+  replaceNotices(events: readonly AgentEvent[]): AgentEvent[] {
+    const shown = this.#session.notices ?? [];
+    const byHash = new Map(events.map((event) => [hash("sha256", JSON.stringify(event), "base64url"), event]));
+    const notices = [...byHash.keys()];
+    if (!isDeepStrictEqual(notices, shown)) this.#write({ ...this.#session, notices });
+    return [...byHash].flatMap(([key, event]) => (shown.includes(key) ? [] : [event]));
   }
 
   /** Stores the total cost. No-op if it is undefined or unchanged. */

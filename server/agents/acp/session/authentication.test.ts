@@ -1,16 +1,18 @@
 import { type ClientContext, RequestError } from "@agentclientprotocol/sdk";
 import { expect, test } from "vitest";
 import type { AcpAgent } from "../../../../generated/gateway/types.ts";
+import { folderWith } from "../../home/testing/folder-with.ts";
 import { knownAgentNamed } from "../../known-agents.ts";
 import { PromptFailure } from "../agent-prompts.ts";
 import { Authentication, keyRemedy, readAccountReport } from "./authentication.ts";
 
 const ENTRY: AcpAgent = { runtime: "acp", command: "agent", credentials: ["MY_KEY"] };
 
-function authenticationOf(name: string, entry = ENTRY) {
+function authenticationOf(name: string, entry = ENTRY, sharedHomeEnvironment?: Record<string, string>) {
   const requests: unknown[] = [];
   const agent = { request: async (_: string, params: unknown) => void requests.push(params) } as unknown as ClientContext;
-  const authentication = new Authentication({ agent, entry, setup: { known: knownAgentNamed(name), accountChanged: () => undefined } });
+  const setup = { known: knownAgentNamed(name), accountChanged: () => undefined };
+  const authentication = new Authentication({ agent, entry, setup, sharedHomeEnvironment });
   return { authentication, requests };
 }
 
@@ -45,6 +47,20 @@ test("an agent with its own provider authenticates for its first session, but no
   await authentication.runPrompt(async () => (requests.length === 0 ? Promise.reject(RequestError.authRequired()) : undefined));
   await expect(authentication.run(() => Promise.reject(RequestError.authRequired()))).rejects.toThrow("rejects its key");
   expect(requests).toEqual([{ methodId: "api-key" }]);
+});
+
+test.each([
+  ["", "https://api.openai.com/v1"],
+  ['openai_base_url = "http://a"', "http://a"],
+  ['model_provider = "b"\n[model_providers.b]\nbase_url = "http://b"\nrequires_openai_auth = true', "http://b"],
+  ['forced_login_method = "chatgpt"', undefined],
+])("Codex in the user's home, with the settings %j, gets its key for %s without storing it", async (text, baseUrl) => {
+  const env = { HOME: await folderWith({ ".codex/config.toml": text }), OPENAI_API_KEY: "made-up" };
+  const { authentication, requests } = authenticationOf("codex", { ...ENTRY, authMethod: "api-key" }, env);
+  authentication.offered = ["api-key"];
+  await authentication.run(async () => (requests.length === 0 ? Promise.reject(RequestError.authRequired()) : undefined));
+  const inMemory = { methodId: "gateway", _meta: { gateway: { baseUrl, headers: { Authorization: "Bearer made-up" } } } };
+  expect(requests).toMatchObject([baseUrl === undefined ? { methodId: "api-key" } : inMemory]);
 });
 
 test("a sign-in that starts before a wrapped program has announced its name ends the start", async () => {

@@ -1,10 +1,12 @@
-import { type ClientContext, methods, RequestError } from "@agentclientprotocol/sdk";
+import { type AuthenticateRequest, type ClientContext, methods, RequestError } from "@agentclientprotocol/sdk";
 import type { AcpAgent, AgentAccount } from "../../../../generated/gateway/types.ts";
 import { safeMessage, truncate } from "../../../core/security/error-message.ts";
 import { isRecord } from "../../../core/util/objects.ts";
 import { announcesSignIn } from "../../known-agents.ts";
+import type { Environment } from "../../process/process-environment.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
 import { blamesKey } from "../../runtime/blames-key.ts";
+import { codexKeyRequest } from "../../user-setup/codex-key.ts";
 import { agentErrorOf, asksForAuthentication } from "../agent-failure.ts";
 import { type Fields, objectsIn, textField } from "../json-fields.ts";
 import type { AgentSetup } from "./agent-setup.ts";
@@ -26,6 +28,8 @@ export interface AuthenticationOptions {
   readonly entry: AcpAgent;
   /** See `KeyProblem`. */
   readonly isPersonal?: boolean | undefined;
+  /** The agent's variables, unless it has a private home. Its sign-in is then that of the gateway's user, and must not change. */
+  readonly sharedHomeEnvironment?: Readonly<Environment> | undefined;
   readonly setup: Pick<AgentSetup, "known" | "accountChanged">;
 }
 
@@ -84,7 +88,7 @@ export class Authentication {
         // A provider of the agent's own configuration can still require its sign-in before the first session.
         const isUseless = this.#isFresh || (this.#isExternal && this.#hasOpened);
         if (!asksForAuthentication(error) || methodId === undefined || isUseless) throw error;
-        await this.#options.agent.request(methods.agent.authenticate, { methodId }).catch((failure: unknown) => {
+        await this.#options.agent.request(methods.agent.authenticate, await this.#request(methodId)).catch((failure: unknown) => {
           throw failure instanceof RequestError ? this.keyError(agentErrorOf(failure, "AGENT_UNAVAILABLE").message) : failure;
         });
         this.#isFresh = true;
@@ -126,6 +130,12 @@ export class Authentication {
     });
     const message = safeMessage(reason === undefined ? remedy : `${remedy} The agent reports: ${reason}`);
     return new KeyError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
+  }
+
+  async #request(methodId: string): Promise<AuthenticateRequest> {
+    const { setup, sharedHomeEnvironment: env } = this.#options;
+    const wouldStoreKey = env !== undefined && methodId === "api-key" && setup.known?.programs.includes("codex") === true;
+    return (wouldStoreKey ? await codexKeyRequest(env) : undefined) ?? { methodId };
   }
 
   /** The configured method, if the agent offers it and it needs no person. */

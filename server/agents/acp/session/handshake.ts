@@ -123,7 +123,7 @@ export async function openSession(
     const attempts = stored?.attempts ?? 0;
     const knowsAll = (await conversation.count().catch(() => null)) === 0;
     const copies = deletionFields(initialized, knownAgent(), [...earlier, sessionId]);
-    const fresh = { acpSessionId: sessionId, ...(knowsAll ? {} : { attempts }), ...copies };
+    const fresh = { acpSessionId: sessionId, ...(knowsAll ? {} : { attempts }), ...copies, ...omitUndefined({ notices: stored?.notices }) };
     await storeSession(memory, fresh, warn);
     return { sessionId, ...abilities, isFormer: false, reason, attempts, stored: fresh };
   } catch (error) {
