@@ -7,6 +7,7 @@ import { commandLineOf, PROGRAMS, type Program } from "../../agents/agent-progra
 import { AgentCatalogue } from "../../agents/catalogue.ts";
 import type { Isolation } from "../../agents/process/isolation.ts";
 import { NO_LAUNCH_SETTINGS } from "../../agents/runtime/agent-runtime.ts";
+import { stub } from "../../core/request/testing/access-checks.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { ALONE } from "../../core/util/gateways.ts";
 import type { StartingSession } from "../../sessions/agent/launch-settings.ts";
@@ -24,16 +25,9 @@ async function stage(fields: Partial<AcpAgent> = {}, devMode = true) {
   const layout = new Layout(await temporaryFolder());
   const catalogue = new AgentCatalogue({ codex: { runtime: "acp", ...commandLineOf(CODEX, null), ...fields } });
   const clock = { ahead: 0 };
-  const open = () => {
+  const open = (gateways = ALONE) => {
     const now = () => Date.now() + clock.ahead;
-    const programs = new ManagedPrograms({
-      config: { devMode },
-      layout,
-      catalogue,
-      gateways: ALONE,
-      logger: pino({ enabled: false }),
-      now,
-    });
+    const programs = new ManagedPrograms({ config: { devMode }, layout, catalogue, gateways, logger: pino({ enabled: false }), now });
     onTestFinished(() => programs.close());
     const start = (given: Partial<StartingSession> = {}, kind = "bubblewrap") =>
       programs.provide({ session: { agentType: "codex" }, signal: new AbortController().signal, ...given } as StartingSession, {
@@ -100,11 +94,13 @@ test("a build fits the system, and needs no AVX2", () => {
   expect(builds).toEqual(["linux-x64-baseline-musl", "linux-arm64-musl", "darwin-x64-baseline"]);
 });
 
-test("an installation outlasts a cancelled start, excludes another version, and ends with the gateway", async () => {
-  const { programs, start, read } = await stage();
+test("an installation outlasts a cancelled start, excludes another version on every gateway, and ends with its own", async () => {
+  const { programs, start, read, open } = await stage();
   vi.stubEnv("NPM_FAULT", "stalled");
   await expect(start({ signal: AbortSignal.abort() })).rejects.toThrow("Installing Codex");
   await expect(programs.choose(CODEX, "99.0.0")).rejects.toMatchObject({ code: "CONFLICT" });
+  const peer = open(stub({ ...ALONE, others: ["first"], call: async () => ({ codex: (await read())?.installation }) }));
+  await expect(peer.programs.choose(CODEX, "99.0.0")).rejects.toMatchObject({ code: "CONFLICT" });
   await programs.close();
   expect((await read())?.installation).toMatchObject({ state: "failed", message: expect.stringContaining("shut down") });
 });

@@ -22,7 +22,7 @@ const LOOKUP_MS = 20_000;
 const COOLDOWN_MS = 3_600_000;
 /** Minimum interval between reports to a session, in ms. It grows to a tenth of the time that the session has waited. */
 const REPORT_MS = 1_000;
-/** Time for which a list waits for another gateway, in ms. */
+/** Time for which a request waits for another gateway, in ms. */
 const PEER_MS = 2_000;
 const PEER_CALL = "programs.installations";
 const REMEDY = "The next turn tries again. To choose another version, see diminuendo agents update.";
@@ -89,11 +89,8 @@ export class ManagedPrograms {
 
   /** Describes all programs, each with its last installation on any gateway. */
   async list(): Promise<AgentProgram[]> {
-    const { gateways, layout } = this.#options;
-    const asked = gateways.others.map((peer) =>
-      gateways.call<Record<string, ProgramInstallation>>(peer, PEER_CALL, {}, AbortSignal.timeout(PEER_MS)).catch(() => undefined),
-    );
-    const views = [this.#views(), ...(await Promise.all(asked))];
+    const { layout } = this.#options;
+    const views = [this.#views(), ...(await this.#viewsOfOthers())];
     const searchPath = process.env["PATH"] ?? "";
     return Promise.all(
       PROGRAMS.map(async (program) => {
@@ -131,12 +128,11 @@ export class ManagedPrograms {
     if (await isProgram(program.command, process.env["PATH"] ?? "")) {
       throw new GatewayError("CONFLICT", `Agents run the ${program.command} in the gateway's PATH. Update or remove that one.`);
     }
-    const running = this.#running(program);
-    if (running !== undefined && running.view.version !== version) {
-      throw new GatewayError("CONFLICT", `Version ${running.view.version} is being installed. Try again when that has ended.`);
-    }
+    const views = [...(await this.#viewsOfOthers()), this.#views()].map((view) => view?.[program.id]);
+    const other = views.find((view) => view?.state === "running" && view.version !== version);
+    if (other) throw new GatewayError("CONFLICT", `Version ${other.version} is being installed. Try again when that has ended.`);
     const folder = new ProgramFolder(this.#options.layout, program);
-    return { ...(running ?? this.#install(folder, version, { isChosen: true })).view };
+    return { ...(this.#running(program) ?? this.#install(folder, version, { isChosen: true })).view };
   }
 
   /** Removes the versions that are no longer used. */
@@ -209,6 +205,15 @@ export class ManagedPrograms {
   #running({ id }: Program): Installation | undefined {
     const last = this.#installations.get(id);
     return last?.view.state === "running" ? last : undefined;
+  }
+
+  /** A gateway that does not answer has none. */
+  #viewsOfOthers(): Promise<(Record<string, ProgramInstallation> | undefined)[]> {
+    const { gateways } = this.#options;
+    const asked = gateways.others.map((peer) =>
+      gateways.call<Record<string, ProgramInstallation>>(peer, PEER_CALL, {}, AbortSignal.timeout(PEER_MS)).catch(() => undefined),
+    );
+    return Promise.all(asked);
   }
 
   #views(): Record<string, ProgramInstallation> {
