@@ -51,12 +51,33 @@ export async function copyHooks(folder: string, target: ConventionsTarget): Prom
   return { hooksPath, notes: await copy.finish() };
 }
 
+/**
+ * Makes the hooks of a folder available to a sandbox that works in it.
+ *
+ * @param target its `workspace` is the folder, and its `root` a scratch folder of the sandbox
+ * @returns the value of `core.hooksPath` for the sandbox, null if the folder has none; and the paths that were not copied
+ */
+export async function lendHooks(target: ConventionsTarget): Promise<{ hooksPath: string | null; omitted: readonly string[] }> {
+  const { root, workspace: folder, signal } = target;
+  const args = ["config", "-z", "--show-scope", "--show-origin", "--type=path", "--get", "core.hooksPath"];
+  const [scope, origin = "", configured = ""] = splitRecords((await userGit(folder, []).run(args, { signal })).output);
+  const source = configured === "" ? null : await realpath(resolve(folder, configured)).catch(nullIfFailed);
+  if (source === null || isWithin(folder, source) || !(await stat(source)).isDirectory()) return { hooksPath: source, omitted: [] };
+  // The agent could have written a setting or a link in the folder, and so name any of the user's files.
+  const named = [origin.replace(/^file:/, ""), configured].map((path) => resolve(folder, path));
+  if (!["global", "system"].includes(scope ?? "") || named.some((path) => isWithin(folder, path)))
+    return { hooksPath: source, omitted: [source] };
+  const copy = new HooksCopy([folder], target);
+  await copy.add(source, "hooks");
+  return { hooksPath: join(root, "hooks"), omitted: copy.omitted.map((path) => join(source, relative("hooks", path))) };
+}
+
 /** Copies hooks. Links among working files are never followed out of them, because an agent may have written those. */
 class HooksCopy {
+  readonly omitted: string[] = [];
   readonly #target: ConventionsTarget;
   /** For each folder with working files, the paths in it that hooks need. */
   readonly #needed: Map<string, string[]>;
-  readonly #omitted: string[] = [];
   #count = 0;
 
   constructor(folders: readonly string[], target: ConventionsTarget) {
@@ -77,12 +98,13 @@ class HooksCopy {
 
   /** Places a file or folder that is not a working file. Keeps what is newer in the clone, such as the hooks of a set-up command. */
   async add(source: string, path: string, depth = 0): Promise<void> {
-    const { root, isIsolated } = this.#target;
+    const { root, workspace, isIsolated } = this.#target;
     const link = await readlink(source).then((text) => resolve(dirname(source), text), nullIfFailed);
     const working = link === null ? null : this.inClone(link);
     const facts = await (working === null ? stat(source) : lstat(source)).catch(nullIfFailed);
     if (facts === null) return;
-    if (working !== null) return this.#link(path, relative(dirname(path), working), facts);
+    if (working !== null)
+      return this.#link(path, this.#needed.has(workspace) ? join(workspace, working) : relative(dirname(path), working), facts);
     if (facts.isDirectory()) return this.#addFolder(source, path, depth);
     if (!facts.isFile()) return;
     // A script may look for its other files beside its real path.
@@ -105,7 +127,7 @@ class HooksCopy {
       }
     }
     await excludeFiles(root, copied);
-    const names = abbreviatedPaths(this.#omitted);
+    const names = abbreviatedPaths(this.omitted);
     return names === "" ? [] : [`These files of the folder's hooks are too large, too many or unreadable: ${names}.`];
   }
 
@@ -118,7 +140,7 @@ class HooksCopy {
       await writeWorkspaceFile(root, path, bytes, mode & PERMISSIONS);
     };
     const isWritten = content !== null && (await write(content).catch(nullIfOutside)) !== null;
-    if (!isWritten) this.#omitted.push(path);
+    if (!isWritten) this.omitted.push(path);
     return isWritten;
   }
 

@@ -6,6 +6,7 @@ import { sh } from "../deliveries/testing/test-review.ts";
 import { copyAgentFiles } from "./agent-files.ts";
 import { readConfig } from "./clone-config.ts";
 import { copyFiles } from "./copy-files.ts";
+import { lendHooks } from "./folder-hooks.ts";
 import { carriedSettings, copyConventions, copyHooksPath, copyIgnoreRules, missingHooks } from "./folder-rules.ts";
 import { useLimits } from "./testing/clone-records.ts";
 
@@ -49,6 +50,17 @@ test("a clone gets the path of the hooks once it has them, and until then names 
   await sh(clone, "rm hooks; mkdir hooks");
   for (let times = 0; times < 2; times++) await copyHooksPath(folder, clone);
   expect([await readConfig(clone), await missingHooks(folder, clone)]).toEqual(["[core]\n\thooksPath = hooks\n", []]);
+});
+
+test("a sandbox in the folder gets global hooks, but no files that the folder's own settings name", async () => {
+  const workspace = await createRepository({ check: "working" });
+  const [root, hooks] = [join(workspace, "../scratch"), join(workspace, "../hooks")];
+  await sh(workspace, `mkdir ${root} ${hooks}; ln -s $PWD/check ${hooks}/pre-commit; git config -f ../config core.hooksPath ${hooks}`);
+  vi.stubEnv("GIT_CONFIG_GLOBAL", join(workspace, "../config"));
+  const lend = () => lendHooks({ root, workspace, isIsolated: true, signal: new AbortController().signal });
+  expect([await lend(), await sh(root, "cat hooks/*; rm -r hooks")]).toEqual([{ hooksPath: join(root, "hooks"), omitted: [] }, "working"]);
+  await sh(workspace, `git config core.hooksPath ${hooks}`);
+  expect([await lend(), await sh(root, "ls")]).toEqual([{ hooksPath: hooks, omitted: [hooks] }, ""]);
 });
 
 test("a clone ignores what the user's usual file names, unless that is too large", async () => {

@@ -58,7 +58,9 @@ export class Committer {
     const omitted = paths === undefined ? [...personal.keys()].filter((path) => omitPersonal || personal.get(path) === "settings") : [];
     const trees = await planTrees(store, before, { paths, omitted: new Set(omitted), personal });
     const plan = { ...trees, store: store.git, head: before.head, message, author, runsHooks, isOfUser: conventions !== null };
-    const committing = sandboxes.use(tenantId, session.record, {}, (place) => commitInWorkspace(place, plan));
+    const committing = sandboxes.use(tenantId, session.record, {}, async (place) =>
+      commitInWorkspace(place, plan, await conventions?.hooksPathIn(place)),
+    );
     const [outcome] = await Promise.allSettled([committing]);
     // Hooks may have changed files, also if they have rejected the commit.
     if (runsHooks) await session.filesPlaced("");

@@ -19,10 +19,11 @@ import { wasIsolated } from "../../../sessions/homes/prepare-home.ts";
 import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
+import { lendHooks } from "../clones/folder-hooks.ts";
 import { copyConventions } from "../clones/folder-rules.ts";
-import { textOrNull } from "../clones/git-data.ts";
+import { abbreviatedPaths, textOrNull } from "../clones/git-data.ts";
 import { folderGit } from "../folders/folder-git.ts";
-import { asUser, folderAuthor, folderSettings, NO_PROGRAMS, signsCommits, userGit } from "../folders/user-git.ts";
+import { asUser, folderAuthor, folderSettings, NO_PROGRAMS, runScript, signsCommits, userGit } from "../folders/user-git.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import { HookOutput, runHook } from "./hook-output.ts";
 import { listCommits, Signer, signCommits, signedCopies, unsignedError } from "./signing.ts";
@@ -134,6 +135,19 @@ export class SessionConventions {
     if (!this.#situation.runsHooks || !this.#situation.hasLostSandbox) return;
     const cause = "The agent has last worked in a sandbox, and hooks that it could have written would now run without one.";
     throw new HookOutput().rejection(`${cause} Turn the sandbox on, or let the agent continue without it first.`);
+  }
+
+  /** Returns `core.hooksPath` for a commit in a sandbox on the folder itself, which lacks the user's settings; else null. */
+  async hooksPathIn(place: GitPlace): Promise<string | null> {
+    const { session, runsHooks } = this.#situation;
+    const { scratch: root, workspace, isIsolated } = place;
+    if (!runsHooks || !isIsolated || session.record.inPlaceFolder === null) return null;
+    const signal = AbortSignal.timeout(LIMITS.checkpointTimeout);
+    const { hooksPath, omitted } = await lendHooks({ root, workspace, isIsolated, signal });
+    if (omitted.length === 0) return hooksPath;
+    const [first = ""] = omitted;
+    if (hooksPath === first && (await runScript(hookGit(place, true), 'test -d "$1"', [first], { signal })).exitCode === 0) return first;
+    throw new HookOutput().rejection(safeMessage(`These hooks cannot run in the sandbox: ${abbreviatedPaths(omitted)}.`));
   }
 
   /** Signs the commit that was just made in the workspace, and returns the new HEAD. Undoes the commit if that fails. */

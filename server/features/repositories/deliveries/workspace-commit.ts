@@ -40,10 +40,11 @@ export function hookGit({ sandbox, workspace, isIsolated }: GitPlace, isOfUser: 
 /**
  * Commits a tree of the store in a workspace. The commit has its own index, so the workspace's index is unchanged if it fails.
  *
+ * @param hooksPath replaces `core.hooksPath` of the workspace
  * @throws GatewayError CONFLICT, INVALID_STATE
  * @throws GitError
  */
-export async function commitInWorkspace(place: GitPlace, plan: PlannedCommit): Promise<void> {
+export async function commitInWorkspace(place: GitPlace, plan: PlannedCommit, hooksPath?: string | null): Promise<void> {
   const { sandbox, workspace, scratch, reports } = place;
   const { store, head, headTree, tree, index } = plan;
   const signal = AbortSignal.timeout(LIMITS.commitTimeout);
@@ -67,7 +68,8 @@ export async function commitInWorkspace(place: GitPlace, plan: PlannedCommit): P
     const indexed = { GIT_INDEX_FILE: join(scratch, "index") };
     await plain.bytes(["read-tree", tree], { environment: indexed, signal });
     const git = hookGit(place, plan.isOfUser).with({ ...author, ...indexed });
-    const args = ["commit", "--quiet", "--no-gpg-sign", "--cleanup=whitespace", "--file=-"];
+    const hooks = hooksPath ? ["-c", `core.hooksPath=${hooksPath}`] : [];
+    const args = [...hooks, "commit", "--quiet", "--no-gpg-sign", "--cleanup=whitespace", "--file=-"];
     const exit = await git.run(args, { input: plan.message, signal, onLine: output.add }).catch((error: unknown) => {
       if (!signal.aborted) throw error;
       return null;
