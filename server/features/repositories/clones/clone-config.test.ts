@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { git } from "../../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { moveClone } from "./clone.ts";
-import { clonedServers, isUnconfigured, readConfig, writeConfig, writeRefs } from "./clone-config.ts";
+import { clonedServers, followServers, isUnconfigured, readConfig, writeConfig, writeRefs } from "./clone-config.ts";
 import { abbreviatedPaths } from "./git-data.ts";
 
 const CORE = "[core]\n\trepositoryformatversion = 0\n\tfilemode = true\n\tbare = false\n\tlogallrefupdates = true\n";
@@ -65,6 +65,26 @@ test("a clone remembers the URLs that its remotes had in the folder", async () =
   const servers = Object.entries({ origin: "work:acme/shop.git", backup: "/my disk/shop" }).map(([name, url]) => ({ name, url }));
   await writeConfig(root, { author: { name: "Ada", email: "ada" }, url: "http://folder.invalid/site.git", ref: "main", servers });
   expect(await clonedServers(root)).toEqual(servers);
+});
+
+test.for([
+  [true, ["folder FOLDER", "origin /fork", "upstream /my team"]],
+  [false, ["origin FOLDER", "upstream /my team"]],
+] as const)("a clone follows the remotes of its folder, and gives up the name origin unless it is old: %s", async ([isOwn, expected]) => {
+  const [root, url] = [await folderWith({ ".git/config": CORE }), "http://folder.invalid/site.git"];
+  const follow = async (urls: Record<string, string>) => {
+    await followServers(root, { url, servers: Object.entries(urls).map(([name, url]) => ({ name, url })) });
+    const listed = await git(root, "config", "--file=.git/config", "--get-regexp", "remote.*[.]url");
+    return listed
+      .replace(url, "FOLDER")
+      .replace(/remote\.|\.url/g, "")
+      .split("\n");
+  };
+  await writeConfig(root, { author: { name: "Ada", email: "ada" }, url, ref: "main", isOwn });
+  await follow({ origin: "/my team" });
+  expect(await follow({ origin: "/fork", upstream: "/my team" })).toEqual(expected);
+  await git(root, "config", "--file=.git/config", "remote.upstream.url", "/own");
+  expect(await follow({ upstream: "/moved" })).toContain("upstream /own");
 });
 
 test("a repository is unconfigured until it has any setting of its own, such as an author without a remote", async () => {

@@ -25,7 +25,12 @@ export interface CloneSettings extends CloneRemotes {
   readonly url: string | null;
   /** Branch or tag that the session began from. */
   readonly ref: string;
+  /** See `Remote`. */
+  readonly isOwn?: boolean | undefined;
 }
+
+/** Settings by the headers of their sections. */
+type Sections = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
 /** Hashes by the full names of refs. */
 export type Refs = ReadonlyMap<string, string>;
@@ -34,6 +39,7 @@ export type Refs = ReadonlyMap<string, string>;
 export const CONVENTIONS = ".git/conventions";
 const INCLUDE = "[include]\n\tpath = conventions/config\n";
 const HEADS = "refs/heads/";
+const REMOTE_HEADER = /^\[remote "(.+)"\]\n/;
 
 /** Returns the branches and tags of a mirror, with those of its folder's remotes. @throws GitError */
 export async function refsOf(mirror: string, signal?: AbortSignal): Promise<Refs> {
@@ -95,17 +101,41 @@ export async function writeConfig(root: string, settings: CloneSettings): Promis
   await addSections(root, { user: { ...settings.author }, ...remoteSections(settings) });
 }
 
+/** Gives a clone the remotes that its folder has gained, and their current URLs. Keeps those that its programs have set. */
+export async function followServers(root: string, { url, servers = [] }: Pick<RemoteAccess, "url" | "servers">): Promise<void> {
+  const config = await readConfig(root);
+  const sections = config.split(/^(?=\[)/m).map((section) => {
+    const name = REMOTE_HEADER.exec(section)?.[1];
+    const server = servers.find((each) => each.name === name);
+    if (server === undefined) return section;
+    // The folder gives way to the remote of its name, except in clones of version 0.2.0.
+    if (section.includes(lineOf("url", url)) && section.includes(lineOf("movable", "true")))
+      return sectionsText(remoteSection(ownRemoteName(servers), url, { movable: "true" }));
+    const [, former] = /^\tfolderUrl = (.*)$/m.exec(section) ?? [];
+    if (!section.includes(`\turl = ${former}\n`)) return section;
+    return section.replace(/^\t(url|folderUrl) = (.*)\n/gm, (line, key, value) => (value === former ? lineOf(key, server.url) : line));
+  });
+  const names = sections.flatMap((section) => REMOTE_HEADER.exec(section)?.[1] ?? []);
+  // The first fetch removes the branches that the folder has left under this name.
+  const added = servers
+    .filter(({ name }) => !names.includes(name))
+    .map(({ name, url }) => sectionsText(remoteSection(name, url, { folderUrl: url, prune: "true" })));
+  const text = [...sections, ...added].join("");
+  if (config.endsWith("\n") && text !== config) await writeWorkspaceFile(root, ".git/config", text);
+}
+
+function remoteSection(name: string, url: string, more: Readonly<Record<string, string>>): Sections {
+  return { [`remote "${name}"`]: { url, fetch: `+${HEADS}*:refs/remotes/${name}/*`, ...more } };
+}
+
 /** Returns the sections by which a clone fetches and pushes. Pure. */
-function remoteSections({ url, ref, servers = [], remote }: CloneSettings): Record<string, Record<string, string>> {
+function remoteSections({ url, ref, servers = [], remote, isOwn }: CloneSettings): Sections {
   if (url === null) return {};
   const own = { name: ownRemoteName(servers), url };
   const { name: first } = servers[0] ?? own;
-  const remotes = [...servers, own].map(({ name, url }) => [
-    `remote "${name}"`,
-    { url, fetch: `+${HEADS}*:refs/remotes/${name}/*`, ...(name !== own.name && { folderUrl: url }) },
-  ]);
   return {
-    ...Object.fromEntries(remotes),
+    ...Object.assign({}, ...servers.map(({ name, url }) => remoteSection(name, url, { folderUrl: url }))),
+    ...remoteSection(own.name, url, isOwn ? { movable: "true" } : {}),
     [`branch ${quoted(ref)}`]: { remote: remote ?? own.name, merge: HEADS + ref },
     push: { autoSetupRemote: "true" },
     ...(first !== "origin" && { remote: { pushDefault: first } }),
@@ -128,12 +158,18 @@ function ownRemoteName(servers: NonNullable<CloneRemotes["servers"]>): string {
 }
 
 /** Appends sections to the configuration of a repository. */
-export async function addSections(root: string, sections: Readonly<Record<string, Readonly<Record<string, string>>>>): Promise<void> {
-  const lines = Object.entries(sections).flatMap(([name, values]) => [
-    `[${name}]\n`,
-    ...Object.entries(values).map(([key, value]) => `\t${key} = ${/^[\w@%+*:./-]+$/.test(value) ? value : quoted(value)}\n`),
-  ]);
-  await writeWorkspaceFile(root, ".git/config", (await readConfig(root)) + lines.join(""));
+export async function addSections(root: string, sections: Sections): Promise<void> {
+  await writeWorkspaceFile(root, ".git/config", (await readConfig(root)) + sectionsText(sections));
+}
+
+function sectionsText(sections: Sections): string {
+  return Object.entries(sections)
+    .flatMap(([name, values]) => [`[${name}]\n`, ...Object.entries(values).map(([key, value]) => lineOf(key, value))])
+    .join("");
+}
+
+function lineOf(key: string, value: string): string {
+  return `\t${key} = ${/^[\w@%+*:./-]+$/.test(value) ? value : quoted(value)}\n`;
 }
 
 /** Replaces the settings that a clone has from the user's git. Its own settings take precedence. */

@@ -22,7 +22,7 @@ import type { Mirrors } from "../remotes/mirrors.ts";
 import type { RemoteAccess } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import { hasToolScripts, ScriptPorts, scriptVariables } from "../setup/clone-setup.ts";
-import { clonedServers } from "./clone-config.ts";
+import { clonedServers, followServers } from "./clone-config.ts";
 import { type CloneQueue, needsClone } from "./clone-queue.ts";
 import type { SetupCommands } from "./setup-commands.ts";
 import { findSource } from "./source-finder.ts";
@@ -105,14 +105,20 @@ export class SessionClones implements SessionRepositories {
   }
 
   /** Gives an agent that starts access to the remote of its session, once the clone is in the workspace. */
-  async provide({ tenantId, session, signal }: StartingSession): Promise<Partial<AgentLaunchSettings>> {
-    const { queue, storage } = this.#options;
+  async provide({ tenantId, session, signal, isTerminal }: StartingSession): Promise<Partial<AgentLaunchSettings>> {
+    const { queue, storage, logger } = this.#options;
     if (await needsClone(storage.layout, session)) {
       const late = () => unavailable("The agent did not start in time: its repository is still being cloned.");
       const failure = await untilAborted(queue.run(tenantId, session.id), signal, late);
       if (failure !== null) throw unavailable(failure);
     }
     const access = await this.#access(tenantId, session);
+    // Not for a terminal: an agent that is running has no way to a new URL.
+    if (access?.servers?.length && !isTerminal) {
+      await followServers(resolve(storage.layout.workspace(session.id)), access).catch((error: unknown) =>
+        logger.warn({ sessionId: session.id, error }, "updating the remotes of a clone failed"),
+      );
+    }
     return access === null ? {} : { environment: access.environment, secrets: access.secrets, gitProxy: access.gitProxy };
   }
 

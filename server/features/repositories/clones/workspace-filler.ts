@@ -98,7 +98,7 @@ export class WorkspaceFiller {
       this.#authorOf(tenantId, session, remote),
     ]);
     const folder = remote?.kind === "folder" ? remote.location : null;
-    const settings = { author, url: access?.url ?? null, ref, servers: access?.servers, remote: base.remote };
+    const settings = { author, url: access?.url ?? null, ref, servers: access?.servers, remote: base.remote, isOwn: remote?.isOwn };
     const limits = { maxBytes: LIMITS.cloneBytes, timeoutMs: LIMITS.cloneTimeout, signal };
     const url = folder === null ? settings.url : null;
     const uncommitted = isRestored ? null : await readUncommitted(layout.uncommitted(session.id));

@@ -198,14 +198,14 @@ test(
     const [asked, ownLogin] = [join(folder, ".git/asked"), host.location.replace(/\.git$/, "")];
     await sh(
       folder,
-      `git remote set-url origin ${host.location}; git config user.name Ada; git config user.email ada@example.com; mkdir -p .git/hooks
+      `git remote remove origin; git config user.name Ada; git config user.email ada@example.com; mkdir -p .git/hooks
       git config credential.helper '!touch ${asked}; echo username=ada; echo password=${host.token} #'
       git config commit.gpgSign true; git config gpg.program ${await signingProgram()}
       printf '#!/bin/sh\\nread ref commit rest; git log -1 --format=%%s $commit; exit 1' > .git/hooks/pre-push; chmod +x .git/hooks/pre-push`,
     );
     const { call, path, repositoryId, branch, commit, propose } = await begin(null, { kind: "folder", location: folder });
     const one = await commit(`${add("one")} --no-gpg-sign`);
-    await sh(folder, `rm -f ${asked}`);
+    await sh(folder, `git remote add origin ${host.location}`);
     const question = { code: "INVALID_STATE", details: [{ path: "/body/ownLogin", message: `must be ${ownLogin}` }] };
     expect(await propose({ commit: one })).toMatchObject(question);
     expect([existsSync(asked), host.answered]).toEqual([false, []]);
