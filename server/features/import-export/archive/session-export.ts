@@ -50,6 +50,8 @@ export interface SessionExportOptions {
 const NOT_CLONED = "The session was exported before its repository was cloned.";
 /** The files by which a clone ignores attachments and copied files and uses Git LFS, and their folders. */
 const CLONE_SETTINGS: ReadonlySet<string> = new Set([".git/info", ".git/info/exclude", ".git/lfs", LARGE_FILES_MARK]);
+/** Git records the URL of a fetch, which has the session's key for the proxy. */
+const FETCHED = /(^|\/)\.git\/(.+\/)?FETCH_HEAD$/;
 /** Number of events that are read at once. Each may have `eventBytes`. */
 const PAGE_EVENTS = 256;
 /** Events as lines. SQLite joins them, because decoding and encoding each one takes a third of the time of an export. */
@@ -87,7 +89,8 @@ export async function exportSession(record: SessionRecord, options: SessionExpor
   if (isReplaced && packed.otherRefs.length > 0) {
     tally.warn({ entry: names.checkpoints }, `Only the branch that is checked out is exported, and not: ${packed.otherRefs.join(", ")}.`);
   }
-  const isSkipped = (path: string) => placed.has(path) || (isReplaced && path.startsWith(".git/") && !CLONE_SETTINGS.has(path));
+  const isSkipped = (path: string) =>
+    placed.has(path) || FETCHED.test(path) || (isReplaced && path.startsWith(".git/") && !CLONE_SETTINGS.has(path));
   const empty = existsSync(workspace)
     ? visitWorkspace(
         workspace,
