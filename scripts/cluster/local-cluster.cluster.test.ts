@@ -49,8 +49,7 @@ test("npm run cluster starts gateways, the console shows where the session of a 
     .filter({ hasText: `→ ${successor}` })
     .getByRole("link", { name: "Write a greeting" })
     .waitFor();
-  // The console asks for rooms, so the gateway may own them too.
-  await page.getByText(/0 running turns ·.* 1 session/).waitFor();
+  await page.getByText("0 running turns · 1 session").waitFor();
   expect(await findings(page)).toEqual([]);
   await page.setViewportSize(PHONE);
   await expectNoOverflow(page);

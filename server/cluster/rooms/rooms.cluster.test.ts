@@ -162,7 +162,9 @@ test("retention removes events from PostgreSQL, and the next owner knows the epo
 test("a gateway that does not own the rooms exports and imports them with their history, and a purge removes them", async () => {
   const { cluster, first, second, add, count } = await start({ config: { operators: ["olga"] } });
   for (const event of ["message", "typing", "message"]) await first.call(BOB, "POST", "/chat/events", { event, data: "Hello" });
-  await first.call("globex~gus", "GET", "");
+  expect((await second.call("globex~gus", "GET", "")).body["items"]).toEqual([]);
+  expect(await count("claims WHERE key = 'rooms/globex'")).toBe(0);
+  await first.call("globex~gus", "GET", "/chat");
   const { archive } = await new TransferClient(second).export();
   expect((await new TransferClient(second, "globex~gus").import(archive)).problems).toEqual([]);
   await Promise.all([first.close(), second.close()]);

@@ -3,6 +3,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { OwnedElsewhereError, Unreachable } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
+import { roomsNamespace } from "../settings/namespaces.ts";
 import type { RoomLogs, RoomLogsOptions } from "./room-logs.ts";
 import type { TenantRooms, TenantRoomsOptions } from "./tenant-rooms.ts";
 
@@ -97,6 +98,17 @@ export class RoomDirectory {
     if (this.#options.shared === null) return result;
     running.add(result);
     return result.finally(() => running.delete(result));
+  }
+
+  /** Returns false if a tenant certainly has no rooms. Neither loads nor claims them. */
+  async mayHaveRooms(tenantId: string): Promise<boolean> {
+    const { gate, predefined, store } = this.#options;
+    gate.check(tenantId);
+    if (this.#loaded.has(tenantId) || Object.values(predefined).some(({ tenants }) => tenants?.includes(tenantId) ?? true)) return true;
+    if (!(await store.mayHaveEntries())) return false;
+    const first = store.tenant(tenantId).then((configuration) => configuration.list(roomsNamespace(tenantId), { limit: 1 }));
+    // The owner of the rooms can answer without the store.
+    return first.then(({ items }) => items.length > 0).catch(() => true);
   }
 
   /** Whether other gateways can own rooms. */

@@ -33,13 +33,13 @@ export class RoomsOperations implements rest.RoomsOperations<Call> {
     this.#options = options;
   }
 
-  list(request: rest.RoomsListInput, call: Call) {
-    return this.#in(call, async ({ rooms }) => {
-      return listed(
-        pageByKey(request, rooms.list(userOf(call.membership)), ({ id }) => id),
-        toSummary,
-      );
-    });
+  async list(request: rest.RoomsListInput, call: Call) {
+    const mayHaveRooms = await this.#options.directory.mayHaveRooms(call.membership.tenantId);
+    const visible = mayHaveRooms ? await this.#in(call, async ({ rooms }) => rooms.list(userOf(call.membership))) : [];
+    return listed(
+      pageByKey(request, visible, ({ id }) => id),
+      toSummary,
+    );
   }
 
   create({ body }: rest.RoomsCreateInput, call: Call) {
