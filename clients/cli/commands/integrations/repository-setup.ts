@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import type { RepositorySetup, SetupProposal } from "#sdk";
+import { markUnseen } from "../../../../packages/text-files/unseen-characters.ts";
 import { setupPatch, setupRows } from "../../../shared/repository-setup.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
@@ -57,7 +58,9 @@ export const COMMANDS = [
     async run({ args: [given], rest }) {
       const { body } = await rest.repositorySetups.store({ repositoryId: await findRepository(rest, given) });
       if (body.isWritten) return { json: body, note: `Wrote ${body.path}. Commit it, so that your team has it.` };
-      return { json: body, note: `Nothing was written. Commit this as ${body.path}:`, text: visible(body.content.trimEnd()) };
+      // Escapes instead of marks, so that the text stays the same JSON.
+      const text = markUnseen(body.content.trimEnd(), asEscapes);
+      return { json: body, note: `Nothing was written. Commit this as ${body.path}:`, text };
     },
   }),
 ];
@@ -75,11 +78,9 @@ function describe({ file, problem, notes, choices }: SetupProposal, settings: Re
     ...(choices.length === 0 ? [] : [row("Packages", choices.map(({ name }) => name).join(", "))]),
     ...notes.map((note) => row("Note", note)),
   ];
-  return visible(lines.join("\n"));
+  return markUnseen(lines.join("\n"));
 }
 
-/** Escapes the characters that a terminal would hide or obey, so that what is read is what runs. */
-function visible(text: string): string {
-  const escaped = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
-  return text.replace(/(?![\n\t])[\p{Cc}\p{Cf}\p{DI}\u2028\u2029]/gu, (character) => character.split("").map(escaped).join(""));
+function asEscapes(character: string): string {
+  return character.replace(/[\s\S]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }

@@ -1,4 +1,5 @@
 import type { PermissionRequested, QuestionRequested, ToolContent } from "../../../../generated/gateway/types.ts";
+import { markUnseen } from "../../../../packages/text-files/unseen-characters.ts";
 import type { RequestAnswer } from "../../../agents/runtime/turn-outcome.ts";
 import { isRecord } from "../../../core/util/objects.ts";
 import type { Choice, RequestPost } from "./post.ts";
@@ -12,10 +13,6 @@ type PermissionRequest = Pick<PermissionRequested, "type" | "requestId" | "title
 const TEXT_FIELD = "answer";
 const DISMISS: Choice = { label: "Dismiss", effect: "none", answer: { dismissed: true } };
 
-/** Characters that are not seen or change the order of others, except line ends, tabs, and those within emoji. */
-const UNSEEN =
-  /(?!\r\n)(?!(?<=[\p{Extended_Pictographic}\p{Emoji_Modifier}\ufe0f])\u200d)[[\p{Cc}\p{Cf}\p{DI}\u2028\u2029]--[\n\t\ufe0e\ufe0f]]/gv;
-
 /** Presents a request of the agent. Pure. */
 export function requestPost(request: AskedRequest): RequestPost {
   const { requestId } = request;
@@ -28,8 +25,8 @@ export function requestPost(request: AskedRequest): RequestPost {
       }),
     );
     const canReject = choices.some(({ effect }) => effect === "reject");
-    const title = visible(request.title);
-    const details = visible(detailsOf(request));
+    const title = markUnseen(request.title);
+    const details = markUnseen(detailsOf(request));
     return {
       kind: "request",
       requestId,
@@ -127,9 +124,4 @@ function contentText(content: ToolContent): string {
   const lines = (text: string | null, sign: string) =>
     text === null || text === "" ? [] : text.split("\n").map((line) => `${sign} ${line}`);
   return [content.path, ...lines(content.oldText, "-"), ...lines(content.newText, "+")].join("\n");
-}
-
-/** Marks characters that would not be seen, so that what is read is what runs. */
-function visible(text: string): string {
-  return text.replace(UNSEEN, (character) => `[U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}]`);
 }
