@@ -14580,18 +14580,12 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 4000 && func_0044e423799d(data1) > 4000){
-validate_whole_RepositoryFile.errors = [{instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate_whole_RepositoryFile.errors = [{instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate_whole_RepositoryFile.errors = [{instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/CommandOrBlank/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
 return false;
 }
 }
-}
 else {
-validate_whole_RepositoryFile.errors = [{instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate_whole_RepositoryFile.errors = [{instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/CommandOrBlank/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -14601,11 +14595,21 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.copyFiles !== undefined){
+if(data.runCommand !== undefined){
+let data2 = data.runCommand;
 const _errs6 = errors;
-if(!(validate_type_CopyFiles(data.copyFiles, {instancePath:instancePath+"/copyFiles",parentData:data,parentDataProperty:"copyFiles",rootData}))){
-vErrors = vErrors === null ? validate_type_CopyFiles.errors : vErrors.concat(validate_type_CopyFiles.errors);
-errors = vErrors.length;
+const _errs7 = errors;
+if(errors === _errs7){
+if(typeof data2 === "string"){
+if(data2.length > 4000 && func_0044e423799d(data2) > 4000){
+validate_whole_RepositoryFile.errors = [{instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/CommandOrBlank/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
+return false;
+}
+}
+else {
+validate_whole_RepositoryFile.errors = [{instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/CommandOrBlank/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
 }
 var valid0 = _errs6 === errors;
 }
@@ -14613,57 +14617,35 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.runCommand !== undefined){
-let data3 = data.runCommand;
-const _errs7 = errors;
-const _errs8 = errors;
-if(errors === _errs8){
+if(data.testCommand !== undefined){
+let data3 = data.testCommand;
+const _errs9 = errors;
+const _errs10 = errors;
+if(errors === _errs10){
 if(typeof data3 === "string"){
 if(data3.length > 4000 && func_0044e423799d(data3) > 4000){
-validate_whole_RepositoryFile.errors = [{instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
+validate_whole_RepositoryFile.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/CommandOrBlank/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
 return false;
-}
-else {
-if(data3.length < 1){
-validate_whole_RepositoryFile.errors = [{instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
 }
 }
 else {
-validate_whole_RepositoryFile.errors = [{instancePath:instancePath+"/runCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate_whole_RepositoryFile.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/CommandOrBlank/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
-var valid0 = _errs7 === errors;
+var valid0 = _errs9 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.testCommand !== undefined){
-let data4 = data.testCommand;
-const _errs10 = errors;
-const _errs11 = errors;
-if(errors === _errs11){
-if(typeof data4 === "string"){
-if(data4.length > 4000 && func_0044e423799d(data4) > 4000){
-validate_whole_RepositoryFile.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
-return false;
+if(data.copyFiles !== undefined){
+const _errs12 = errors;
+if(!(validate_type_CopyFiles(data.copyFiles, {instancePath:instancePath+"/copyFiles",parentData:data,parentDataProperty:"copyFiles",rootData}))){
+vErrors = vErrors === null ? validate_type_CopyFiles.errors : vErrors.concat(validate_type_CopyFiles.errors);
+errors = vErrors.length;
 }
-else {
-if(data4.length < 1){
-validate_whole_RepositoryFile.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate_whole_RepositoryFile.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs10 === errors;
+var valid0 = _errs12 === errors;
 }
 else {
 var valid0 = true;

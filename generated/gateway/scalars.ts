@@ -30,6 +30,8 @@ export const SCALARS = {
   ClientId: { minLength: 1, maxLength: 500 },
   /** Turn ID chosen by the client, to make a retry safe. A session runs at most one turn for each value. */
   ClientTurnId: { minLength: 1, maxLength: 64 },
+  /** Command for the shell. A blank one means none. */
+  CommandOrBlank: { maxLength: 4000 },
   /** Name of a company on the sign-in page, for example `Acme`. */
   CompanyName: { minLength: 1, maxLength: 100 },
   /** ID of a comparison, assigned by the gateway. */

@@ -1710,6 +1710,9 @@ export type ClientId = string;
 /** Turn ID chosen by the client, to make a retry safe. A session runs at most one turn for each value. */
 export type ClientTurnId = string;
 
+/** Command for the shell. A blank one means none. */
+export type CommandOrBlank = string;
+
 /** The commands that the agent understands changed. */
 export interface CommandsUpdated {
   type: "commands.updated";
@@ -6652,13 +6655,13 @@ export interface RepositoryFile {
   /** Address of this schema, for editors. */
   $schema?: string;
   /** Command that runs in each new clone before its first turn, such as `npm ci`. */
-  setupCommand?: SetupCommand;
+  setupCommand?: CommandOrBlank;
+  /** Command that starts the application for a preview, such as `npm run dev`. */
+  runCommand?: CommandOrBlank;
+  /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
+  testCommand?: CommandOrBlank;
   /** Ignored files of a folder that each new clone gets, such as `.env`. */
   copyFiles?: CopyFiles;
-  /** Command that starts the application for a preview, such as `npm run dev`. */
-  runCommand?: SetupCommand;
-  /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
-  testCommand?: SetupCommand;
   /** Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`. */
   testPaths?: TestPaths;
   /** Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes. */

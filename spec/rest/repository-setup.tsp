@@ -18,6 +18,10 @@ model RepositorySetup {
   ...RepositoryTests;
 }
 
+/** Command for the shell. A blank one means none. */
+@maxLength(4000)
+scalar CommandOrBlank extends string;
+
 /** Content of `diminuendo.json` at the top of a repository. It takes effect only after somebody has accepted it. */
 @published
 model RepositoryFile {
@@ -25,7 +29,16 @@ model RepositoryFile {
   @maxLength(2000)
   `$schema`?: string;
 
-  ...RepositorySetup;
+  /** Command that runs in each new clone before its first turn, such as `npm ci`. */
+  setupCommand?: CommandOrBlank;
+
+  /** Command that starts the application for a preview, such as `npm run dev`. */
+  runCommand?: CommandOrBlank;
+
+  /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
+  testCommand?: CommandOrBlank;
+
+  ...OmitProperties<RepositorySetup, "setupCommand" | "runCommand" | "testCommand">;
 }
 
 /** A package of a monorepo, or one of several applications in a file. */
