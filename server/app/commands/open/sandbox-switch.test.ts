@@ -11,6 +11,9 @@ test("a new installation has no sandbox until the switch is turned, and an exist
   expect(await readSwitch(fresh)).toBe("off");
   await Promise.all([rememberSwitch(fresh, "auto"), rememberSwitch(existing, "off")]);
   expect([await readSwitch(fresh), await readSwitch(existing)]).toEqual(["auto", "off"]);
+  await writeFile(join(fresh, "sandbox-switch"), "\ufeffoff\r\n", "utf16le");
+  await writeFile(join(existing, "sandbox-switch"), Buffer.alloc(4));
+  expect([await readSwitch(fresh), await readSwitch(existing)]).toEqual(["off", "auto"]);
 });
 
 test("SANDBOX takes precedence over the switch, and settings of a sandbox that is off are rejected", () => {

@@ -1,6 +1,7 @@
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { AgentSandbox } from "../../../../generated/gateway/types.ts";
+import { readText } from "../../../../packages/text-files/decode-text.ts";
 import { testSandboxSupport } from "../../../agents/sandbox/policy/sandbox-support.ts";
 import { readSandbox, type SandboxConfig } from "../../../core/config/sandbox.ts";
 import type { Env } from "../../../core/config/variables.ts";
@@ -20,7 +21,9 @@ export async function readSwitch(dataDir: string): Promise<SandboxSwitch> {
   await mkdir(dataDir, { recursive: true, mode: 0o700 });
   const [path, layout] = [join(dataDir, FILE), new Layout(dataDir)];
   const isUsed = async () => (await readIfExists(layout.sandboxDefaults)) !== null || (await namesIn(layout.tenants)).length > 0;
-  const text = (await readIfExists(path)) ?? (await createFileOnce(path, (await isUsed()) ? "auto\n" : "off\n"));
+  if ((await readIfExists(path)) === null) await createFileOnce(path, (await isUsed()) ? "auto\n" : "off\n");
+  // A damaged file turns the sandbox on.
+  const text = await readText(path).catch(() => "");
   return text.trim() === "off" ? "off" : "auto";
 }
 

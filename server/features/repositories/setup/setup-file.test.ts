@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { RepositoryFile as validateFile } from "../../../../generated/gateway/config-validators.js";
 import { ScriptPorts } from "./clone-setup.ts";
 import { hashOf, parseSetup, type SavedSetup } from "./setup-file.ts";
 import { isLocalFile, proposeSetup } from "./setup-proposal.ts";
@@ -43,8 +44,9 @@ test.each([
 });
 
 test("an empty command means none", async () => {
-  const file = await parse({ "diminuendo.json": { setupCommand: "", runCommand: "make", testCommand: " " } });
-  expect(file?.settings).toEqual({ runCommand: "make" });
+  const content = { setupCommand: "", runCommand: "make", testCommand: " " };
+  expect((await parse({ "diminuendo.json": content }))?.settings).toEqual({ runCommand: "make" });
+  expect(validateFile(content)).toBe(true);
 });
 
 test("Conductor's settings are layered, and replace its older file", async () => {
@@ -72,7 +74,7 @@ test("Conductor's settings are layered, and replace its older file", async () =>
       expect.stringContaining("conductor.json is not used"),
     ],
   });
-  expect((await parse({ ...files, ".worktreeinclude": "a\r\n" }))?.settings.copyFiles).toEqual(["a", "/key"]);
+  expect((await parse({ ...files, ".worktreeinclude": "# Keys\ra\r\n" }))?.settings.copyFiles).toEqual(["a", "/key"]);
 });
 
 test("the commands of Paseo stay apart, and a missing one is suggested", async () => {

@@ -55,7 +55,7 @@ export async function parseSetup(files: FileContents): Promise<FileSetup | null>
     used.add(name);
     const bytes = files.get(name);
     if (bytes === null) throw new TextFileError(`${name} must be a regular file of at most ${MAX_FILE_BYTES} bytes.`);
-    return bytes === undefined ? "" : decodeText(bytes, name).replaceAll("\r\n", "\n");
+    return bytes === undefined ? "" : decodeText(bytes, name).replace(/\r\n?/g, "\n");
   };
   try {
     const found = path === OWN_FILE ? parseOwnFile(read(path)) : await parseToolFiles(path, read);
