@@ -66,6 +66,8 @@ export interface KnownAgent {
   readonly resumedModelNotice?: string;
   /** Whether it may discard the rest of a prompt that starts with a slash command. */
   readonly discardsCommandContext?: boolean;
+  /** Whether it runs a slash command only if that is the last block of a prompt. */
+  readonly readsCommandLast?: boolean;
   /** Slash commands with which it starts a conversation that it cannot reopen. The gateway rejects them. */
   readonly clearCommands?: readonly string[];
   /** Notification with which it lists its background tasks, in `message.tasks`. */
@@ -184,6 +186,8 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     },
     keyRetryNotification: { method: "_claude/sdkMessage", params: { message: { subtype: "api_retry", error_status: 401 } } },
     lostSessionMessage: "Please start a new session.",
+    discardsCommandContext: true,
+    readsCommandLast: true,
     clearCommands: ["clear", "reset", "new"],
     taskListMethod: "_claude/sdkMessage",
     holdsGuidance: true,

@@ -28,7 +28,7 @@ import { ConfiguredSecrets } from "./program/configured-secrets.ts";
 import { LastOutput } from "./program/last-output.ts";
 import { MAX_STDERR_LINE_UNITS, readStderr } from "./program/run-program.ts";
 import { StartProgress } from "./program/start-progress.ts";
-import { promptContent, rejectClearCommand, slashCommandOf } from "./prompt-content.ts";
+import { promptContent, rejectClearCommand, slashCommandOf, withCommandLast } from "./prompt-content.ts";
 import { connectToAgent, isSlowRequest, type RequestContext } from "./requests/client-connection.ts";
 import { HostedTerminals } from "./requests/hosted-terminals.ts";
 import { TerminalRequests } from "./requests/terminal-requests.ts";
@@ -375,7 +375,8 @@ export class AcpInstance implements AgentInstance, RequestContext {
     const { supportFolder } = this.#context.launchSettings;
     const blocks = await promptContent(input, this.#session?.promptCapabilities ?? {}, this.root, turn.output, supportFolder);
     if (turn.isCancelled || this.#restorer === null) return blocks;
-    const mayDiscard = this.known?.discardsCommandContext === true && slashCommandOf(input.text) !== undefined;
+    const isCommand = slashCommandOf(input.text) !== undefined;
+    const mayDiscard = isCommand && this.known?.discardsCommandContext === true;
     const completed = await this.#restorer.complete(blocks, (event) => turn.output.emit(event), mayDiscard);
     // After `context.restored`, which must be the agent's first event.
     if (this.#lacking !== null && this.#writer !== null) {
@@ -383,7 +384,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
       this.#lacking = null;
     }
     this.#reports.passTo(turn.output);
-    return completed;
+    return isCommand && this.known?.readsCommandLast === true ? withCommandLast(completed) : completed;
   }
 
   #update(params: unknown): void {

@@ -8,7 +8,7 @@ import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { knownAgentNamed } from "../known-agents.ts";
 import type { TurnInput } from "../runtime/agent-runtime.ts";
 import { RecordingOutput } from "../testing/recording-output.ts";
-import { promptContent, rejectClearCommand, slashCommandOf } from "./prompt-content.ts";
+import { promptContent, rejectClearCommand, slashCommandOf, withCommandLast } from "./prompt-content.ts";
 
 const base64 = (bytes: string | Buffer) => Buffer.from(bytes).toString("base64");
 const PNG: InlineAttachment = { name: "a.png", mimeType: "image/png", data: base64(Buffer.from([0x89, 0x50, 0])) };
@@ -137,4 +137,14 @@ test("a command that clears the conversation is rejected only for an agent that 
   expect(() => rejectClearCommand("/clear", claude)).toThrow('does not support the command "clear"');
   expect(() => rejectClearCommand("/clear-cache", claude)).not.toThrow();
   expect(() => rejectClearCommand("/clear", undefined)).not.toThrow();
+});
+
+test("a command moves behind its attachments and instructions, which become text", () => {
+  const [command, image] = [{ type: "text", text: "/review" } as const, { type: "image", mimeType: "image/png", data: "" } as const];
+  expect(withCommandLast([command])).toEqual([command]);
+  expect(withCommandLast([command, image, { type: "resource", resource: { uri: "file:///a.txt", text: "Be brief." } }])).toEqual([
+    image,
+    { type: "text", text: '<context ref="file:///a.txt">\nBe brief.\n</context>' },
+    command,
+  ]);
 });

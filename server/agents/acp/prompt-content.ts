@@ -100,6 +100,15 @@ export function slashCommandOf(text: string): string | undefined {
   return /^\s*\/([^\s/]+)(?:\s|$)/.exec(text)?.[1];
 }
 
+/** Moves the command at the start of a prompt to its end. Resources become text, because an agent would append them. Pure. */
+export function withCommandLast(prompt: readonly ContentBlock[]): ContentBlock[] {
+  return [...prompt.slice(1), ...prompt.slice(0, 1)].map((block) =>
+    block.type === "resource" && "text" in block.resource
+      ? { type: "text", text: `<context ref="${block.resource.uri}">\n${block.resource.text}\n</context>` }
+      : block,
+  );
+}
+
 /**
  * Rejects a command that clears the agent's conversation. Its next process would reopen the cleared one, and lose all later turns.
  *
