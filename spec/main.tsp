@@ -62,6 +62,7 @@ import "./rest/repositories.tsp";
 import "./rest/repository-setup.tsp";
 import "./rest/permission-rules.tsp";
 import "./rest/session-changes.tsp";
+import "./rest/session-drafts.tsp";
 import "./rest/session-pull-requests.tsp";
 import "./rest/comparisons.tsp";
 import "./rest/files.tsp";

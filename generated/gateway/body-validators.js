@@ -21,6 +21,7 @@ export const RepositoriesCreate_body = validate_whole_NewRepository;
 export const RepositoriesUpdate_body = validate_whole_RepositoryPatch;
 export const SessionCommitsCreate_body = validate_whole_NewCommit;
 export const SessionCommitsDeliver_body = validate_whole_NewDelivery;
+export const SessionDraftsCreate_body = validate_whole_NewDraft;
 export const SessionPullRequestsPush_body = validate_whole_NewPush;
 export const SessionPullRequestsPropose_body = validate_whole_PullRequestProposal;
 export const ComparisonsCreate_body = validate_whole_NewComparison;
@@ -10814,6 +10815,83 @@ return false;
 }
 }
 validate_whole_NewDevice.errors = vErrors;
+return errors === 0;
+}
+
+function validate_whole_NewDraft(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.plain === undefined){
+data.plain = false;
+}
+const _errs1 = errors;
+if(typeof data.plain !== "boolean"){
+validate_whole_NewDraft.errors = [{instancePath:instancePath+"/plain",schemaPath:"#/properties/plain/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+if(valid0){
+if(data.paths !== undefined){
+let data1 = data.paths;
+const _errs3 = errors;
+if(errors === _errs3){
+if(Array.isArray(data1)){
+if(data1.length > 10000){
+validate_whole_NewDraft.errors = [{instancePath:instancePath+"/paths",schemaPath:"#/properties/paths/maxItems",keyword:"maxItems",params:{limit: 10000},message:"must NOT have more than 10000 items"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate_whole_NewDraft.errors = [{instancePath:instancePath+"/paths",schemaPath:"#/properties/paths/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+return false;
+}
+else {
+var valid1 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+let data2 = data1[i0];
+const _errs5 = errors;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(data2.length > 4096 && func_0044e423799d(data2) > 4096){
+validate_whole_NewDraft.errors = [{instancePath:instancePath+"/paths/" + i0,schemaPath:"spec://protocol/#/$defs/WorkspacePath/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+return false;
+}
+}
+else {
+validate_whole_NewDraft.errors = [{instancePath:instancePath+"/paths/" + i0,schemaPath:"spec://protocol/#/$defs/WorkspacePath/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid1 = _errs5 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+}
+else {
+validate_whole_NewDraft.errors = [{instancePath:instancePath+"/paths",schemaPath:"#/properties/paths/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+else {
+validate_whole_NewDraft.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_NewDraft.errors = vErrors;
 return errors === 0;
 }
 

@@ -59,6 +59,7 @@ import type {
   DeviceId,
   DevicePage,
   DirectoryRules,
+  Draft,
   EnabledFlags,
   EntryOrder,
   Epoch,
@@ -142,6 +143,7 @@ import type {
   NewCredential,
   NewDelivery,
   NewDevice,
+  NewDraft,
   NewExport,
   NewFileLink,
   NewGithubComment,
@@ -506,6 +508,11 @@ export interface SessionsRewindInput {
    * different request, or if the first request is still being processed.
    */
   idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
   body: WithDefaults<Rewind, "confirm">;
 }
 
@@ -559,6 +566,11 @@ export interface SessionsForkInput {
    * different request, or if the first request is still being processed.
    */
   idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
   body: Fork;
 }
 
@@ -823,6 +835,11 @@ export interface RepositoriesCreateInput {
    * different request, or if the first request is still being processed.
    */
   idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
   body: NewRepository;
 }
 
@@ -975,6 +992,11 @@ export interface SessionCommitsCreateInput {
    * different request, or if the first request is still being processed.
    */
   idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
   body: WithDefaults<NewCommit, "omitPersonal">;
 }
 
@@ -988,10 +1010,33 @@ export interface SessionCommitsDeliverInput {
    * different request, or if the first request is still being processed.
    */
   idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
   body: WithDefaults<NewDelivery, "how">;
 }
 
 export type SessionCommitsDeliverResult = { status: 200; body: DeliveryReceipt };
+
+export interface SessionDraftsCreateInput {
+  sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
+  body: WithDefaults<NewDraft, "plain">;
+}
+
+export type SessionDraftsCreateResult = { status: 200; body: Draft };
 
 export interface SessionPullRequestsPushInput {
   sessionId: SessionId;
@@ -1001,6 +1046,11 @@ export interface SessionPullRequestsPushInput {
    * different request, or if the first request is still being processed.
    */
   idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
   body: WithDefaults<NewPush, "pushBack">;
 }
 
@@ -1014,6 +1064,17 @@ export type SessionPullRequestsReadResult = { status: 200; body: SessionPullRequ
 
 export interface SessionPullRequestsProposeInput {
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
   body: PullRequestProposal;
 }
 
@@ -1027,6 +1088,11 @@ export interface ComparisonsCreateInput {
    * different request, or if the first request is still being processed.
    */
   idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
   body: WithDefaults<NewComparison, "permissions">;
 }
 
@@ -1131,6 +1197,11 @@ export interface ComparisonsKeepInput {
    * different request, or if the first request is still being processed.
    */
   idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
   body: AttemptReference;
 }
 
@@ -3533,6 +3604,16 @@ export interface SessionCommitsOperations<Call> {
   readonly deliver: (input: SessionCommitsDeliverInput, call: Call) => Promise<SessionCommitsDeliverResult>;
 }
 
+export interface SessionDraftsOperations<Call> {
+  /**
+   * Drafts a commit message, and the title and description of a pull request. The session's agent writes them from the diff and the
+   * conversation, in the style of the repository's log. It does so outside of the conversation and without tools. Its usage is charged to
+   * the caller, once for each state of the work. If it fails, the response has plain texts and a `problem`. Fails with `INVALID_STATE` if
+   * the workspace is no git repository.
+   */
+  readonly create: (input: SessionDraftsCreateInput, call: Call) => Promise<SessionDraftsCreateResult>;
+}
+
 export interface SessionPullRequestsOperations<Call> {
   /**
    * Pushes a commit to the session's branch at the repository's server. Fails with `CONFLICT` if the branch has commits that it does not
@@ -4584,6 +4665,7 @@ export interface Operations<Call> {
   readonly permissionRules: PermissionRulesOperations<Call>;
   readonly sessionChanges: SessionChangesOperations<Call>;
   readonly sessionCommits: SessionCommitsOperations<Call>;
+  readonly sessionDrafts: SessionDraftsOperations<Call>;
   readonly sessionPullRequests: SessionPullRequestsOperations<Call>;
   readonly comparisons: ComparisonsOperations<Call>;
   readonly files: FilesOperations<Call>;

@@ -66,6 +66,7 @@ export const PATHS = {
   "SessionChanges.patch": "/api/v1/sessions/{sessionId}/changes/patch",
   "SessionCommits.create": "/api/v1/sessions/{sessionId}/commits",
   "SessionCommits.deliver": "/api/v1/sessions/{sessionId}/deliveries",
+  "SessionDrafts.create": "/api/v1/sessions/{sessionId}/drafts",
   "SessionPullRequests.push": "/api/v1/sessions/{sessionId}/push",
   "SessionPullRequests.read": "/api/v1/sessions/{sessionId}/pull-request",
   "SessionPullRequests.propose": "/api/v1/sessions/{sessionId}/pull-request",

@@ -90,6 +90,8 @@ import type {
   DevicePage,
   DiffBlock,
   DiffHunk,
+  Draft,
+  DraftProblem,
   DurableEvent,
   EffectivePolicy,
   EnabledFlags,
@@ -241,6 +243,7 @@ import type {
   RepositoryPage,
   RepositoryReference,
   RepositorySetup,
+  RequestProgress,
   ResumableUpload,
   ResumableUploadPage,
   RetriedJobs,
@@ -680,6 +683,10 @@ export function serializeAnswerReceipt(value: AnswerReceipt): string {
   return "{\"requestId\":" + JSON.stringify(value.requestId) + "}";
 }
 
+export function serializeRequestProgress(value: RequestProgress): string {
+  return "{\"step\":" + JSON.stringify(value.step) + ",\"output\":" + (JSON.stringify(value.output) ?? "null") + ",\"elapsedMs\":" + jsonNumber(value.elapsedMs) + "}";
+}
+
 export function serializeFileVersion(value: FileVersion): string {
   return "{\"path\":" + JSON.stringify(value.path) + ",\"iteration\":" + jsonNumber(value.iteration) + "}";
 }
@@ -845,6 +852,12 @@ export function serializeDeliveryReceipt(value: DeliveryReceipt): string {
   if (value.commit !== undefined) json += ",\"commit\":" + JSON.stringify(value.commit);
   if (value.unchanged !== undefined) json += ",\"unchanged\":" + value.unchanged;
   if (value.warning !== undefined) json += ",\"warning\":" + JSON.stringify(value.warning);
+  return json + "}";
+}
+
+export function serializeDraft(value: Draft): string {
+  let json = "{\"message\":" + JSON.stringify(value.message) + ",\"title\":" + JSON.stringify(value.title) + ",\"body\":" + JSON.stringify(value.body) + ",\"source\":\"" + value.source + "\"";
+  if (value.problem !== undefined) json += ",\"problem\":" + serializeDraftProblem(value.problem);
   return json + "}";
 }
 
@@ -1871,6 +1884,10 @@ export function serializeUnpushedCommits(value: UnpushedCommits): string {
 
 export function serializeDiffHunk(value: DiffHunk): string {
   return "{\"oldStart\":" + jsonNumber(value.oldStart) + ",\"oldLines\":" + jsonNumber(value.oldLines) + ",\"newStart\":" + jsonNumber(value.newStart) + ",\"newLines\":" + jsonNumber(value.newLines) + ",\"lines\":" + (JSON.stringify(value.lines) ?? "null") + "}";
+}
+
+export function serializeDraftProblem(value: DraftProblem): string {
+  return "{\"code\":\"" + value.code + "\",\"message\":" + JSON.stringify(value.message) + "}";
 }
 
 export function serializePullRequestCheck(value: PullRequestCheck): string {

@@ -158,6 +158,13 @@ export class AgentCatalogue {
     return requestTitle(this.#models, endpoint, turn, signal);
   }
 
+  /** Returns the agent that answers single questions for a session: its own, else the one with `namesSessions`; undefined if none can. */
+  answeringType(agentType: string): string | undefined {
+    const { runtime } = this.#entries.get(agentType) ?? {};
+    if (runtime === "acp" || runtime === "ensemble") return agentType;
+    return [...this.#entries].find(([, entry]) => entry.runtime === "ensemble" && entry.namesSessions === true)?.[0];
+  }
+
   /** Ends the thread that sends requests to models. */
   close(): Promise<void> {
     return this.#models.close();
@@ -258,9 +265,11 @@ export class AgentCatalogue {
   /**
    * Returns the runtime and time limits of an agent type. For a type that is no longer in the catalogue, the runtime fails
    * to start; existing sessions stay readable.
+   *
+   * @param entry replaces the entry of the type
    */
-  driven(agentType: string): DrivenAgent {
-    return drivenAgent(this.#entries.get(agentType), { models: this.#models, podium: this.#podium });
+  driven(agentType: string, entry = this.#entries.get(agentType)): DrivenAgent {
+    return drivenAgent(entry, { models: this.#models, podium: this.#podium });
   }
 }
 

@@ -98,6 +98,9 @@ function lazily(load: () => Promise<AgentRuntime>): AgentRuntime {
     async check(context: AgentContext): Promise<void> {
       await checkRuntime(await load(), context);
     },
+    async ask(question, context): Promise<void> {
+      await (await load()).ask?.(question, context);
+    },
     async signIn(context: SignInContext): Promise<void> {
       await signInRuntime(await load(), context);
     },

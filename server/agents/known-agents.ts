@@ -50,6 +50,15 @@ export interface KnownAgent {
   readonly failureNotification?: object;
   /** Environment variables that keep it from storing the session of a test. */
   readonly checkEnv?: Readonly<Record<string, string>>;
+  /** Settings with which it has no tools, runs no hooks and stores as little as it can. */
+  readonly withoutTools?: {
+    readonly env?: Readonly<Record<string, string>>;
+    readonly sessionMeta?: Readonly<Record<string, unknown>>;
+    /** Additions to the variable of its `providerConfig`. */
+    readonly config?: Readonly<Record<string, unknown>>;
+    /** File in its `home.variableFolder`, and the table in it whose MCP servers have to be disabled one by one. */
+    readonly servers?: { readonly file: string; readonly table: string };
+  };
   /** Location of its sessions, if the gateway has to remove the files. */
   readonly projectFolders?: ProjectFolders;
   /** Command that deletes a session, in place of `session/delete`. */
@@ -165,6 +174,12 @@ export interface ForkFacts {
   readonly sharedHistoryMessage?: string;
 }
 
+/** Features of Codex that give it tools, run programs or store memories. */
+const CODEX_FEATURES = [
+  ...["shell_tool", "unified_exec", "shell_snapshot", "view_image", "sleep_tool", "multi_agent", "goals", "tool_suggest", "skill_search"],
+  ...["apps", "plugins", "hooks", "memories", "browser_use", "computer_use", "image_generation", "workspace_dependencies"],
+];
+
 const KNOWN_AGENTS: readonly KnownAgent[] = [
   {
     programs: ["claude", "claude-code", "claude-code-acp", "claude-agent-acp"],
@@ -185,6 +200,13 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
       },
     },
     keyRetryNotification: { method: "_claude/sdkMessage", params: { message: { subtype: "api_retry", error_status: 401 } } },
+    withoutTools: {
+      env: { CLAUDE_CODE_DISABLE_AUTO_MEMORY: "1" },
+      sessionMeta: {
+        systemPrompt: "You write texts for a developer.",
+        claudeCode: { options: { tools: [], strictMcpConfig: true, persistSession: false, settings: { disableAllHooks: true } } },
+      },
+    },
     lostSessionMessage: "Please start a new session.",
     discardsCommandContext: true,
     readsCommandLast: true,
@@ -237,6 +259,16 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     },
     // It then reports the whole output of a command that reads, lists or searches, instead of streaming all but the start.
     outputCapabilities: { _meta: { terminal_output: true } },
+    withoutTools: {
+      env: { INITIAL_AGENT_MODE: "read-only" },
+      config: {
+        features: Object.fromEntries(CODEX_FEATURES.map((name) => [name, false])),
+        web_search: "disabled",
+        notify: [],
+        history: { persistence: "none" },
+      },
+      servers: { file: "config.toml", table: "mcp_servers" },
+    },
     omitsSubagentTokens: true,
     resumedModelNotice: "but is resuming with",
     discardsCommandContext: true,
@@ -270,6 +302,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     // Its only method reports success without signing in.
     signIn: { methods: [] },
     checkEnv: { OPENCODE_DB: ":memory:" },
+    withoutTools: { env: { OPENCODE_PERMISSION: '{"*":"deny"}' } },
     discardsCommandContext: true,
     deleteCommand: { replaces: "acp", args: ["session", "delete"], notFoundMessage: "Session not found" },
     holdsGuidance: true,

@@ -18,6 +18,7 @@ import { Idempotency } from "../transports/rest/idempotency.ts";
 import { McpOperations } from "../transports/rest/mcp-operations.ts";
 import { OperationPipeline } from "../transports/rest/operation-pipeline.ts";
 import { RequestLimits, TenantLimits } from "../transports/rest/request-limits.ts";
+import { SlowRequests } from "../transports/rest/slow-requests.ts";
 import { SocketIoEndpoint } from "../transports/socket-io/socket-io-endpoint.ts";
 import { Admission } from "../transports/websocket/admission.ts";
 import { ConnectionService } from "../transports/websocket/connection-service.ts";
@@ -89,6 +90,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
   const messages = { handlers, sessions: directory, tracing, logger, metrics, denials };
   const limits = new RequestLimits(config, new TenantLimits(configStore, now), now, core.gateways);
   const mcp = new McpOperations({ version: core.version, pipeline: () => relay?.requests ?? pipeline, limits, metrics });
+  const slowRequests = new SlowRequests();
   const pipeline: OperationPipeline = new OperationPipeline({
     operations: { ...modules.operations, mcp },
     authenticator,
@@ -98,6 +100,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     lifecycle,
     gate: core.gate,
     idempotency: new Idempotency(storage, core.gateways, now, logger),
+    slowRequests,
     denials,
     layout: storage.layout,
   });
@@ -185,6 +188,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
       await Promise.all([...closePublic(), streams.closeAll(), relay?.closeConnections(), acpRelay?.links.closeAll()]);
     },
     async close() {
+      slowRequests.close();
       listener.destroyConnections();
       await http.close();
     },

@@ -1,6 +1,14 @@
 import type { AgentPricing, TurnUsage } from "../../generated/gateway/types.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
-import { chargeTurn, countUnchargedTurn, heldWhere, releaseSession, releaseTurn } from "../core/storage/credit-entries.ts";
+import {
+  chargeTurn,
+  countUnchargedTurn,
+  heldWhere,
+  releaseSession,
+  releaseTurn,
+  type SideQuestionIds,
+  sideQuestionStatements,
+} from "../core/storage/credit-entries.ts";
 import { BY_GATEWAY, journalEntry } from "../core/storage/journal-entry.ts";
 import type { Statement } from "../core/storage/requests.ts";
 import type { Storage } from "../core/storage/storage.ts";
@@ -104,6 +112,11 @@ export class CreditLedger {
     const now = this.#now();
     const charge = amount === 0 ? [] : [chargeTurn(sessionId, turnId, amount, now), countUnchargedTurn(sessionId, turnId, amount)];
     await this.#storage.transact(registryOf(tenantId), [...charge, ...releaseTurn(sessionId, turnId, now)]);
+  }
+
+  /** Charges a question to an agent outside of its session's turns, and releases its reservation. @param usage with its cost */
+  async chargeSideQuestion(tenantId: string, ids: SideQuestionIds, usage: TurnUsage): Promise<void> {
+    await this.#storage.transact(registryOf(tenantId), sideQuestionStatements(usage, ids, this.#now()));
   }
 
   /**

@@ -209,9 +209,10 @@ export class TurnCharges {
         return { ...event, creditsReserved: fromMicros(account.reserved), creditsSpent: fromMicros(account.spent) };
       }
       case "turn_complete":
-      case "turn_stopped":
-        this.#accounts.delete(event.turnId);
-        return account ? { ...event, usage: this.#final(account, event.usage) } : event;
+      case "turn_stopped": {
+        const usage = this.settled(event.turnId, event.usage);
+        return account ? { ...event, usage } : event;
+      }
       case "turn_error":
         this.#accounts.delete(event.turnId);
         // A member can make a turn fail after the proxy has served it.
@@ -221,6 +222,13 @@ export class TurnCharges {
       default:
         return event;
     }
+  }
+
+  /** Closes the account of a turn that has ended. Returns its usage, with the cost if it has a price. */
+  settled(turnId: string, usage: TurnUsage): TurnUsage {
+    const account = this.#accounts.get(turnId);
+    this.#accounts.delete(turnId);
+    return account ? this.#final(account, usage) : usage;
   }
 
   #use(account: Account, usage: TurnUsage): void {

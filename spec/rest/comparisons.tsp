@@ -382,7 +382,7 @@ interface Comparisons {
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.FILE_NOT_FOUND,
     ErrorCode.INVALID_STATE, ErrorCode.SESSION_ARCHIVED, ErrorCode.AGENT_NOT_FOUND, ErrorCode.INSUFFICIENT_CREDITS, ErrorCode.BUDGET_EXCEEDED
   )
-  create(@path sessionId: SessionId, ...IdempotentRequest, @body body: NewComparison): Created<Comparison> | Problem;
+  create(@path sessionId: SessionId, ...SlowRequest, @body body: NewComparison): Created<Comparison> | InProgress | Problem;
 
   /** Estimates a comparison. Returns the credits that it would reserve and the number of its test runs, and changes nothing. */
   @post
@@ -469,7 +469,7 @@ interface Comparisons {
   @route("/comparisons/{comparisonId}/keep")
   @permission(Permission.sessionArchive, Permission.sessionWrite)
   @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.INVALID_STATE)
-  keep(@path comparisonId: ComparisonId, ...IdempotentRequest, @body body: AttemptReference): Comparison | Problem;
+  keep(@path comparisonId: ComparisonId, ...SlowRequest, @body body: AttemptReference): Comparison | InProgress | Problem;
 
   /** Stops a comparison. Ends the turns of its attempts and its test runs. */
   @post

@@ -73,6 +73,40 @@ model IdempotentRequest {
   idempotencyKey?: string;
 }
 
+/** Headers of a request that can take longer than a proxy waits. */
+model SlowRequest {
+  ...IdempotentRequest;
+
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  @header("Prefer")
+  @maxLength(200)
+  prefer?: string;
+}
+
+/** State of a slow request whose work has not ended. */
+model RequestProgress {
+  /** Current step as a short text for people, such as `Running the hook pre-push`. */
+  step: string;
+
+  /** Last lines that the programs of this step have printed, without secrets. */
+  @maxItems(10)
+  output: string[];
+
+  /** Time since the work began, in milliseconds. */
+  elapsedMs: Count;
+}
+
+/** The work has not ended within the time of `Prefer: wait`. From now on, the `Idempotency-Key` gets the same outcome, also a failure. */
+model InProgress {
+  @statusCode _: 202;
+  @header contentType: "application/vnd.diminuendo.progress+json";
+
+  @body body: RequestProgress;
+}
+
 /** Preconditions for changing a versioned resource. */
 model VersionedRequest {
   /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */

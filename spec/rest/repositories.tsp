@@ -218,7 +218,7 @@ interface Repositories {
   @post
   @permission(Permission.integrationManage)
   @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE)
-  create(...IdempotentRequest, @body body: NewRepository): Created<Repository> | Problem;
+  create(...SlowRequest, @body body: NewRepository): Created<Repository> | InProgress | Problem;
 
   /** Returns a repository. */
   @get

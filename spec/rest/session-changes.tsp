@@ -307,9 +307,9 @@ interface SessionCommits {
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED,
     ErrorCode.TURN_IN_PROGRESS, ErrorCode.PATH_OUTSIDE_WORKSPACE, ErrorCode.INVALID_STATE, ErrorCode.CONFLICT
   )
-  create(@path sessionId: SessionId, ...IdempotentRequest, @body body: NewCommit): {
+  create(@path sessionId: SessionId, ...SlowRequest, @body body: NewCommit): {
     @body body: CommitReceipt;
-  } | Problem;
+  } | InProgress | Problem;
 
   /**
    * Brings a commit into the folder of the session's repository. In development mode, commits are signed as for a push, and a merge runs the
@@ -327,9 +327,9 @@ interface SessionCommits {
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.INVALID_STATE,
     ErrorCode.CONFLICT
   )
-  deliver(@path sessionId: SessionId, ...IdempotentRequest, @body body: NewDelivery): {
+  deliver(@path sessionId: SessionId, ...SlowRequest, @body body: NewDelivery): {
     @body body: DeliveryReceipt;
-  } | Problem;
+  } | InProgress | Problem;
 }
 
 @requirements("rest-v2")

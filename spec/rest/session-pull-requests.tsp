@@ -68,9 +68,9 @@ interface SessionPullRequests {
     ErrorCode.INVALID_STATE, ErrorCode.CONFLICT, ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED,
     ErrorCode.INTEGRATION_UNAVAILABLE
   )
-  push(@path sessionId: SessionId, ...IdempotentRequest, @body body: NewPush): {
+  push(@path sessionId: SessionId, ...SlowRequest, @body body: NewPush): {
     @body body: PushReceipt;
-  } | Problem;
+  } | InProgress | Problem;
 
   /** Returns the session's pull request with its current checks. Fails with `NOT_FOUND` if it has none. */
   @summary("Returns the pull request")
@@ -99,7 +99,7 @@ interface SessionPullRequests {
     ErrorCode.INVALID_STATE, ErrorCode.CONFLICT, ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED,
     ErrorCode.INTEGRATION_UNAVAILABLE
   )
-  propose(@path sessionId: SessionId, @body body: PullRequestProposal): SessionPullRequest | Problem;
+  propose(@path sessionId: SessionId, ...SlowRequest, @body body: PullRequestProposal): SessionPullRequest | InProgress | Problem;
 }
 
 /** Data of the journal's entries about the pull requests of sessions. Their subject is `sessions/{sessionId}`. */

@@ -360,7 +360,7 @@ interface Sessions {
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED,
     ErrorCode.TURN_IN_PROGRESS, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT
   )
-  rewind(@path sessionId: SessionId, ...IdempotentRequest, @body body: Rewind): Accepted<TurnReference> | Problem;
+  rewind(@path sessionId: SessionId, ...SlowRequest, @body body: Rewind): Accepted<TurnReference> | InProgress | Problem;
 
   /**
    * Restores a stored version of a workspace file. It becomes the newest version, which is returned. Fails with `TURN_IN_PROGRESS` while a
@@ -437,5 +437,5 @@ interface Sessions {
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.AGENT_NOT_FOUND
   )
-  fork(@path sessionId: SessionId, ...IdempotentRequest, @body body: Fork): Created<Session> | Problem;
+  fork(@path sessionId: SessionId, ...SlowRequest, @body body: Fork): Created<Session> | InProgress | Problem;
 }

@@ -33,6 +33,9 @@ export const CHANGE_MUTANTS: readonly Mutant[] = [
         ? { status: 200, headers: JSON_TYPE, body: { commit: "0".repeat(40), tree: "0".repeat(40) } }
         : answer,
   })),
+  onHttp({ name: "draft-without-message", rule: "REST-DRAFT-1", about: "Omits the commit message of a draft." }, () => ({
+    answer: (request, answer) => (request.path.endsWith("/drafts") ? withoutField(answer, "message") : answer),
+  })),
   onHttp({ name: "settings-unmarked", rule: "REST-CHANGES-3", about: "Shows local settings as the work of the session." }, () => ({
     answer: (_request, answer) => withoutField(answer, "personal"),
   })),

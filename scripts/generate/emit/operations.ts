@@ -14,6 +14,27 @@ export function operationName(operation: OperationModel): string {
   return `${operation.resource}${pascalCase(operation.name)}`;
 }
 
+/** Media type of the response `InProgress`. */
+const PROGRESS_TYPE = "application/vnd.diminuendo.progress+json";
+
+/** Whether an operation responds with its progress while it runs. The pipeline and the SDKs' transports handle that. */
+export function isSlow({ responses }: OperationModel): boolean {
+  return responses.some(({ content }) => PROGRESS_TYPE in content);
+}
+
+/** Returns the responses with which an operation ends. */
+export function finalResponses({ responses }: OperationModel): OperationModel["responses"] {
+  return responses.flatMap((response) => {
+    const { [PROGRESS_TYPE]: progress, ...content } = response.content;
+    return progress !== undefined && Object.keys(content).length === 0 ? [] : { ...response, content };
+  });
+}
+
+/** Returns the parameters of an operation, without the preference that only its transport uses. */
+export function ownParameters(operation: OperationModel): OperationModel["parameters"] {
+  return operation.parameters.filter(({ wireName }) => wireName !== "prefer" || !isSlow(operation));
+}
+
 /** Returns the schema of an operation's parameters in one location; undefined if there are none. */
 export function parameterSchema(operation: OperationModel, place: ParameterLocation): JsonSchema | undefined {
   const parameters = operation.parameters.filter((parameter) => parameter.in === place);
@@ -130,7 +151,7 @@ function isThere(parameter: ParameterModel): boolean {
 }
 
 function resultType(operation: OperationModel, stored: Set<string>): string {
-  const variants = operation.responses.flatMap(({ status, headers, content }) => {
+  const variants = finalResponses(operation).flatMap(({ status, headers, content }) => {
     const headerFields = headers.map((name) => `${propertyName(name)}: string`);
     const headerType = headerFields.length > 0 ? `; headers: { ${headerFields.join("; ")} }` : "";
     const bodies = Object.entries(content);
@@ -150,7 +171,7 @@ function referencedTypes(operations: OperationModel[]): string[] {
     const schemas = [
       ...operation.parameters.map(({ schema }) => schema),
       operation.body,
-      ...operation.responses.flatMap(({ content }) => Object.values(content)),
+      ...finalResponses(operation).flatMap(({ content }) => Object.values(content)),
     ];
     return schemas.flatMap((schema) => [...JSON.stringify(schema ?? {}).matchAll(/"#\/\$defs\/(\w+)"/g)].map((match) => match[1] ?? ""));
   });

@@ -3,7 +3,7 @@ import { docComment, literal, lowerFirst, propertyName } from "../../../spec/pro
 import { typeOf } from "../../../spec/protocol/src/emit/types.ts";
 import { operationError, SpecError } from "../spec-error.ts";
 import { permissionsText } from "./needed-permissions.ts";
-import { operationName } from "./operations.ts";
+import { finalResponses, isSlow, operationName, ownParameters } from "./operations.ts";
 import { sourceFile } from "./source-file.ts";
 
 /** Media type of event streams, which a separate part of the client follows with GET. Other methods return them as bytes. */
@@ -16,7 +16,8 @@ type Body = { readonly kind: "json"; readonly type: string } | { readonly kind: 
 export function emitRestClient(protocol: ProtocolModel): string {
   const { operations } = protocol;
   const resources = [...new Set(operations.map(({ resource }) => resource))];
-  const importedTypes = `import type {\n${restTypes(protocol)
+  const final = operations.map((operation) => ({ ...operation, responses: finalResponses(operation) }));
+  const importedTypes = `import type {\n${restTypes({ ...protocol, operations: final })
     .map((name) => `  ${name},\n`)
     .join("")}} from "./types.ts";`;
   return sourceFile(
@@ -64,7 +65,7 @@ function namesIn(schema: JsonSchema | null): string[] {
 }
 
 function inputType(operation: OperationModel): string {
-  const fields = operation.parameters.map(
+  const fields = ownParameters(operation).map(
     ({ name, required, schema, doc }) =>
       `${docComment(doc, "  ")}  readonly ${propertyName(name)}${required ? "" : "?"}: ${typeOf(schema, "  ")};\n`,
   );
@@ -117,23 +118,26 @@ function routeOf(operation: OperationModel): object {
   const query = operation.parameters.filter((parameter) => parameter.in === "query").map(({ wireName }) => wireName);
   const headers = operation.parameters.filter((parameter) => parameter.in === "header").map(({ name, wireName }) => [name, wireName]);
   // A method returns the resource, and status 304 has none.
-  const statuses = operation.responses.map(({ status }) => status).filter((status) => status !== 304);
+  const statuses = finalResponses(operation)
+    .map(({ status }) => status)
+    .filter((status) => status !== 304);
   return {
     method: operation.method,
     path: operation.path,
     body: responseBodyOf(operation).kind,
     ...(operation.takesFiles ? { takesFiles: true } : {}),
     ...(operation.takesBytes ? { takesBytes: operation.takesBytes } : {}),
+    ...(isSlow(operation) ? { isSlow: true } : {}),
     ...(query.length === 0 ? {} : { query }),
     ...(headers.length === 0 ? {} : { headers: Object.fromEntries(headers) }),
     ...(statuses.join() === "200" ? {} : { statuses }),
   };
 }
 
-export function responseBodyOf({ method: verb, responses }: OperationModel): Body {
-  const contents = responses
+export function responseBodyOf(operation: OperationModel): Body {
+  const contents = finalResponses(operation)
     .flatMap(({ content }) => Object.entries(content))
-    .filter(([mediaType]) => verb !== "GET" || mediaType !== EVENT_STREAM);
+    .filter(([mediaType]) => operation.method !== "GET" || mediaType !== EVENT_STREAM);
   if (contents.length === 0) return { kind: "none" };
   const types = contents.flatMap(([, schema]) => (schema === null ? [] : [typeOf(schema)]));
   return types.length === 0 ? { kind: "bytes" } : { kind: "json", type: [...new Set(types)].join(" | ") };

@@ -1,7 +1,7 @@
 import type { OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { docComment, literal, lowerFirst } from "../../../spec/protocol/src/emit/source-code.ts";
 import { operationError } from "../spec-error.ts";
-import { operationName, PLACES, parameterSchema } from "./operations.ts";
+import { finalResponses, isSlow, operationName, PLACES, parameterSchema } from "./operations.ts";
 import { sourceFile, specFiles } from "./source-file.ts";
 
 /** A column of the route table that describes access. */
@@ -65,7 +65,13 @@ function routeFacts({ permissions }: ProtocolModel): RouteFact[] {
       name: "waits",
       type: "boolean",
       doc: "Accepts `Prefer: wait`. Only the start of its work is stored with an `Idempotency-Key`, so that a repeated request can wait again.",
-      of: ({ parameters }) => String(parameters.some(({ wireName }) => wireName === "prefer")),
+      of: (operation) => String(!isSlow(operation) && operation.parameters.some(({ wireName }) => wireName === "prefer")),
+    },
+    {
+      name: "isSlow",
+      type: "boolean",
+      doc: "With `Prefer: wait` and an `Idempotency-Key`, the pipeline responds with the progress while the handler runs.",
+      of: (operation) => String(isSlow(operation)),
     },
     {
       name: "takesFiles",
@@ -110,7 +116,7 @@ export function emitRoutes(protocol: ProtocolModel): string {
       parameterSchema(operation, place) ? [`${place}: parameters.${operationName(operation)}_${place}`] : [],
     );
     if (operation.body) validators.push(`body: bodies.${operationName(operation)}_body`);
-    const replies = operation.responses.map(({ status, content }) => {
+    const replies = finalResponses(operation).map(({ status, content }) => {
       const reference = content["application/json"]?.$ref;
       if (reference === undefined) return `${status}: null`;
       serializers.add(reference.slice("#/$defs/".length));

@@ -1,9 +1,8 @@
-import { randomUUID } from "node:crypto";
 import { realpath } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
-import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
+import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { withoutNpx } from "../agent-programs.ts";
 import { modelKeyNames } from "../entry-secrets.ts";
 import { withVirtualEnvironment } from "../home/virtual-environment.ts";
@@ -15,12 +14,12 @@ import { type Environment, minimalEnvironment } from "../process/process-environ
 import {
   type AgentContext,
   type AgentCopies,
-  AgentError,
   type AgentInstance,
   type AgentRuntime,
-  type TurnOutput,
+  type SingleQuestion,
 } from "../runtime/agent-runtime.ts";
 import type { SignInContext } from "../runtime/sign-in-context.ts";
+import { askInstance, UNATTENDED_OUTPUT } from "../runtime/single-question.ts";
 import { createSandbox } from "../sandbox/create-sandbox.ts";
 import { serverFetch } from "../sandbox/network/server-fetch.ts";
 import { checkHooks } from "../user-setup/check-hooks.ts";
@@ -34,18 +33,6 @@ import { signIn } from "./sign-in/sign-in.ts";
 const CHECK_END_MS = 2_000;
 
 const TEST_PROMPT = "Answer with OK. Use no tools.";
-
-/** Discards the output, and rejects all requests. */
-const UNATTENDED_OUTPUT: TurnOutput = {
-  turnId: randomUUID(),
-  text: () => undefined,
-  thought: () => undefined,
-  emit: () => undefined,
-  ask: async () => ({ dismissed: true }),
-  requestPermission: async () => ({ dismissed: true }),
-  wroteFile: async () => undefined,
-  ready: async () => undefined,
-};
 
 /** Runs agents that speak version 1 of the Agent Client Protocol over standard input and output. */
 export class AcpRuntime implements AgentRuntime {
@@ -70,8 +57,12 @@ export class AcpRuntime implements AgentRuntime {
     }
   }
 
-  /** Sends a short prompt, because agents start without a working key. Then deletes the agent's session. */
-  async check(context: AgentContext): Promise<void> {
+  /** Sends a short prompt, because agents start without a working key. */
+  check(context: AgentContext): Promise<void> {
+    return this.ask({ text: TEST_PROMPT, options: [], output: UNATTENDED_OUTPUT, signal: context.signal }, context);
+  }
+
+  async ask(question: SingleQuestion, context: AgentContext): Promise<void> {
     let stored: string | null = null;
     const write = async (text: string) => {
       stored = text;
@@ -80,7 +71,7 @@ export class AcpRuntime implements AgentRuntime {
     const own = { ...context, launchSettings: { ...context.launchSettings, environment }, memory: { read: async () => stored, write } };
     const instance = await this.#start(own, []);
     try {
-      await sendTestPrompt(instance, context.signal);
+      await askInstance(instance, question);
     } finally {
       const ended = this.#endCheck(instance, own).catch((error: unknown) =>
         context.warn("deleting the session of a test failed", { error }),
@@ -106,7 +97,7 @@ export class AcpRuntime implements AgentRuntime {
     }
   }
 
-  /** Shuts down the agent of a test, and deletes its session. May outlast the test and its workspace. */
+  /** Shuts down the agent of a single question, and deletes its session. May outlast the question and its workspace. */
   async #endCheck(instance: AcpInstance, context: AgentContext): Promise<void> {
     await instance.close();
     // A private home is removed with the workspace.
@@ -166,17 +157,4 @@ export class AcpRuntime implements AgentRuntime {
 async function hasSession({ memory }: AgentContext): Promise<boolean> {
   const stored = await readStoredSession(memory);
   return stored !== null && stored.attempts === undefined;
-}
-
-/**
- * Runs a short turn.
- *
- * @throws AgentError unless it completes
- */
-async function sendTestPrompt(instance: AgentInstance, signal: AbortSignal): Promise<void> {
-  const turn = instance.prompt({ text: TEST_PROMPT, attachments: [] }, UNATTENDED_OUTPUT);
-  const exit = instance.exited.then((failure) => (failure === null ? null : ({ kind: "failed", ...failure } as const)));
-  const outcome = await untilAborted(Promise.race([turn, exit]), signal);
-  if (outcome?.kind === "failed") throw new AgentError({ code: outcome.code, message: outcome.message }, { isSafe: true });
-  if (outcome?.kind !== "complete") throw new AgentError({ code: "AGENT_FAILED", message: "The agent did not answer a prompt." });
 }

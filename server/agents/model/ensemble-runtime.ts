@@ -1,6 +1,7 @@
 import { realpath } from "node:fs/promises";
 import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
-import { type AgentContext, AgentError, type AgentInstance, type AgentRuntime } from "../runtime/agent-runtime.ts";
+import { type AgentContext, AgentError, type AgentInstance, type AgentRuntime, type SingleQuestion } from "../runtime/agent-runtime.ts";
+import { askInstance } from "../runtime/single-question.ts";
 import { AgentState } from "./agent-state.ts";
 import { EnsembleInstance } from "./ensemble-instance.ts";
 import { userMessage } from "./model-messages.ts";
@@ -31,6 +32,11 @@ export class EnsembleRuntime implements AgentRuntime {
       state: await AgentState.load(context),
       root: await realpath(context.workspace),
     });
+  }
+
+  async ask(question: SingleQuestion, context: AgentContext): Promise<void> {
+    const instance = await this.start(context);
+    await askInstance(instance, question).finally(() => instance.close());
   }
 
   /** Sends a short request to the model. */

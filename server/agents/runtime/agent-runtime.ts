@@ -328,6 +328,16 @@ export interface AgentInstance {
   readonly exited: Promise<TurnFailure | null>;
 }
 
+/** A single prompt for an agent that has no session. */
+export interface SingleQuestion {
+  readonly text: string;
+  /** Options to set first, such as the model. */
+  readonly options: readonly { readonly optionId: string; readonly value: string | boolean }[];
+  readonly output: TurnOutput;
+  /** Ends the question with its reason. */
+  readonly signal: AbortSignal;
+}
+
 /** Starts agents of one kind. */
 export interface AgentRuntime {
   /**
@@ -342,6 +352,12 @@ export interface AgentRuntime {
    * @throws AgentError if it cannot
    */
   check?(context: AgentContext): Promise<void>;
+  /**
+   * Starts the agent for one prompt, and deletes what it has stored of it. Omitted by agents that cannot answer without a session.
+   *
+   * @throws AgentError unless the agent answers
+   */
+  ask?(question: SingleQuestion, context: AgentContext): Promise<void>;
   /**
    * Signs the agent in at its provider. Omitted by agents without a sign-in.
    *

@@ -18,9 +18,9 @@ const CREDIT_FIELDS = ["credits", "unchargedCredits"] as const;
 const ADD_USAGE = `
   INSERT INTO usage (day, session_id, user_id, project_id, model, agent_type, turns, model_turns,
     input_tokens, cached_tokens, cache_write_tokens, output_tokens, credits, uncharged_credits)
-  SELECT ?, id, coalesce(turn_user, ''), coalesce(project_id, ''), ?, agent_type, ?, 1, ?, ?, ?, ?, ?, ? FROM sessions WHERE id = ?
+  SELECT ?, id, coalesce(?, turn_user, ''), coalesce(project_id, ''), ?, agent_type, ?, ?, ?, ?, ?, ?, ?, ? FROM sessions WHERE id = ?
   ON CONFLICT (day, session_id, user_id, project_id, model)
-  DO UPDATE SET turns = usage.turns + excluded.turns, model_turns = usage.model_turns + 1,
+  DO UPDATE SET turns = usage.turns + excluded.turns, model_turns = usage.model_turns + excluded.model_turns,
     input_tokens = usage.input_tokens + excluded.input_tokens, cached_tokens = usage.cached_tokens + excluded.cached_tokens,
     cache_write_tokens = usage.cache_write_tokens + excluded.cache_write_tokens,
     output_tokens = usage.output_tokens + excluded.output_tokens, credits = usage.credits + excluded.credits,
@@ -97,6 +97,14 @@ export function accountingStatements(event: DurableEvent): Statement[] {
   }
 }
 
+/** Returns the statements that charge a question to an agent outside of its session's turns, and count its usage, but no turn. */
+export function sideQuestionStatements(usage: TurnUsage, { sessionId, turnId, userId }: SideQuestionIds, time: number): Statement[] {
+  return [...charge(usage, turnId, sessionId, time), ...releaseTurn(sessionId, turnId, time), ...usageRows(usage, sessionId, time, userId)];
+}
+
+/** The session, the ID of the reservation, and the user who asks. */
+export type SideQuestionIds = Readonly<Record<"sessionId" | "turnId" | "userId", string>>;
+
 function isUnused({ inputTokens, outputTokens, credits, unchargedCredits }: TurnUsage): boolean {
   return inputTokens === 0 && outputTokens === 0 && toMicroCredits(credits ?? unchargedCredits) === 0;
 }
@@ -109,8 +117,13 @@ function charge({ credits, unchargedCredits }: TurnUsage, turnId: string, sessio
   return [chargeTurn(sessionId, turnId, amount, time), journalEntry(BY_GATEWAY, entry, time)];
 }
 
-/** Returns one statement for each model. What was charged for the turn as a whole counts for the first one. */
-function usageRows(usage: TurnUsage, sessionId: string, time: number): Statement[] {
+/**
+ * Returns one statement for each model. What was charged for the turn as a whole counts for the first one.
+ *
+ * @param asker user of a question outside of a turn; null for a turn
+ */
+function usageRows(usage: TurnUsage, sessionId: string, time: number, asker: string | null = null): Statement[] {
+  const turns = asker === null ? 1 : 0;
   const models: ModelUsage[] = usage.models === undefined || usage.models.length === 0 ? [{ ...usage, model: "" }] : usage.models;
   const restOf = (field: CreditField) =>
     toMicroCredits(usage[field]) - models.reduce((sum, model) => sum + toMicroCredits(model[field]), 0);
@@ -121,7 +134,7 @@ function usageRows(usage: TurnUsage, sessionId: string, time: number): Statement
     const credits = CREDIT_FIELDS.map((field) => toMicroCredits(own[field]) + (isFirst ? restOf(field) : 0));
     return {
       sql: ADD_USAGE,
-      params: [day, model, isFirst ? 1 : 0, ...tokens, ...credits, sessionId],
+      params: [day, asker, model, isFirst ? turns : 0, turns, ...tokens, ...credits, sessionId],
     };
   });
 }

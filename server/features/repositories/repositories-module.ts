@@ -1,4 +1,5 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import { SideQuestions } from "../../sessions/api/background/side-questions.ts";
 import { createChanges } from "../../sessions/changes/create-changes.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { SessionRepositories } from "../../sessions/session-repositories.ts";
@@ -9,6 +10,7 @@ import type { WorkspaceFiller } from "./clones/workspace-filler.ts";
 import { baseRemotes } from "./deliveries/base-remotes.ts";
 import { CommitsOperations } from "./deliveries/commits-operations.ts";
 import { GitConventions } from "./deliveries/git-conventions.ts";
+import { DraftsOperations } from "./drafts/drafts-operations.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { FoldersOperations } from "./folders/folders-operations.ts";
 import { deleteRulesOf, PermissionRules } from "./permission-rules/permission-rules.ts";
@@ -45,6 +47,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const conventions = new GitConventions({ ...context, ...parts, remotes, isDevelopment: config.devMode });
   const pullRequests = pullRequestParts(context, parts, { github: integrations.github, remotes, gitAccess, branches, conventions });
   const commits = new CommitsOperations(context, parts, remotes, conventions);
+  const questions = new SideQuestions({ ...context, ...parts });
   const registration = new Registration(folders, config.integrationNetworks);
   const permissionRules = new PermissionRules(context);
 
@@ -81,6 +84,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
       permissionRules,
       sessionChanges: changes.operations,
       sessionCommits: commits,
+      sessionDrafts: new DraftsOperations({ ...context, diffs: changes.diffs, questions }),
       ...pullRequests.operations,
     },
     jobs: [pullRequests.job],
@@ -90,6 +94,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
       for (const tenantId of tenantIds) await removal.removeUnused(tenantId);
     },
     async stop() {
+      questions.stop();
       await clones.stop();
       await gitAccess.close();
       await Promise.all([changes.stop(), mirrors.close()]);

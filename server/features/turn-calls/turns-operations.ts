@@ -3,6 +3,7 @@ import type { TurnResult } from "../../../generated/gateway/types.ts";
 import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { preferredWait } from "../../core/request/progress.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
 import type { SessionsService } from "../../sessions/api/sessions-service.ts";
@@ -115,10 +116,4 @@ function sessionFields(request: Request) {
 function rejectSessionFields(request: Request): void {
   const [field] = Object.keys(sessionFields(request));
   if (field !== undefined) throw invalidField(`/${field}`, "must be absent if sessionId is given: it describes a new session");
-}
-
-/** Returns the time of the preference `wait` (RFC 7240), in ms; null if there is none. */
-function preferredWait(prefer = ""): number | null {
-  const seconds = /(?:^|,)\s*wait\s*=\s*"?(\d+)"?\s*(?:$|[,;])/i.exec(prefer)?.[1];
-  return seconds === undefined ? null : Math.min(Number(seconds) * 1000, 2 ** 31 - 1);
 }

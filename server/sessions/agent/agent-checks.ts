@@ -8,6 +8,7 @@ import type { Sandbox } from "../../agents/process/sandbox.ts";
 import { type AgentContext, AgentError, checkRuntime, NO_TRANSCRIPTS } from "../../agents/runtime/agent-runtime.ts";
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
 import { serverFetch } from "../../agents/sandbox/network/server-fetch.ts";
+import { withoutTools } from "../../agents/without-tools.ts";
 import type { CreditLedger } from "../../billing/credit-ledger.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -16,7 +17,7 @@ import { SecretValues } from "../../core/security/secret-values.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeSessionFiles } from "../../core/storage/data-folder/remove-tree.ts";
 import { createWorkspace } from "../../files/workspace/workspace.ts";
-import { newRecord } from "../session-record.ts";
+import { newRecord, type SessionRecord } from "../session-record.ts";
 import { agentFailure } from "./agent-failure.ts";
 import type { LaunchSettings, StartingSession } from "./launch-settings.ts";
 import { ProxyMeter } from "./proxy-meter.ts";
@@ -41,6 +42,13 @@ export interface AgentChecksOptions extends Pick<ModuleContext, "logger" | "now"
 
 type Caller = Pick<Membership, "tenantId" | "userId"> & Partial<Pick<Membership, "key">> & Pick<StartingSession, "deletesIn">;
 
+/** A start of an agent on behalf of a session. It has no tools, and the caller accounts for its usage. */
+export interface SideStart {
+  /** The agent gets the credentials and restrictions of this session. */
+  readonly session: Pick<SessionRecord, "createdBy" | "credentialScope" | "restrictions">;
+  readonly meter: ProxyMeter;
+}
+
 /** Tests agents without a session of the tenant. */
 export class AgentChecks {
   readonly #options: AgentChecksOptions;
@@ -56,18 +64,20 @@ export class AgentChecks {
    * @param test replaces the test of the MCP servers and the runtime's own test
    * @throws GatewayError AGENT_NOT_FOUND
    */
-  async check(agentType: string, caller: Caller, test = checkWithServers): Promise<AgentCheck> {
+  async check(agentType: string, caller: Caller, test = checkWithServers, side?: SideStart): Promise<AgentCheck> {
     (await this.#options.catalogues.of(caller.tenantId, agentType)).check(agentType);
-    return this.#queue.execute(() => this.#check(agentType, caller, test));
+    return this.#queue.execute(() => this.#check(agentType, caller, test, side));
   }
 
-  async #check(agentType: string, { tenantId, userId, key, deletesIn }: Caller, test: typeof checkRuntime): Promise<AgentCheck> {
+  async #check(agentType: string, caller: Caller, test: typeof checkRuntime, side: SideStart | undefined): Promise<AgentCheck> {
+    const { tenantId, userId, key, deletesIn } = caller;
     const { catalogues, launchSettings, ledger, layout, now, logger, timeoutMs = CHECK_MS } = this.#options;
     const startedAt = performance.now();
     const duration = () => ({ durationMs: Math.round(performance.now() - startedAt) });
     const signal = AbortSignal.timeout(timeoutMs);
     const creator = { createdBy: userId, credentialScope: key === null ? "personal" : "shared" } as const;
-    const session = newRecord(scratchSessionId(), { agentType, name: "", projectId: null, metadata: {}, cwd: null, ...creator }, now());
+    const fields = { agentType, name: "", projectId: null, metadata: {}, cwd: null, ...creator, ...side?.session };
+    const session = newRecord(scratchSessionId(), fields, now());
     const workspace = layout.workspace(session.id);
     const hosts = new RejectedHosts();
     let sandbox: Sandbox | undefined;
@@ -79,7 +89,7 @@ export class AgentChecks {
     };
     try {
       await createWorkspace(layout, session.id);
-      const provided = await launchSettings.collect({
+      const collected = await launchSettings.collect({
         tenantId,
         session,
         workspace,
@@ -87,12 +97,15 @@ export class AgentChecks {
         deletesIn,
         filesPlaced: async () => undefined,
       });
-      secrets = new SecretValues(provided.secrets);
-      const { runtime, entry } = (await catalogues.of(tenantId, agentType)).driven(agentType);
+      secrets = new SecretValues(collected.secrets);
+      const catalogue = await catalogues.of(tenantId, agentType);
+      const launch = { entry: catalogue.entries.get(agentType), launchSettings: collected };
+      const { entry, launchSettings: provided } = side === undefined ? launch : await withoutTools(launch);
+      const { runtime } = catalogue.driven(agentType, entry);
       charges = ledger && checkCharges(ledger, { tenantId, userId }, session.id, entry?.pricing);
       sandbox = createSandbox({
         entry,
-        meter: charges?.meter,
+        meter: side?.meter ?? charges?.meter,
         launchSettings: provided,
         workspace,
         report: (event) => hosts.filter(event),

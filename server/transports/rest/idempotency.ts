@@ -139,7 +139,7 @@ export class Idempotency {
       },
     ]);
     if (claimed === 1) return null;
-    if (isRunning) throw stillRunning();
+    if (isRunning) throw new StillRunningError();
     let row = await this.#read(membership, key);
     if (row?.status === null) {
       // The answer may still be in the journal.
@@ -151,7 +151,7 @@ export class Idempotency {
     if (row.status === null) {
       const handler = row.headers;
       if (handler !== null && handler !== own && !(await this.#gateways.isGone(handler)))
-        throw stillRunning({ retryAfterMs: ELSEWHERE_RETRY_MS });
+        throw new StillRunningError({ retryAfterMs: ELSEWHERE_RETRY_MS });
       // Only the same request creates the same resource.
       const sql = `UPDATE idempotent_requests SET body = CASE fingerprint WHEN ? THEN body END, fingerprint = ?, headers = ?, created_at = ?
                    WHERE user_id = ? AND key = ? AND status IS NULL AND headers IS NOT DISTINCT FROM ?`;
@@ -159,7 +159,7 @@ export class Idempotency {
       const [taken] = await this.#storage.transact(database, [{ sql, params }]);
       return taken === 1 ? null : this.#claim(request, fingerprint, false);
     }
-    if (row.fingerprint !== fingerprint) throw new GatewayError("CONFLICT", "This Idempotency-Key was used for another request.");
+    if (row.fingerprint !== fingerprint) throw keyReused();
     return { status: row.status, headers: JSON.parse(row.headers ?? "{}") as Record<string, string>, body: row.body ?? "" };
   }
 
@@ -176,8 +176,16 @@ export class Idempotency {
   }
 }
 
-function stillRunning(data: GatewayErrorData = {}): GatewayError {
-  return new GatewayError("CONFLICT", "The first request with this Idempotency-Key is still being handled.", data);
+/** The first request with a key has not ended. */
+export class StillRunningError extends GatewayError {
+  constructor(data: GatewayErrorData = {}) {
+    super("CONFLICT", "The first request with this Idempotency-Key is still being handled.", data);
+  }
+}
+
+/** Returns the error for a request whose key belongs to another one. */
+export function keyReused(): GatewayError {
+  return new GatewayError("CONFLICT", "This Idempotency-Key was used for another request.");
 }
 
 /** Returns the database with the keys of a caller. Requests of operators belong to no tenant. */

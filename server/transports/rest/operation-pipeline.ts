@@ -10,6 +10,7 @@ import { authorize, type SessionFinder } from "../../core/request/authorize.ts";
 import { Call, currentActor, type HttpContext } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
+import { preferredWait } from "../../core/request/progress.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import type { Denials } from "../../features/audit/denials.ts";
 import { SKILL_FORM } from "../../features/skills/file-rules.ts";
@@ -26,6 +27,7 @@ import type { Answer, HttpReply } from "./http-reply.ts";
 import { conditionalRead } from "./http-reply.ts";
 import type { Idempotency, IdempotentRequest } from "./idempotency.ts";
 import { replaceAddresses } from "./named-members.ts";
+import type { SlowRequests, SlowWork } from "./slow-requests.ts";
 
 /** An HTTP request. */
 export interface HttpRequest {
@@ -55,6 +57,16 @@ export interface HandledRequest {
   replied: () => void;
 }
 
+/** A request that was decoded and authorized. */
+interface AdmittedRequest {
+  readonly row: RouteRow;
+  readonly request: HttpRequest;
+  readonly input: Record<string, unknown>;
+  readonly membership: Membership | null;
+  readonly session: SessionRuntime | null;
+  readonly logger: () => Logger;
+}
+
 export interface OperationPipelineOptions extends Pick<ModuleContext, "gate"> {
   operations: Operations<SessionCall>;
   authenticator: Authenticator;
@@ -64,6 +76,7 @@ export interface OperationPipelineOptions extends Pick<ModuleContext, "gate"> {
   sessions: SessionFinder<SessionRuntime>;
   lifecycle: Lifecycle;
   idempotency: Idempotency;
+  slowRequests: SlowRequests;
   /** Records requests that were rejected for lack of a permission. */
   denials: Pick<Denials, "add">;
   layout: Layout;
@@ -130,7 +143,27 @@ export class OperationPipeline {
     if (membership !== null && !row.forOperators) {
       await replaceAddresses(row.operation, input, (reference) => this.#options.members.userIdOf(membership.tenantId, reference));
     }
-    const { closed, end, baseUrl, gatewayUrl, address, requestId, isRelayed = false } = request;
+    const admitted = { row, request, input, membership, session, logger };
+    const { idempotencyKey: key, prefer } = input as { idempotencyKey?: string; prefer?: string };
+    const waitMs = row.isSlow ? preferredWait(prefer) : null;
+    if (waitMs === null || key === undefined || membership === null) return this.#execute(admitted);
+    const { slowRequests, gate } = this.#options;
+    const name = JSON.stringify([membership.tenantId, membership.userId, key]);
+    const { closed, requestId } = request;
+    const waiting = { name, content: idempotentContent(row, request, input), waitMs, closed, requestId, logger };
+    const reply = await slowRequests.wait(waiting, async (work) => {
+      const handled = await gate.track(membership.tenantId, this.#execute(admitted, work));
+      // No client may be waiting for the reply.
+      setImmediate(handled.replied);
+      return handled.reply;
+    });
+    return { reply, replied: () => undefined };
+  }
+
+  /** @param work set if the handler continues without the connection */
+  async #execute({ row, request, input, membership, session, logger }: AdmittedRequest, work?: SlowWork): Promise<HandledRequest> {
+    const { end, baseUrl, gatewayUrl, address, requestId, isRelayed = false } = request;
+    const closed = work?.stopped ?? request.closed;
     const http = { accept: request.headers.accept ?? "", baseUrl, gatewayUrl, closed, end, logger, isRelayed };
     const key = row.idempotent ? (input["idempotencyKey"] as string | undefined) : undefined;
     const { idempotency } = this.#options;
@@ -138,7 +171,8 @@ export class OperationPipeline {
     const replay: Record<string, string> = {};
     const once = async (keyed: IdempotentRequest, run: () => Promise<OperationResult>) => {
       const content = idempotentContent(row, request, input);
-      const { answer, replayed } = await idempotency.once(keyed, content, async () => completeReply(row, await run()));
+      const answering = async () => completeReply(row, await run());
+      const { answer, replayed } = await idempotency.once(keyed, content, () => work?.run(keyed, answering) ?? answering());
       if (replayed) replay["idempotency-replayed"] = "true";
       return answer;
     };

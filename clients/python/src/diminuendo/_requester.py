@@ -89,6 +89,8 @@ class Request:
     """Whether the operation supports an `Idempotency-Key`, so that repeated requests take effect only once."""
     waits: bool = False
     """Whether the operation takes `Prefer: wait`, and responds with status 202 until its work has ended."""
+    is_slow: bool = False
+    """Whether the operation takes `Prefer: wait`, and responds with its progress until its work has ended."""
 
     @property
     def target(self) -> str:

@@ -61,6 +61,7 @@ import type {
   DeviceId,
   DevicePage,
   DirectoryRules,
+  Draft,
   DurableEvent,
   EnabledFlags,
   EntryOrder,
@@ -156,6 +157,7 @@ import type {
   NewCredential,
   NewDelivery,
   NewDevice,
+  NewDraft,
   NewExport,
   NewFileLink,
   NewGithubComment,
@@ -892,6 +894,17 @@ export interface SessionCommitsDeliverParams {
   readonly body: NewDelivery;
 }
 
+export interface SessionDraftsCreateParams {
+  readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: NewDraft;
+}
+
 export interface SessionPullRequestsPushParams {
   readonly sessionId: SessionId;
   /**
@@ -909,6 +922,12 @@ export interface SessionPullRequestsReadParams {
 
 export interface SessionPullRequestsProposeParams {
   readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: PullRequestProposal;
 }
 
@@ -2782,7 +2801,7 @@ export class SessionsRest {
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/rewind`.
    */
   rewind(input: SessionsRewindParams, options?: RequestOptions): Promise<Answer<TurnReference>> {
-    return this.#rest.request<TurnReference>({"method":"POST","path":"/api/v1/sessions/{sessionId}/rewind","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[202]}, input, options);
+    return this.#rest.request<TurnReference>({"method":"POST","path":"/api/v1/sessions/{sessionId}/rewind","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"},"statuses":[202]}, input, options);
   }
 
   /**
@@ -2828,7 +2847,7 @@ export class SessionsRest {
    * Requires `session:create`. `POST /api/v1/sessions/{sessionId}/fork`.
    */
   fork(input: SessionsForkParams, options?: RequestOptions): Promise<Answer<Session>> {
-    return this.#rest.request<Session>({"method":"POST","path":"/api/v1/sessions/{sessionId}/fork","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
+    return this.#rest.request<Session>({"method":"POST","path":"/api/v1/sessions/{sessionId}/fork","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"},"statuses":[201]}, input, options);
   }
 }
 
@@ -3231,7 +3250,7 @@ export class RepositoriesRest {
    * Requires `integration:manage`. `POST /api/v1/repositories`.
    */
   create(input: RepositoriesCreateParams, options?: RequestOptions): Promise<Answer<Repository>> {
-    return this.#rest.request<Repository>({"method":"POST","path":"/api/v1/repositories","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
+    return this.#rest.request<Repository>({"method":"POST","path":"/api/v1/repositories","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"},"statuses":[201]}, input, options);
   }
 
   /**
@@ -3405,7 +3424,7 @@ export class SessionCommitsRest {
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/commits`.
    */
   create(input: SessionCommitsCreateParams, options?: RequestOptions): Promise<Answer<CommitReceipt>> {
-    return this.#rest.request<CommitReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/commits","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<CommitReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/commits","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
   }
 
   /**
@@ -3418,7 +3437,27 @@ export class SessionCommitsRest {
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/deliveries`.
    */
   deliver(input: SessionCommitsDeliverParams, options?: RequestOptions): Promise<Answer<DeliveryReceipt>> {
-    return this.#rest.request<DeliveryReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/deliveries","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<DeliveryReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/deliveries","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
+  }
+}
+
+export class SessionDraftsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Drafts a commit message, and the title and description of a pull request. The session's agent writes them from the diff and the
+   * conversation, in the style of the repository's log. It does so outside of the conversation and without tools. Its usage is charged to
+   * the caller, once for each state of the work. If it fails, the response has plain texts and a `problem`. Fails with `INVALID_STATE` if
+   * the workspace is no git repository.
+   *
+   * Requires `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/drafts`.
+   */
+  create(input: SessionDraftsCreateParams, options?: RequestOptions): Promise<Answer<Draft>> {
+    return this.#rest.request<Draft>({"method":"POST","path":"/api/v1/sessions/{sessionId}/drafts","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
   }
 }
 
@@ -3440,7 +3479,7 @@ export class SessionPullRequestsRest {
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/push`.
    */
   push(input: SessionPullRequestsPushParams, options?: RequestOptions): Promise<Answer<PushReceipt>> {
-    return this.#rest.request<PushReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/push","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<PushReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/push","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
   }
 
   /**
@@ -3460,7 +3499,7 @@ export class SessionPullRequestsRest {
    * Requires `session:write`. `PUT /api/v1/sessions/{sessionId}/pull-request`.
    */
   propose(input: SessionPullRequestsProposeParams, options?: RequestOptions): Promise<Answer<SessionPullRequest>> {
-    return this.#rest.request<SessionPullRequest>({"method":"PUT","path":"/api/v1/sessions/{sessionId}/pull-request","body":"json"}, input, options);
+    return this.#rest.request<SessionPullRequest>({"method":"PUT","path":"/api/v1/sessions/{sessionId}/pull-request","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
   }
 }
 
@@ -3478,7 +3517,7 @@ export class ComparisonsRest {
    * Requires `session:create` and `session:write`. `POST /api/v1/sessions/{sessionId}/comparisons`.
    */
   create(input: ComparisonsCreateParams, options?: RequestOptions): Promise<Answer<Comparison>> {
-    return this.#rest.request<Comparison>({"method":"POST","path":"/api/v1/sessions/{sessionId}/comparisons","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
+    return this.#rest.request<Comparison>({"method":"POST","path":"/api/v1/sessions/{sessionId}/comparisons","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"},"statuses":[201]}, input, options);
   }
 
   /**
@@ -3560,7 +3599,7 @@ export class ComparisonsRest {
    * Requires `session:archive` and `session:write`. `POST /api/v1/comparisons/{comparisonId}/keep`.
    */
   keep(input: ComparisonsKeepParams, options?: RequestOptions): Promise<Answer<Comparison>> {
-    return this.#rest.request<Comparison>({"method":"POST","path":"/api/v1/comparisons/{comparisonId}/keep","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Comparison>({"method":"POST","path":"/api/v1/comparisons/{comparisonId}/keep","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
   }
 
   /**
@@ -5972,6 +6011,7 @@ export class RestResources {
   readonly permissionRules: PermissionRulesRest;
   readonly sessionChanges: SessionChangesRest;
   readonly sessionCommits: SessionCommitsRest;
+  readonly sessionDrafts: SessionDraftsRest;
   readonly sessionPullRequests: SessionPullRequestsRest;
   readonly comparisons: ComparisonsRest;
   readonly files: FilesRest;
@@ -6042,6 +6082,7 @@ export class RestResources {
     this.permissionRules = new PermissionRulesRest(rest);
     this.sessionChanges = new SessionChangesRest(rest);
     this.sessionCommits = new SessionCommitsRest(rest);
+    this.sessionDrafts = new SessionDraftsRest(rest);
     this.sessionPullRequests = new SessionPullRequestsRest(rest);
     this.comparisons = new ComparisonsRest(rest);
     this.files = new FilesRest(rest);

@@ -1998,6 +1998,26 @@ export interface DirectoryRules {
   successor?: UserId;
 }
 
+/** Texts for the work of a session, to be edited and then sent with a commit or a pull request. */
+export interface Draft {
+  /** Message for a commit of the uncommitted changes. */
+  message: string;
+  /** Title for a pull request with all changes of the session. */
+  title: GithubTitle;
+  /** Its description in Markdown, which follows the repository's template. */
+  body: GithubText;
+  /** `agent` if a model has written the texts; `plain` if the gateway has derived them from names, commits and files. */
+  source: "agent" | "plain";
+  /** Present if the agent could not be asked, or has failed. Absent for an agent that cannot draft. */
+  problem?: DraftProblem;
+}
+
+/** Reason why a draft has plain texts. */
+export interface DraftProblem {
+  code: ErrorCode;
+  message: ErrorMessage;
+}
+
 /** Any event of a session's log. */
 export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | CheckpointCreated | CheckpointFailed | CommitCreated | CommitDelivered | PullRequestUpdated | ComparisonUpdated | ProcessStarted | ProcessOutput | ProcessExited;
 
@@ -4499,6 +4519,14 @@ export interface NewDevice {
   capabilities?: Record<string, unknown>;
 }
 
+/** Request body for drafting the texts of a commit and of a pull request. */
+export interface NewDraft {
+  /** If true, no agent is asked, and the response comes at once: with an earlier draft of the same state, or else with plain texts. */
+  plain?: boolean;
+  /** Files with uncommitted changes that the commit will have. By default all but the `personal` ones that the session has not edited. */
+  paths?: WorkspacePath[];
+}
+
 /** Request body for an export. */
 export interface NewExport {
   what: ExportExtent;
@@ -5803,6 +5831,16 @@ export interface RequestData {
 
 /** ID of a question or permission request from an agent. Unique within the session. */
 export type RequestId = string;
+
+/** State of a slow request whose work has not ended. */
+export interface RequestProgress {
+  /** Current step as a short text for people, such as `Running the hook pre-push`. */
+  step: string;
+  /** Last lines that the programs of this step have printed, without secrets. */
+  output: string[];
+  /** Time since the work began, in milliseconds. */
+  elapsedMs: Count;
+}
 
 /**
  * Changes the size of the terminal of a process, for all attached connections. Fails with `INVALID_STATE` if the process has exited. Counts

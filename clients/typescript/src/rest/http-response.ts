@@ -2,21 +2,27 @@ import { ConnectionLostError, UnexpectedAnswerError } from "../shared/errors.ts"
 import { discard, foreignAnswer, isProblem, PROBLEM_TYPE, retryAfterOf } from "../shared/foreign-answer.ts";
 import type { Answer, Route } from "./rest-caller.ts";
 import { RestError } from "./rest-errors.ts";
+import { PROGRESS_TYPE } from "./waiting.ts";
+
+/** A response to one attempt. The body of one with `isProgress` is a `RequestProgress`. */
+export type AttemptAnswer<Body> = Answer<Body> & { readonly isProgress?: true };
 
 /**
  * Reads the result of a request. Accepts only the statuses of its endpoint: any other success is from another server or endpoint.
  *
  * @throws RestError, UnexpectedAnswerError, ConnectionLostError
  */
-export async function readAnswer(response: Response, { body: kind, statuses = [200] }: Route): Promise<Answer<unknown>> {
+export async function readAnswer(response: Response, { body: kind, statuses = [200] }: Route): Promise<AttemptAnswer<unknown>> {
   const { status, headers } = response;
-  if (!statuses.includes(status) || (kind === "bytes" && isForeignPage(response))) throw await readError(response);
+  const isProgress = headers.get("content-type")?.startsWith(PROGRESS_TYPE) === true;
+  if (!(isProgress || statuses.includes(status)) || (kind === "bytes" && isForeignPage(response))) throw await readError(response);
   return {
-    body: kind === "json" ? await readJsonObject(response) : kind === "bytes" ? response : null,
+    body: kind === "json" || isProgress ? await readJsonObject(response) : kind === "bytes" ? response : null,
     status,
     etag: headers.get("etag"),
     requestId: headers.get("x-request-id"),
     isReplayed: headers.get("idempotency-replayed") === "true",
+    ...(isProgress && { isProgress }),
   };
 }
 

@@ -1,7 +1,11 @@
+import type { RequestProgress } from "../generated/types.ts";
+
 /** Options of a request. */
 export interface RequestOptions {
-  /** Aborts the request. */
+  /** Aborts the request. The work of a slow one, such as a commit, continues. */
   readonly signal?: AbortSignal;
+  /** Called about every two seconds while a slow request, such as a commit, has not ended. */
+  readonly onProgress?: (progress: RequestProgress) => void;
 }
 
 /** Files of an upload. */
@@ -32,6 +36,8 @@ export interface Route {
   readonly takesFiles?: boolean;
   /** Media type of a request body that consists of bytes. */
   readonly takesBytes?: string;
+  /** Whether it responds with its progress until its work has ended. */
+  readonly isSlow?: boolean;
   /** Query parameters. */
   readonly query?: readonly string[];
   /** Header names by parameter. */

@@ -1,3 +1,4 @@
+import type { RequestProgress } from "../generated/types.ts";
 import { ConnectionLostError, RequestTimeoutError, UnexpectedAnswerError } from "../shared/errors.ts";
 import { randomId } from "../shared/random-id.ts";
 import { type Backoff, backoff, resolveBackoff } from "../shared/reconnect.ts";
@@ -5,8 +6,9 @@ import { MAX_TIMER_MS, timeLimit, untilAborted } from "../shared/time-limit.ts";
 import type { TokenSource } from "../shared/token.ts";
 import { unsentOf } from "../shared/unsent.ts";
 import { fetchEndpoint, type HttpRequest, httpRequest, httpUrl, sizeOf } from "./http-request.ts";
-import { readAnswer, readError } from "./http-response.ts";
+import { type AttemptAnswer, readAnswer, readError } from "./http-response.ts";
 import type { Answer, RequestOptions, RestCaller, RestPages, Route } from "./rest-caller.ts";
+import { RestError } from "./rest-errors.ts";
 import { askedDelay, firstAnswer, mayRetry, type RetryPolicy } from "./retries.ts";
 import { MIN_WAIT_MS, PREFER, preferredWaitMs, waitPreference } from "./waiting.ts";
 
@@ -96,19 +98,30 @@ export class RestTransport implements RestCaller {
     const keyed = hasKey ? { ...input, [KEY]: (input as { readonly [KEY]?: string })[KEY] ?? randomId() } : input;
     const retryPolicy = route.method === "GET" ? "read" : hasKey ? "keyed" : "never";
     const waits = route.headers?.[PREFER] !== undefined && (input as { readonly [PREFER]?: string })[PREFER] === undefined;
-    if (!waits) return this.#retried(route, keyed, options, retryPolicy);
-    const waiting = { ...keyed, [PREFER]: waitPreference(this.timeoutMs) };
+    return waits ? this.#waited(route, keyed, options) : this.#retried(route, keyed, options, retryPolicy);
+  }
+
+  /** Repeats a request with `Prefer: wait` until its work has ended. */
+  async #waited<Body>(route: Route, keyed: object, options: RequestOptions): Promise<Answer<Body>> {
+    const waiting = { ...keyed, [PREFER]: waitPreference(this.timeoutMs, options.onProgress !== undefined) };
     let isReplayed: boolean | undefined;
     for (;;) {
-      const sentAt = performance.now();
-      const answer = await this.#retried<Body>(route, waiting, options, retryPolicy);
-      isReplayed ??= answer.isReplayed;
-      if (answer.status !== 202) return { ...answer, isReplayed };
-      await pause(Math.max(sentAt + MIN_WAIT_MS - performance.now(), 0), options.signal);
+      let nextAt = performance.now() + MIN_WAIT_MS;
+      try {
+        const { isProgress, ...answer } = await this.#retried<Body>(route, waiting, options, "keyed");
+        isReplayed ??= answer.isReplayed;
+        if (isProgress) options.onProgress?.(answer.body as RequestProgress);
+        else if (route.isSlow || answer.status !== 202) return { ...answer, isReplayed };
+      } catch (error) {
+        // A rate limit does not stop work that has begun.
+        if (isReplayed === undefined || !(error instanceof RestError && error.code === "RATE_LIMITED" && route.isSlow)) throw error;
+        nextAt += askedDelay(error);
+      }
+      await pause(Math.max(nextAt - performance.now(), 0), options.signal);
     }
   }
 
-  async #retried<Body>(route: Route, input: object, options: RequestOptions, retryPolicy: RetryPolicy): Promise<Answer<Body>> {
+  async #retried<Body>(route: Route, input: object, options: RequestOptions, retryPolicy: RetryPolicy): Promise<AttemptAnswer<Body>> {
     const request = httpRequest(this.#base, route, input);
     /** The loss of an earlier attempt that may have taken effect. A later one that was not sent must not hide it. */
     let uncertain: ConnectionLostError | null = null;

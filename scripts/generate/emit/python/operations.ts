@@ -1,6 +1,7 @@
 import type { OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { operationError } from "../../spec-error.ts";
 import { permissionsText } from "../needed-permissions.ts";
+import { finalResponses, isSlow, ownParameters } from "../operations.ts";
 import { type Argument, argumentsOf, declaration, gathered, methodDoc, methodHead } from "./parameters.ts";
 import { docString, INDENT, importFrom, listed, pythonLiteral, pythonModule, snakeCase, specFiles } from "./source.ts";
 import { namesIn, pythonType } from "./types.ts";
@@ -71,7 +72,7 @@ ${methods.join("\n")}`;
   const properties = resources.map((resource) => `${INNER}self.${snakeCase(resource)} = ${style.prefix}${resource}Operations(requester)\n`);
   const types = operations.flatMap((operation) => [
     ...givenTo(protocol, operation).map(declaration),
-    ...operation.responses.flatMap(({ content }) =>
+    ...finalResponses(operation).flatMap(({ content }) =>
       Object.values(content).flatMap((schema) => (schema === null ? [] : pythonType(schema))),
     ),
     itemTypeOf(protocol, operation) ?? "",
@@ -194,10 +195,12 @@ function requestOf(protocol: ProtocolModel, operation: OperationModel, args: rea
   part("path_parameters", given(named("path")));
   part("query", given(named("query")));
   part("headers", given(named("header")));
-  const statuses = operation.responses.map(({ status }) => status).filter((status) => status < 300);
+  const statuses = finalResponses(operation)
+    .map(({ status }) => status)
+    .filter((status) => status < 300);
   if (statuses.join() !== "200") lines.push(`statuses=[${statuses.join(", ")}]`);
   if (named("header").includes("idempotency-key")) lines.push("takes_key=True");
-  if (named("header").includes("prefer")) lines.push("waits=True");
+  if (named("header").includes("prefer")) lines.push(isSlow(operation) ? "is_slow=True" : "waits=True");
   if (operation.takesFiles) lines.push("files=files");
   if (operation.takesBytes) lines.push("data=data", `media_type=${pythonLiteral(operation.takesBytes)}`);
   if (operation.body !== null) lines.push(`body=${gathered(given(members), DEEPER)}`);
@@ -207,7 +210,7 @@ function requestOf(protocol: ProtocolModel, operation: OperationModel, args: rea
 /** Returns the arguments of a method: parameters, and the members of the body. */
 function givenTo(protocol: ProtocolModel, operation: OperationModel): Argument[] {
   const members = bodyMembers(protocol, operation);
-  const parameters = operation.parameters
+  const parameters = ownParameters(operation)
     .filter(({ name }) => !OWN.includes(name) && !members.includes(name))
     .filter(({ wireName }) => operation.method !== "GET" || !READ_CONDITIONS.includes(wireName))
     .map(({ wireName, required, schema, doc }) => ({ wireName, schema, isRequired: required, doc: doc || (schema.description ?? "") }));
@@ -231,7 +234,7 @@ function isOfStream(operation: OperationModel, wireName: string): boolean {
 }
 
 function answerOf(operation: OperationModel): Answer {
-  const [first] = operation.responses.filter(({ status }) => status < 300);
+  const [first] = finalResponses(operation).filter(({ status }) => status < 300);
   const entries = Object.entries(first?.content ?? {}).filter(([mediaType]) => operation.method !== "GET" || mediaType !== EVENT_STREAM);
   const [entry] = entries;
   if (first === undefined || entry === undefined) return { kind: "nothing" };

@@ -2,6 +2,7 @@ import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { CommitReceipt } from "../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
+import { reportStep } from "../../../core/request/progress.ts";
 import { projectFolder } from "../../../files/workspace/project-folder.ts";
 import { CheckpointHistory } from "../../../sessions/changes/checkpoint-history.ts";
 import { expectCloned, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
@@ -40,6 +41,7 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
     if (body.omitPersonal && body.paths !== undefined) throw invalidField("/omitPersonal", "is not allowed with paths");
     const { session } = call;
     await session.scope.admit(call);
+    reportStep("Committing");
     let receipt!: CommitReceipt;
     await session.betweenTurns(false, async () => {
       // A session can commit although its folder is gone.
@@ -64,6 +66,7 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
     }
     expectCloned(session);
     session.log.assertNotStalled();
+    reportStep("Delivering to the folder");
     const receipt = await reportingGitErrors(async () => {
       const conventions = body.how === "apply" ? null : await this.#conventions.of(call.membership.tenantId, session, body);
       return this.#delivery.deliver(body, { folder, branch: source.branch, author: await this.#authorOf(call, folder), conventions }, call);

@@ -1,5 +1,6 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { currentProgress, reportStep } from "../../../core/request/progress.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import type { Git, GitCall } from "../../../sessions/git/git.ts";
 import { runScript } from "../folders/user-git.ts";
@@ -11,10 +12,11 @@ const COLOURS = /\x1b\[[0-9;?]*[A-Za-z]/g;
 /** Runs the hook `$1` if there is one. `git hook run` passes standard input only from version 2.40 on. */
 const RUN_HOOK = 'hook=$(git rev-parse --path-format=absolute --git-path hooks)/$1; shift; test -x "$hook" || return 0; "$hook" "$@" >&2';
 
-/** Keeps the end of what hooks print. */
+/** Keeps the end of what hooks print, and reports it as the progress of the request. */
 export class HookOutput {
   readonly #lines: string[] = [];
   readonly #reports: readonly string[];
+  readonly #progress = currentProgress.getStore();
 
   /** @param reports see `GitPlace.reports` */
   constructor(reports: readonly string[] = []) {
@@ -24,6 +26,7 @@ export class HookOutput {
   /** For `GitCall.onLine`. */
   readonly add = (line: string): boolean => {
     if (this.#lines.push(line) > SHOWN_LINES) this.#lines.shift();
+    this.#progress?.print(line.replace(COLOURS, ""));
     return true;
   };
 
@@ -43,6 +46,7 @@ export class HookOutput {
  * @throws GatewayError INVALID_STATE if it fails
  */
 export async function runHook(git: Git, hook: readonly string[], output: HookOutput, { input, signal: stop }: GitCall = {}): Promise<void> {
+  reportStep(`Running the hook ${hook[0]}`);
   const limit = AbortSignal.timeout(LIMITS.commitTimeout);
   const signal = stop === undefined ? limit : AbortSignal.any([limit, stop]);
   const { exitCode } = await runScript(git, RUN_HOOK, hook, { input, signal, onLine: output.add }).catch((error: unknown) => {

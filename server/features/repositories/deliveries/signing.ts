@@ -1,5 +1,6 @@
 import { isAbsolute, resolve } from "node:path";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { reportStep } from "../../../core/request/progress.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import { SIGNED_REFS } from "../../../sessions/changes/store-queries.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
@@ -121,6 +122,7 @@ export async function signCommits(
     if ((isSigned || !isOwn) && !parents.some((parent) => copies.has(parent))) continue;
     const [known, wanted] = [stored.get(id), parents.map(copyOf)];
     const fits = known !== undefined && (await store.git.text(["log", "-1", "--format=%P", known, "--"])) === wanted.join(" ");
+    reportStep("Signing");
     const copy = fits ? known : await signer.sign(store.path, id, wanted);
     if (!fits) await store.git.bytes(["update-ref", SIGNED_REFS + id, copy]);
     copies.set(id, copy);

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { NewPush, PullRequestProposal, PushReceipt, SessionPullRequest } from "../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
+import { reportStep } from "../../../core/request/progress.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
 import { expectCloned, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
@@ -125,6 +126,7 @@ export class PullRequests {
         base: proposal.base ?? current?.base ?? base,
         draft: proposal.draft ?? current?.draft ?? false,
       };
+      reportStep(current === undefined ? "Opening the pull request" : "Updating the pull request");
       const hosted = current === undefined ? await host.create(head, fields) : await updated(host, current, fields);
       const pullRequest = await withChecks(host, hosted, commit, known);
       await this.#store(membership.tenantId, session, pullRequest);

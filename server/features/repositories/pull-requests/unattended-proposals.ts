@@ -1,3 +1,4 @@
+import { withoutLoopbackLinks } from "../../../core/markdown/loopback-links.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { Call } from "../../../core/request/call.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
@@ -84,7 +85,7 @@ export function unattendedProposals({ owners, diffs, commits, pullRequests, stor
       if (known?.commit === commit) return known.url;
       if (session.record.visibility === "private") throw sessionMadePrivate();
       const call = await callFor(session, work);
-      const proposed = await pullRequests.propose({ commit, title, body }, call);
+      const proposed = await pullRequests.propose({ commit, title, body: withoutLoopbackLinks(body) }, call);
       await recordProposal(storage, call, proposed);
       return proposed.pullRequest.url;
     }),

@@ -13,6 +13,7 @@ from .._token import TokenSource
 from .._url import http_url
 from .requester import RestRequester
 from .retry import OnRetry
+from .waiting import OnProgress
 
 
 class RestClient(GatewayOperations):
@@ -35,6 +36,7 @@ class RestClient(GatewayOperations):
         retry: Backoff | None = None,
         http: httpx.AsyncClient | None = None,
         on_retry: OnRetry | None = None,
+        on_progress: OnProgress | None = None,
     ) -> None:
         """All times are in seconds.
 
@@ -48,6 +50,7 @@ class RestClient(GatewayOperations):
         - http: The httpx client to use, for example with proxies or certificates. The caller closes it. With `follow_redirects`, it
           follows the redirects that keep the method, the endpoint and the query.
         - on_retry: Called before a request is repeated or a stream is opened again. Without it, a stream that stays lost logs a warning.
+        - on_progress: Called about every two seconds while a slow request, such as a commit, has not ended.
 
         Raises ValueError if `url` is invalid.
         """
@@ -55,7 +58,7 @@ class RestClient(GatewayOperations):
         # Each stream needs its own connection, so that a limit would make further streams and all requests wait.
         client = http or httpx.AsyncClient(limits=httpx.Limits(max_connections=None, max_keepalive_connections=20))
         self._own = client if http is None else None
-        self._requester = RestRequester(client, base, token, request_timeout, retry or Backoff(), probe_after, on_retry)
+        self._requester = RestRequester(client, base, token, request_timeout, retry or Backoff(), probe_after, on_retry, on_progress)
         super().__init__(self._requester)
 
     async def follow_journal(

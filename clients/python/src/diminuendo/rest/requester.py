@@ -21,7 +21,7 @@ from ..errors import ConnectionLostError, RequestTimeoutError
 from .errors import RestError, UnexpectedAnswerError, body_of, connection_error, error_of, is_foreign_page, is_passing, is_unprocessed
 from .event_stream import CONNECT_TIMEOUT, EventStream
 from .retry import OnRetry, Retry
-from .waiting import MIN_WAIT, PREFER, preferred_wait, wait_preference
+from .waiting import MIN_WAIT, PREFER, OnProgress, is_progress, preferred_wait, wait_preference
 
 IDEMPOTENCY_KEY = "idempotency-key"
 REPEATABLE = frozenset({"GET", "HEAD"})
@@ -44,7 +44,9 @@ class RestRequester:
         limits: Backoff,
         probe_after: float,
         on_retry: OnRetry | None = None,
+        on_progress: OnProgress | None = None,
     ) -> None:
+        self._on_progress = on_progress
         self._on_retry = on_retry
         self._http = http
         self._url = url
@@ -59,15 +61,27 @@ class RestRequester:
         given = {name: str(value) for name, value in request.headers.items()}
         if request.takes_key:
             given.setdefault(IDEMPOTENCY_KEY, str(uuid.uuid4()))
-        if not request.waits or PREFER in given:
+        if not (request.waits or request.is_slow) or PREFER in given:
             return await self._retried(replace(request, headers=given))
-        request = replace(request, headers={**given, PREFER: wait_preference(self._timeout)})
+        prefer = wait_preference(self._timeout, request.is_slow and self._on_progress is not None)
+        request = replace(request, headers={**given, PREFER: prefer})
+        has_begun = False
         while True:
-            sent_at = time.monotonic()
-            answer = await self._retried(request)
-            if answer.status != httpx.codes.ACCEPTED:
-                return answer
-            await asyncio.sleep(sent_at + MIN_WAIT - time.monotonic())
+            next_at = time.monotonic() + MIN_WAIT
+            try:
+                answer = await self._retried(request)
+            except RestError as error:
+                # A rate limit does not stop work that has begun.
+                if not (has_begun and error.code == "RATE_LIMITED"):
+                    raise
+                next_at += error.retry_after or 0.0
+            else:
+                has_begun = is_progress(answer.headers)
+                if not has_begun and (request.is_slow or answer.status != httpx.codes.ACCEPTED):
+                    return answer
+                if has_begun and self._on_progress is not None:
+                    self._on_progress(answer.body)
+            await asyncio.sleep(next_at - time.monotonic())
 
     async def _retried(self, request: Request) -> Answer:
         is_repeatable = request.method in REPEATABLE or IDEMPOTENCY_KEY in request.headers
@@ -205,7 +219,7 @@ class RestRequester:
         # The limits of httpx apply to each piece, not to the whole response.
         async with asyncio.timeout(left):
             response = await self._send(built, stream=False)
-        if response.status_code not in request.statuses:
+        if response.status_code not in request.statuses and not is_progress(response.headers):
             raise self.rejection_of(response, response.content)
         return Answer(response.status_code, body_of(response), response.headers)
 

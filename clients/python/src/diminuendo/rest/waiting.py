@@ -2,17 +2,30 @@
 
 import math
 import re
+from collections.abc import Callable, Mapping
+from typing import TypeAlias
+
+from .._generated.gateway.types import RequestProgress
 
 PREFER = "prefer"
 MIN_WAIT = 1.0
 """Minimum time between two requests for the same work, in seconds."""
 MAX_WAIT = 20
 """Longest wait of one request, in seconds. Proxies often end a silent request after 30 or 60."""
+PROGRESS_WAIT = 2
+"""The same for a caller who shows the progress."""
+
+OnProgress: TypeAlias = Callable[[RequestProgress], object]
 
 
-def wait_preference(timeout: float) -> str:
+def is_progress(headers: Mapping[str, str]) -> bool:
+    """Returns whether a response has the progress of a slow request."""
+    return headers.get("content-type", "").startswith("application/vnd.diminuendo.progress+json")
+
+
+def wait_preference(timeout: float, shows_progress: bool) -> str:
     """Returns the preference of a client with a time limit for requests."""
-    return f"wait={math.ceil(min(timeout / 1.5, MAX_WAIT))}"
+    return f"wait={math.ceil(min(timeout / 1.5, PROGRESS_WAIT if shows_progress else MAX_WAIT))}"
 
 
 def preferred_wait(prefer: str) -> float:

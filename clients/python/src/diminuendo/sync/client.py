@@ -14,6 +14,7 @@ from .._reconnect import Backoff
 from .._token import TokenSource
 from ..rest.client import RestClient
 from ..rest.retry import OnRetry
+from ..rest.waiting import OnProgress
 from .requester import ProcessClient, SyncRequester
 
 
@@ -34,13 +35,14 @@ class SyncRestClient(SyncGatewayOperations):
         retry: Backoff | None = None,
         http: Callable[[], httpx.AsyncClient] | None = None,
         on_retry: OnRetry | None = None,
+        on_progress: OnProgress | None = None,
     ) -> None:
         """The arguments are those of `RestClient`, except for:
 
         - token: A function may block. It is called in another thread, with the caller's context variables.
         - http: A function that creates the httpx client, for example with proxies or certificates. It is called again in a forked
           process, which needs its own connections. `close` closes its result.
-        - on_retry: It is called in the client's own thread, and must neither block nor use the client.
+        - on_retry, on_progress: They are called in the client's own thread, and must neither block nor use the client.
 
         Raises ValueError if `url` is invalid, and TypeError if `http` does not create an `httpx.AsyncClient`.
         """
@@ -51,7 +53,14 @@ class SyncRestClient(SyncGatewayOperations):
             if http is not None and not isinstance(client, httpx.AsyncClient):
                 raise TypeError("http must be a function that returns an httpx.AsyncClient, for example `lambda: httpx.AsyncClient()`.")
             rest = RestClient(
-                url, token=source, request_timeout=request_timeout, probe_after=probe_after, retry=retry, http=client, on_retry=on_retry
+                url,
+                token=source,
+                request_timeout=request_timeout,
+                probe_after=probe_after,
+                retry=retry,
+                http=client,
+                on_retry=on_retry,
+                on_progress=on_progress,
             )
             return ProcessClient(rest, client)
 

@@ -27,6 +27,7 @@ export default {
       const { path, from, to } = await shared(tenant);
       return { path, query: { from, to } };
     },
+    "SessionDrafts.create": async (tenant) => ({ path: (await shared(tenant)).path, body: { paths: ["a.txt"] } }),
     "SessionCommits.create": async (tenant) => {
       const { path, to } = await changed(tenant);
       return { path, body: { tree: to } };

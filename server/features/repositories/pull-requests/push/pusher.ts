@@ -3,6 +3,7 @@ import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import type { NewPush } from "../../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../../core/modules/module.ts";
 import { GatewayError, invalidField } from "../../../../core/request/gateway-error.ts";
+import { reportStep } from "../../../../core/request/progress.ts";
 import type { Layout } from "../../../../core/storage/data-folder/layout.ts";
 import { isAncestor, isSessionCommit, resolveRevisions } from "../../../../sessions/changes/store-queries.ts";
 import type { CheckpointStore } from "../../../../sessions/git/checkpoint-store.ts";
@@ -70,6 +71,7 @@ export class Pusher {
 
   /** @throws GatewayError NOT_FOUND, CONFLICT, INVALID_MESSAGE, INVALID_STATE; errors of the integration */
   async push(request: PushRequest): Promise<Pushed> {
+    reportStep("Contacting the server");
     const limit = AbortSignal.timeout(PUSH_MS);
     const signal = AbortSignal.any([request.signal, limit]);
     try {
@@ -165,6 +167,7 @@ export class Pusher {
   /** Runs the user's hook, and makes sure that the server has what the commit refers to. */
   async #prepare({ access, store, commit, branches, session, remote, conventions, signal }: Attempt, branch: string): Promise<void> {
     await conventions?.checkPush({ url: access.url, branch, commit, previous: branches.get(branch) }, signal);
+    reportStep("Pushing");
     const { layout } = this.#options;
     const folders = [resolve(layout.workspace(session.record.id)), ...(remote.kind === "folder" ? [remote.location] : [])];
     const scratch = resolve(layout.session(session.record.id), "lfs-push");

@@ -104,6 +104,7 @@ from .types import (
     Device,
     DeviceId,
     DevicePage,
+    Draft,
     DurableEvent,
     EmailAddress,
     EnabledFlags,
@@ -1267,6 +1268,7 @@ class SessionsOperations:
             ),
             statuses=[202],
             takes_key=True,
+            is_slow=True,
             body=gathered(
                 {
                     "turnId": turn_id,
@@ -1503,6 +1505,7 @@ class SessionsOperations:
             ),
             statuses=[201],
             takes_key=True,
+            is_slow=True,
             body=gathered(
                 {},
                 {
@@ -2819,6 +2822,7 @@ class RepositoriesOperations:
             ),
             statuses=[201],
             takes_key=True,
+            is_slow=True,
             body=gathered(
                 {
                     "kind": kind,
@@ -3455,6 +3459,7 @@ class SessionCommitsOperations:
                 },
             ),
             takes_key=True,
+            is_slow=True,
             body=gathered(
                 {
                     "message": message,
@@ -3515,6 +3520,7 @@ class SessionCommitsOperations:
                 },
             ),
             takes_key=True,
+            is_slow=True,
             body=gathered(
                 {
                     "commit": commit,
@@ -3529,6 +3535,60 @@ class SessionCommitsOperations:
         )
         answer = await self._requester.request(request)
         body: DeliveryReceipt = answer.body
+        return body
+
+
+class SessionDraftsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def create(
+        self,
+        *,
+        session_id: SessionId,
+        idempotency_key: Optional[str] = None,
+        plain: Optional[bool] = None,
+        paths: Optional[Sequence[WorkspacePath]] = None,
+    ) -> Draft:
+        """Drafts a commit message, and the title and description of a pull request. The session's agent writes them from the diff and the
+        conversation, in the style of the repository's log. It does so outside of the conversation and without tools. Its usage is charged to
+        the caller, once for each state of the work. If it fails, the response has plain texts and a `problem`. Fails with `INVALID_STATE` if
+        the workspace is no git repository.
+
+        `POST /api/v1/sessions/{sessionId}/drafts`. Requires `session:write` and `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - plain: If true, no agent is asked, and the response comes at once: with an earlier draft of the same state, or else with plain texts.
+        - paths: Files with uncommitted changes that the commit will have. By default all but the `personal` ones that the session has not edited.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/drafts",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            is_slow=True,
+            body=gathered(
+                {},
+                {
+                    "plain": plain,
+                    "paths": paths,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: Draft = answer.body
         return body
 
 
@@ -3580,6 +3640,7 @@ class SessionPullRequestsOperations:
                 },
             ),
             takes_key=True,
+            is_slow=True,
             body=gathered(
                 {
                     "commit": commit,
@@ -3622,6 +3683,7 @@ class SessionPullRequestsOperations:
         session_id: SessionId,
         commit: GitObjectId,
         title: GithubTitle,
+        idempotency_key: Optional[str] = None,
         replaces: Optional[GitObjectId] = None,
         skip_hooks: Optional[bool] = None,
         skip_signing: Optional[bool] = None,
@@ -3637,6 +3699,9 @@ class SessionPullRequestsOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - commit: A commit of the session.
         - replaces: The commit of the branch at the server that may be replaced although `commit` does not contain it.
         - skip_hooks: If true, no hook runs.
@@ -3651,6 +3716,14 @@ class SessionPullRequestsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            is_slow=True,
             body=gathered(
                 {
                     "commit": commit,
@@ -3716,6 +3789,7 @@ class ComparisonsOperations:
             ),
             statuses=[201],
             takes_key=True,
+            is_slow=True,
             body=gathered(
                 {
                     "text": text,
@@ -4092,6 +4166,7 @@ class ComparisonsOperations:
                 },
             ),
             takes_key=True,
+            is_slow=True,
             body={
                 "sessionId": session_id,
             },
@@ -12466,6 +12541,7 @@ class GatewayOperations:
         self.permission_rules = PermissionRulesOperations(requester)
         self.session_changes = SessionChangesOperations(requester)
         self.session_commits = SessionCommitsOperations(requester)
+        self.session_drafts = SessionDraftsOperations(requester)
         self.session_pull_requests = SessionPullRequestsOperations(requester)
         self.comparisons = ComparisonsOperations(requester)
         self.files = FilesOperations(requester)

@@ -103,6 +103,7 @@ from .types import (
     Device,
     DeviceId,
     DevicePage,
+    Draft,
     DurableEvent,
     EmailAddress,
     EnabledFlags,
@@ -1266,6 +1267,7 @@ class SyncSessionsOperations:
             ),
             statuses=[202],
             takes_key=True,
+            is_slow=True,
             body=gathered(
                 {
                     "turnId": turn_id,
@@ -1502,6 +1504,7 @@ class SyncSessionsOperations:
             ),
             statuses=[201],
             takes_key=True,
+            is_slow=True,
             body=gathered(
                 {},
                 {
@@ -2818,6 +2821,7 @@ class SyncRepositoriesOperations:
             ),
             statuses=[201],
             takes_key=True,
+            is_slow=True,
             body=gathered(
                 {
                     "kind": kind,
@@ -3454,6 +3458,7 @@ class SyncSessionCommitsOperations:
                 },
             ),
             takes_key=True,
+            is_slow=True,
             body=gathered(
                 {
                     "message": message,
@@ -3514,6 +3519,7 @@ class SyncSessionCommitsOperations:
                 },
             ),
             takes_key=True,
+            is_slow=True,
             body=gathered(
                 {
                     "commit": commit,
@@ -3528,6 +3534,60 @@ class SyncSessionCommitsOperations:
         )
         answer = self._requester.request(request)
         body: DeliveryReceipt = answer.body
+        return body
+
+
+class SyncSessionDraftsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def create(
+        self,
+        *,
+        session_id: SessionId,
+        idempotency_key: Optional[str] = None,
+        plain: Optional[bool] = None,
+        paths: Optional[Sequence[WorkspacePath]] = None,
+    ) -> Draft:
+        """Drafts a commit message, and the title and description of a pull request. The session's agent writes them from the diff and the
+        conversation, in the style of the repository's log. It does so outside of the conversation and without tools. Its usage is charged to
+        the caller, once for each state of the work. If it fails, the response has plain texts and a `problem`. Fails with `INVALID_STATE` if
+        the workspace is no git repository.
+
+        `POST /api/v1/sessions/{sessionId}/drafts`. Requires `session:write` and `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - plain: If true, no agent is asked, and the response comes at once: with an earlier draft of the same state, or else with plain texts.
+        - paths: Files with uncommitted changes that the commit will have. By default all but the `personal` ones that the session has not edited.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/drafts",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            is_slow=True,
+            body=gathered(
+                {},
+                {
+                    "plain": plain,
+                    "paths": paths,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: Draft = answer.body
         return body
 
 
@@ -3579,6 +3639,7 @@ class SyncSessionPullRequestsOperations:
                 },
             ),
             takes_key=True,
+            is_slow=True,
             body=gathered(
                 {
                     "commit": commit,
@@ -3621,6 +3682,7 @@ class SyncSessionPullRequestsOperations:
         session_id: SessionId,
         commit: GitObjectId,
         title: GithubTitle,
+        idempotency_key: Optional[str] = None,
         replaces: Optional[GitObjectId] = None,
         skip_hooks: Optional[bool] = None,
         skip_signing: Optional[bool] = None,
@@ -3636,6 +3698,9 @@ class SyncSessionPullRequestsOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - commit: A commit of the session.
         - replaces: The commit of the branch at the server that may be replaced although `commit` does not contain it.
         - skip_hooks: If true, no hook runs.
@@ -3650,6 +3715,14 @@ class SyncSessionPullRequestsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            is_slow=True,
             body=gathered(
                 {
                     "commit": commit,
@@ -3715,6 +3788,7 @@ class SyncComparisonsOperations:
             ),
             statuses=[201],
             takes_key=True,
+            is_slow=True,
             body=gathered(
                 {
                     "text": text,
@@ -4091,6 +4165,7 @@ class SyncComparisonsOperations:
                 },
             ),
             takes_key=True,
+            is_slow=True,
             body={
                 "sessionId": session_id,
             },
@@ -12465,6 +12540,7 @@ class SyncGatewayOperations:
         self.permission_rules = SyncPermissionRulesOperations(requester)
         self.session_changes = SyncSessionChangesOperations(requester)
         self.session_commits = SyncSessionCommitsOperations(requester)
+        self.session_drafts = SyncSessionDraftsOperations(requester)
         self.session_pull_requests = SyncSessionPullRequestsOperations(requester)
         self.comparisons = SyncComparisonsOperations(requester)
         self.files = SyncFilesOperations(requester)

@@ -3505,6 +3505,35 @@ class DirectoryRules(TypedDict):
     """
 
 
+GithubTitle: TypeAlias = str
+"""Title of an issue or pull request."""
+
+GithubText: TypeAlias = str
+"""Text in Markdown."""
+
+
+class DraftProblem(TypedDict):
+    """Reason why a draft has plain texts."""
+
+    code: ErrorCode
+    message: ErrorMessage
+
+
+class Draft(TypedDict):
+    """Texts for the work of a session, to be edited and then sent with a commit or a pull request."""
+
+    message: str
+    """Message for a commit of the uncommitted changes."""
+    title: GithubTitle
+    """Title for a pull request with all changes of the session."""
+    body: GithubText
+    """Its description in Markdown, which follows the repository's template."""
+    source: Literal["agent", "plain"]
+    """`agent` if a model has written the texts; `plain` if the gateway has derived them from names, commits and files."""
+    problem: NotRequired[DraftProblem]
+    """Present if the agent could not be asked, or has failed. Absent for an agent that cannot draft."""
+
+
 class SessionState(TypedDict):
     """The status of a session changed."""
 
@@ -5032,13 +5061,6 @@ class GithubRepositoryPage(TypedDict):
     """Pass it as `cursor` to get the next page. Null on the last page."""
 
 
-GithubText: TypeAlias = str
-"""Text in Markdown."""
-
-GithubTitle: TypeAlias = str
-"""Title of an issue or pull request."""
-
-
 class Guidance(TypedDict):
     """Request body for sending guidance to the running turn."""
 
@@ -6104,6 +6126,15 @@ class NewDevice(TypedDict):
     """Push notification token."""
     capabilities: NotRequired[dict[str, Any]]
     """Capabilities of the device, defined by the client."""
+
+
+class NewDraft(TypedDict):
+    """Request body for drafting the texts of a commit and of a pull request."""
+
+    plain: NotRequired[bool]
+    """If true, no agent is asked, and the response comes at once: with an earlier draft of the same state, or else with plain texts."""
+    paths: NotRequired[list[WorkspacePath]]
+    """Files with uncommitted changes that the commit will have. By default all but the `personal` ones that the session has not edited."""
 
 
 class NewExport(TypedDict):
@@ -7238,6 +7269,17 @@ class RepositorySetup(TypedDict):
     """Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`."""
     testTimeLimitMs: NotRequired[TestTimeLimit]
     """Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes."""
+
+
+class RequestProgress(TypedDict):
+    """State of a slow request whose work has not ended."""
+
+    step: str
+    """Current step as a short text for people, such as `Running the hook pre-push`."""
+    output: list[str]
+    """Last lines that the programs of this step have printed, without secrets."""
+    elapsedMs: Count
+    """Time since the work began, in milliseconds."""
 
 
 class ResizeProcess(TypedDict):
