@@ -63,6 +63,7 @@ import "./rest/repository-setup.tsp";
 import "./rest/permission-rules.tsp";
 import "./rest/session-changes.tsp";
 import "./rest/session-drafts.tsp";
+import "./rest/session-branch.tsp";
 import "./rest/session-pull-requests.tsp";
 import "./rest/comparisons.tsp";
 import "./rest/files.tsp";

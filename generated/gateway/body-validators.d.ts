@@ -23,6 +23,7 @@ export declare const RepositoriesUpdate_body: Validator;
 export declare const SessionCommitsCreate_body: Validator;
 export declare const SessionCommitsDeliver_body: Validator;
 export declare const SessionDraftsCreate_body: Validator;
+export declare const SessionBranchUpdate_body: Validator;
 export declare const SessionPullRequestsPush_body: Validator;
 export declare const SessionPullRequestsPropose_body: Validator;
 export declare const ComparisonsCreate_body: Validator;

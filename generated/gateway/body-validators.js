@@ -22,6 +22,7 @@ export const RepositoriesUpdate_body = validate_whole_RepositoryPatch;
 export const SessionCommitsCreate_body = validate_whole_NewCommit;
 export const SessionCommitsDeliver_body = validate_whole_NewDelivery;
 export const SessionDraftsCreate_body = validate_whole_NewDraft;
+export const SessionBranchUpdate_body = validate_whole_NewBranchUpdate;
 export const SessionPullRequestsPush_body = validate_whole_NewPush;
 export const SessionPullRequestsPropose_body = validate_whole_PullRequestProposal;
 export const ComparisonsCreate_body = validate_whole_NewComparison;
@@ -184,6 +185,8 @@ const schema_2f1852c2d20f = {"type":"object","properties":{"permissions":{"type"
 
 const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 
+const schema_363474f2183e = {"type":"object","properties":{"action":{"type":"string","enum":["start","continue","abort"],"default":"start"},"from":{"type":"string","enum":["base","folder","pushed"]},"method":{"$ref":"spec://protocol/#/$defs/UpdateMethod"},"skipHooks":{"type":"boolean"},"skipSigning":{"type":"boolean"}},"required":[]};
+
 const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
 
 const schema_440c2c694883 = {"type":"string","enum":["session:create","session:read","session:write","session:delete","session:delete_own","session:archive","session:steer","session:manage","member:read","member:write","member:delete","billing:read","billing:read_own","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
@@ -219,6 +222,8 @@ const schema_e27d11a01dc3 = {"type":"object","properties":{"text":{"$ref":"spec:
 const schema_f46cc0ba2aae = {"type":"string","enum":["none","one","all"]};
 
 const schema_f6d0a1c62ea9 = {"type":"object","properties":{"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"$ref":"spec://protocol/#/$defs/CredentialName"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"}},"required":["kind","location"]};
+
+const schema_f7d30ee76013 = {"type":"string","enum":["merge","rebase"]};
 
 const schema_fa672d306b77 = {"type":"object","properties":{"api":{"type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"$ref":"spec://protocol/#/$defs/AgentModelName"},"deployment":{"type":"string","minLength":1,"maxLength":200},"contextTokens":{"type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"$ref":"spec://protocol/#/$defs/CredentialName"},"secretHeaders":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"instructions":{"type":"string","maxLength":10000},"programId":{"type":"string","minLength":1,"maxLength":100},"command":{"type":"string","minLength":1,"maxLength":4096},"args":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/AgentValue"},"maxItems":200},"authMethod":{"type":"string","maxLength":200},"env":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/AgentValue"}},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"},"maxItems":50},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"defaultSettings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"default":{"type":"boolean"},"key":{"type":"string","minLength":1,"maxLength":16384},"keys":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/AgentValue"}},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"}},"required":[]};
 
@@ -10221,6 +10226,97 @@ return false;
 }
 }
 validate_whole_NewAutomation.errors = vErrors;
+return errors === 0;
+}
+
+function validate_whole_NewBranchUpdate(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.action === undefined){
+data.action = "start";
+}
+let data0 = data.action;
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+validate_whole_NewBranchUpdate.errors = [{instancePath:instancePath+"/action",schemaPath:"#/properties/action/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data0 === "start") || (data0 === "continue")) || (data0 === "abort"))){
+validate_whole_NewBranchUpdate.errors = [{instancePath:instancePath+"/action",schemaPath:"#/properties/action/enum",keyword:"enum",params:{allowedValues: schema_363474f2183e.properties.action.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+if(valid0){
+if(data.from !== undefined){
+let data1 = data.from;
+const _errs3 = errors;
+if(typeof data1 !== "string"){
+validate_whole_NewBranchUpdate.errors = [{instancePath:instancePath+"/from",schemaPath:"#/properties/from/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data1 === "base") || (data1 === "folder")) || (data1 === "pushed"))){
+validate_whole_NewBranchUpdate.errors = [{instancePath:instancePath+"/from",schemaPath:"#/properties/from/enum",keyword:"enum",params:{allowedValues: schema_363474f2183e.properties.from.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.method !== undefined){
+let data2 = data.method;
+const _errs5 = errors;
+if(typeof data2 !== "string"){
+validate_whole_NewBranchUpdate.errors = [{instancePath:instancePath+"/method",schemaPath:"spec://protocol/#/$defs/UpdateMethod/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((data2 === "merge") || (data2 === "rebase"))){
+validate_whole_NewBranchUpdate.errors = [{instancePath:instancePath+"/method",schemaPath:"spec://protocol/#/$defs/UpdateMethod/enum",keyword:"enum",params:{allowedValues: schema_f7d30ee76013.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.skipHooks !== undefined){
+const _errs8 = errors;
+if(typeof data.skipHooks !== "boolean"){
+validate_whole_NewBranchUpdate.errors = [{instancePath:instancePath+"/skipHooks",schemaPath:"#/properties/skipHooks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.skipSigning !== undefined){
+const _errs10 = errors;
+if(typeof data.skipSigning !== "boolean"){
+validate_whole_NewBranchUpdate.errors = [{instancePath:instancePath+"/skipSigning",schemaPath:"#/properties/skipSigning/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+else {
+validate_whole_NewBranchUpdate.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_NewBranchUpdate.errors = vErrors;
 return errors === 0;
 }
 

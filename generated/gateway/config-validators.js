@@ -63,9 +63,9 @@ const schema_03ec75acade2 = {"type":"string","enum":["none","minimal","low","med
 
 const schema_1cc7928049bb = {"type":"string","enum":["schedule","interval","event","webhook","user"]};
 
-const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
+const schema_20d0b1a22f22 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.file_saved","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","pull_request.proposed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","member.erased","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
 
-const schema_3b1ff83b9c24 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.file_saved","session.committed","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","pull_request.proposed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","member.erased","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
+const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 
 const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
 
@@ -9635,7 +9635,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.access_changed"] === undefined) && (missing0 = "session.access_changed"))) || ((data["session.opened"] === undefined) && (missing0 = "session.opened"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.file_saved"] === undefined) && (missing0 = "session.file_saved"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["session.process_started"] === undefined) && (missing0 = "session.process_started"))) || ((data["session.process_removed"] === undefined) && (missing0 = "session.process_removed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["permission_rule.created"] === undefined) && (missing0 = "permission_rule.created"))) || ((data["permission_rule.applied"] === undefined) && (missing0 = "permission_rule.applied"))) || ((data["permission_rule.deleted"] === undefined) && (missing0 = "permission_rule.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["comparison.created"] === undefined) && (missing0 = "comparison.created"))) || ((data["comparison.ready"] === undefined) && (missing0 = "comparison.ready"))) || ((data["comparison.feedback_sent"] === undefined) && (missing0 = "comparison.feedback_sent"))) || ((data["comparison.retested"] === undefined) && (missing0 = "comparison.retested"))) || ((data["comparison.kept"] === undefined) && (missing0 = "comparison.kept"))) || ((data["comparison.stopped"] === undefined) && (missing0 = "comparison.stopped"))) || ((data["agent.changed"] === undefined) && (missing0 = "agent.changed"))) || ((data["agent.deleted"] === undefined) && (missing0 = "agent.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["member.erased"] === undefined) && (missing0 = "member.erased"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["directory_user.created"] === undefined) && (missing0 = "directory_user.created"))) || ((data["directory_user.changed"] === undefined) && (missing0 = "directory_user.changed"))) || ((data["directory_user.deleted"] === undefined) && (missing0 = "directory_user.deleted"))) || ((data["directory_group.created"] === undefined) && (missing0 = "directory_group.created"))) || ((data["directory_group.changed"] === undefined) && (missing0 = "directory_group.changed"))) || ((data["directory_group.deleted"] === undefined) && (missing0 = "directory_group.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.held"] === undefined) && (missing0 = "automation_run.held"))) || ((data["automation_run.released"] === undefined) && (missing0 = "automation_run.released"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.posted"] === undefined) && (missing0 = "automation_run.posted"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
+if((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.access_changed"] === undefined) && (missing0 = "session.access_changed"))) || ((data["session.opened"] === undefined) && (missing0 = "session.opened"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.file_saved"] === undefined) && (missing0 = "session.file_saved"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.branch_updated"] === undefined) && (missing0 = "session.branch_updated"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["session.process_started"] === undefined) && (missing0 = "session.process_started"))) || ((data["session.process_removed"] === undefined) && (missing0 = "session.process_removed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["permission_rule.created"] === undefined) && (missing0 = "permission_rule.created"))) || ((data["permission_rule.applied"] === undefined) && (missing0 = "permission_rule.applied"))) || ((data["permission_rule.deleted"] === undefined) && (missing0 = "permission_rule.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["comparison.created"] === undefined) && (missing0 = "comparison.created"))) || ((data["comparison.ready"] === undefined) && (missing0 = "comparison.ready"))) || ((data["comparison.feedback_sent"] === undefined) && (missing0 = "comparison.feedback_sent"))) || ((data["comparison.retested"] === undefined) && (missing0 = "comparison.retested"))) || ((data["comparison.kept"] === undefined) && (missing0 = "comparison.kept"))) || ((data["comparison.stopped"] === undefined) && (missing0 = "comparison.stopped"))) || ((data["agent.changed"] === undefined) && (missing0 = "agent.changed"))) || ((data["agent.deleted"] === undefined) && (missing0 = "agent.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["member.erased"] === undefined) && (missing0 = "member.erased"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["directory_user.created"] === undefined) && (missing0 = "directory_user.created"))) || ((data["directory_user.changed"] === undefined) && (missing0 = "directory_user.changed"))) || ((data["directory_user.deleted"] === undefined) && (missing0 = "directory_user.deleted"))) || ((data["directory_group.created"] === undefined) && (missing0 = "directory_group.created"))) || ((data["directory_group.changed"] === undefined) && (missing0 = "directory_group.changed"))) || ((data["directory_group.deleted"] === undefined) && (missing0 = "directory_group.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.held"] === undefined) && (missing0 = "automation_run.held"))) || ((data["automation_run.released"] === undefined) && (missing0 = "automation_run.released"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.posted"] === undefined) && (missing0 = "automation_run.posted"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
 validate_whole_JournalData.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -10110,60 +10110,37 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["session.delivered"] !== undefined){
-let data22 = data["session.delivered"];
+if(data["session.branch_updated"] !== undefined){
+let data22 = data["session.branch_updated"];
 const _errs55 = errors;
 if(errors === _errs55){
 if(data22 && typeof data22 == "object" && !Array.isArray(data22)){
 let missing9;
-if(((data22.commit === undefined) && (missing9 = "commit")) || ((data22.how === undefined) && (missing9 = "how"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered",schemaPath:"#/properties/session.delivered/required",keyword:"required",params:{missingProperty: missing9},message:"must have required property '"+missing9+"'"}];
+if((data22.commit === undefined) && (missing9 = "commit")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.branch_updated",schemaPath:"#/properties/session.branch_updated/required",keyword:"required",params:{missingProperty: missing9},message:"must have required property '"+missing9+"'"}];
 return false;
 }
 else {
 if(data22.commit !== undefined){
 let data23 = data22.commit;
-const _errs57 = errors;
 const _errs58 = errors;
 if(errors === _errs58){
 if(typeof data23 === "string"){
 if(!pattern_1401a3e7c43e.test(data23)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.branch_updated/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
 }
 else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.branch_updated/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-}
-var valid19 = _errs57 === errors;
-}
-else {
-var valid19 = true;
-}
-if(valid19){
-if(data22.how !== undefined){
-let data24 = data22.how;
-const _errs60 = errors;
-if(typeof data24 !== "string"){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if(!((((data24 === "branch") || (data24 === "merge")) || (data24 === "apply")) || (data24 === "push"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_3b1ff83b9c24.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
-return false;
-}
-var valid19 = _errs60 === errors;
-}
-else {
-var valid19 = true;
 }
 }
 }
 }
 else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered",schemaPath:"#/properties/session.delivered/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.branch_updated",schemaPath:"#/properties/session.branch_updated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -10173,36 +10150,99 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["session.settings_changed"] !== undefined){
-let data25 = data["session.settings_changed"];
+if(data["session.delivered"] !== undefined){
+let data24 = data["session.delivered"];
+const _errs60 = errors;
+if(errors === _errs60){
+if(data24 && typeof data24 == "object" && !Array.isArray(data24)){
+let missing10;
+if(((data24.commit === undefined) && (missing10 = "commit")) || ((data24.how === undefined) && (missing10 = "how"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered",schemaPath:"#/properties/session.delivered/required",keyword:"required",params:{missingProperty: missing10},message:"must have required property '"+missing10+"'"}];
+return false;
+}
+else {
+if(data24.commit !== undefined){
+let data25 = data24.commit;
 const _errs62 = errors;
-if(errors === _errs62){
-if(!(data25 && typeof data25 == "object" && !Array.isArray(data25))){
+const _errs63 = errors;
+if(errors === _errs63){
+if(typeof data25 === "string"){
+if(!pattern_1401a3e7c43e.test(data25)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
+return false;
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid21 = _errs62 === errors;
+}
+else {
+var valid21 = true;
+}
+if(valid21){
+if(data24.how !== undefined){
+let data26 = data24.how;
+const _errs65 = errors;
+if(typeof data26 !== "string"){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((((data26 === "branch") || (data26 === "merge")) || (data26 === "apply")) || (data26 === "push"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_20d0b1a22f22.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid21 = _errs65 === errors;
+}
+else {
+var valid21 = true;
+}
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered",schemaPath:"#/properties/session.delivered/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs60 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["session.settings_changed"] !== undefined){
+let data27 = data["session.settings_changed"];
+const _errs67 = errors;
+if(errors === _errs67){
+if(!(data27 && typeof data27 == "object" && !Array.isArray(data27))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.settings_changed",schemaPath:"#/properties/session.settings_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs62 === errors;
+var valid0 = _errs67 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.queue_changed"] !== undefined){
-let data26 = data["session.queue_changed"];
-const _errs64 = errors;
-if(errors === _errs64){
-if(data26 && typeof data26 == "object" && !Array.isArray(data26)){
-if(data26.turnId !== undefined){
-let data27 = data26.turnId;
-const _errs66 = errors;
-const _errs67 = errors;
-if(typeof data27 === "string"){
-func_223810ecdb56(data27, data26, "turnId");
+let data28 = data["session.queue_changed"];
+const _errs69 = errors;
+if(errors === _errs69){
+if(data28 && typeof data28 == "object" && !Array.isArray(data28)){
+if(data28.turnId !== undefined){
+let data29 = data28.turnId;
+const _errs71 = errors;
+const _errs72 = errors;
+if(typeof data29 === "string"){
+func_223810ecdb56(data29, data28, "turnId");
 }
-if(errors === _errs67){
-if(typeof data27 === "string"){
-if(!pattern_7048d6116204.test(data27)){
+if(errors === _errs72){
+if(typeof data29 === "string"){
+if(!pattern_7048d6116204.test(data29)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10212,32 +10252,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_
 return false;
 }
 }
-var valid21 = _errs66 === errors;
+var valid23 = _errs71 === errors;
 }
 else {
-var valid21 = true;
+var valid23 = true;
 }
-if(valid21){
-if(data26.textLength !== undefined){
-let data28 = data26.textLength;
-const _errs69 = errors;
-const _errs70 = errors;
-if(!(((typeof data28 == "number") && (!(data28 % 1) && !isNaN(data28))) && (isFinite(data28)))){
+if(valid23){
+if(data28.textLength !== undefined){
+let data30 = data28.textLength;
+const _errs74 = errors;
+const _errs75 = errors;
+if(!(((typeof data30 == "number") && (!(data30 % 1) && !isNaN(data30))) && (isFinite(data30)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs70){
-if((typeof data28 == "number") && (isFinite(data28))){
-if(data28 < 0 || isNaN(data28)){
+if(errors === _errs75){
+if((typeof data30 == "number") && (isFinite(data30))){
+if(data30 < 0 || isNaN(data30)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid21 = _errs69 === errors;
+var valid23 = _errs74 === errors;
 }
 else {
-var valid21 = true;
+var valid23 = true;
 }
 }
 }
@@ -10246,33 +10286,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_
 return false;
 }
 }
-var valid0 = _errs64 === errors;
+var valid0 = _errs69 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.started"] !== undefined){
-let data29 = data["turn.started"];
-const _errs72 = errors;
-if(errors === _errs72){
-if(data29 && typeof data29 == "object" && !Array.isArray(data29)){
-let missing10;
-if(((data29.turnId === undefined) && (missing10 = "turnId")) || ((data29.textLength === undefined) && (missing10 = "textLength"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started",schemaPath:"#/properties/turn.started/required",keyword:"required",params:{missingProperty: missing10},message:"must have required property '"+missing10+"'"}];
+let data31 = data["turn.started"];
+const _errs77 = errors;
+if(errors === _errs77){
+if(data31 && typeof data31 == "object" && !Array.isArray(data31)){
+let missing11;
+if(((data31.turnId === undefined) && (missing11 = "turnId")) || ((data31.textLength === undefined) && (missing11 = "textLength"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started",schemaPath:"#/properties/turn.started/required",keyword:"required",params:{missingProperty: missing11},message:"must have required property '"+missing11+"'"}];
 return false;
 }
 else {
-if(data29.turnId !== undefined){
-let data30 = data29.turnId;
-const _errs74 = errors;
-const _errs75 = errors;
-if(typeof data30 === "string"){
-func_223810ecdb56(data30, data29, "turnId");
+if(data31.turnId !== undefined){
+let data32 = data31.turnId;
+const _errs79 = errors;
+const _errs80 = errors;
+if(typeof data32 === "string"){
+func_223810ecdb56(data32, data31, "turnId");
 }
-if(errors === _errs75){
-if(typeof data30 === "string"){
-if(!pattern_7048d6116204.test(data30)){
+if(errors === _errs80){
+if(typeof data32 === "string"){
+if(!pattern_7048d6116204.test(data32)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10282,32 +10322,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/t
 return false;
 }
 }
-var valid24 = _errs74 === errors;
+var valid26 = _errs79 === errors;
 }
 else {
-var valid24 = true;
+var valid26 = true;
 }
-if(valid24){
-if(data29.textLength !== undefined){
-let data31 = data29.textLength;
-const _errs77 = errors;
-const _errs78 = errors;
-if(!(((typeof data31 == "number") && (!(data31 % 1) && !isNaN(data31))) && (isFinite(data31)))){
+if(valid26){
+if(data31.textLength !== undefined){
+let data33 = data31.textLength;
+const _errs82 = errors;
+const _errs83 = errors;
+if(!(((typeof data33 == "number") && (!(data33 % 1) && !isNaN(data33))) && (isFinite(data33)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs78){
-if((typeof data31 == "number") && (isFinite(data31))){
-if(data31 < 0 || isNaN(data31)){
+if(errors === _errs83){
+if((typeof data33 == "number") && (isFinite(data33))){
+if(data33 < 0 || isNaN(data33)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid24 = _errs77 === errors;
+var valid26 = _errs82 === errors;
 }
 else {
-var valid24 = true;
+var valid26 = true;
 }
 }
 }
@@ -10317,33 +10357,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started",
 return false;
 }
 }
-var valid0 = _errs72 === errors;
+var valid0 = _errs77 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.steered"] !== undefined){
-let data32 = data["turn.steered"];
-const _errs80 = errors;
-if(errors === _errs80){
-if(data32 && typeof data32 == "object" && !Array.isArray(data32)){
-let missing11;
-if(((data32.turnId === undefined) && (missing11 = "turnId")) || ((data32.textLength === undefined) && (missing11 = "textLength"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered",schemaPath:"#/properties/turn.steered/required",keyword:"required",params:{missingProperty: missing11},message:"must have required property '"+missing11+"'"}];
+let data34 = data["turn.steered"];
+const _errs85 = errors;
+if(errors === _errs85){
+if(data34 && typeof data34 == "object" && !Array.isArray(data34)){
+let missing12;
+if(((data34.turnId === undefined) && (missing12 = "turnId")) || ((data34.textLength === undefined) && (missing12 = "textLength"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered",schemaPath:"#/properties/turn.steered/required",keyword:"required",params:{missingProperty: missing12},message:"must have required property '"+missing12+"'"}];
 return false;
 }
 else {
-if(data32.turnId !== undefined){
-let data33 = data32.turnId;
-const _errs82 = errors;
-const _errs83 = errors;
-if(typeof data33 === "string"){
-func_223810ecdb56(data33, data32, "turnId");
+if(data34.turnId !== undefined){
+let data35 = data34.turnId;
+const _errs87 = errors;
+const _errs88 = errors;
+if(typeof data35 === "string"){
+func_223810ecdb56(data35, data34, "turnId");
 }
-if(errors === _errs83){
-if(typeof data33 === "string"){
-if(!pattern_7048d6116204.test(data33)){
+if(errors === _errs88){
+if(typeof data35 === "string"){
+if(!pattern_7048d6116204.test(data35)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10353,32 +10393,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered/t
 return false;
 }
 }
-var valid27 = _errs82 === errors;
+var valid29 = _errs87 === errors;
 }
 else {
-var valid27 = true;
+var valid29 = true;
 }
-if(valid27){
-if(data32.textLength !== undefined){
-let data34 = data32.textLength;
-const _errs85 = errors;
-const _errs86 = errors;
-if(!(((typeof data34 == "number") && (!(data34 % 1) && !isNaN(data34))) && (isFinite(data34)))){
+if(valid29){
+if(data34.textLength !== undefined){
+let data36 = data34.textLength;
+const _errs90 = errors;
+const _errs91 = errors;
+if(!(((typeof data36 == "number") && (!(data36 % 1) && !isNaN(data36))) && (isFinite(data36)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs86){
-if((typeof data34 == "number") && (isFinite(data34))){
-if(data34 < 0 || isNaN(data34)){
+if(errors === _errs91){
+if((typeof data36 == "number") && (isFinite(data36))){
+if(data36 < 0 || isNaN(data36)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid27 = _errs85 === errors;
+var valid29 = _errs90 === errors;
 }
 else {
-var valid27 = true;
+var valid29 = true;
 }
 }
 }
@@ -10388,33 +10428,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered",
 return false;
 }
 }
-var valid0 = _errs80 === errors;
+var valid0 = _errs85 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.completed"] !== undefined){
-let data35 = data["turn.completed"];
-const _errs88 = errors;
-if(errors === _errs88){
-if(data35 && typeof data35 == "object" && !Array.isArray(data35)){
-let missing12;
-if((((data35.turnId === undefined) && (missing12 = "turnId")) || ((data35.stopReason === undefined) && (missing12 = "stopReason"))) || ((data35.usage === undefined) && (missing12 = "usage"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed",schemaPath:"#/properties/turn.completed/required",keyword:"required",params:{missingProperty: missing12},message:"must have required property '"+missing12+"'"}];
+let data37 = data["turn.completed"];
+const _errs93 = errors;
+if(errors === _errs93){
+if(data37 && typeof data37 == "object" && !Array.isArray(data37)){
+let missing13;
+if((((data37.turnId === undefined) && (missing13 = "turnId")) || ((data37.stopReason === undefined) && (missing13 = "stopReason"))) || ((data37.usage === undefined) && (missing13 = "usage"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed",schemaPath:"#/properties/turn.completed/required",keyword:"required",params:{missingProperty: missing13},message:"must have required property '"+missing13+"'"}];
 return false;
 }
 else {
-if(data35.turnId !== undefined){
-let data36 = data35.turnId;
-const _errs90 = errors;
-const _errs91 = errors;
-if(typeof data36 === "string"){
-func_223810ecdb56(data36, data35, "turnId");
+if(data37.turnId !== undefined){
+let data38 = data37.turnId;
+const _errs95 = errors;
+const _errs96 = errors;
+if(typeof data38 === "string"){
+func_223810ecdb56(data38, data37, "turnId");
 }
-if(errors === _errs91){
-if(typeof data36 === "string"){
-if(!pattern_7048d6116204.test(data36)){
+if(errors === _errs96){
+if(typeof data38 === "string"){
+if(!pattern_7048d6116204.test(data38)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10424,39 +10464,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed
 return false;
 }
 }
-var valid30 = _errs90 === errors;
+var valid32 = _errs95 === errors;
 }
 else {
-var valid30 = true;
+var valid32 = true;
 }
-if(valid30){
-if(data35.stopReason !== undefined){
-let data37 = data35.stopReason;
-const _errs93 = errors;
-if(typeof data37 !== "string"){
+if(valid32){
+if(data37.stopReason !== undefined){
+let data39 = data37.stopReason;
+const _errs98 = errors;
+if(typeof data39 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((data37 === "end_turn") || (data37 === "max_tokens")) || (data37 === "max_turn_requests")) || (data37 === "refusal"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_3b1ff83b9c24.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
+if(!((((data39 === "end_turn") || (data39 === "max_tokens")) || (data39 === "max_turn_requests")) || (data39 === "refusal"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_20d0b1a22f22.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid30 = _errs93 === errors;
+var valid32 = _errs98 === errors;
 }
 else {
-var valid30 = true;
+var valid32 = true;
 }
-if(valid30){
-if(data35.usage !== undefined){
-const _errs95 = errors;
-if(!(validate_type_TurnUsage(data35.usage, {instancePath:instancePath+"/turn.completed/usage",parentData:data35,parentDataProperty:"usage",rootData}))){
+if(valid32){
+if(data37.usage !== undefined){
+const _errs100 = errors;
+if(!(validate_type_TurnUsage(data37.usage, {instancePath:instancePath+"/turn.completed/usage",parentData:data37,parentDataProperty:"usage",rootData}))){
 vErrors = vErrors === null ? validate_type_TurnUsage.errors : vErrors.concat(validate_type_TurnUsage.errors);
 errors = vErrors.length;
 }
-var valid30 = _errs95 === errors;
+var valid32 = _errs100 === errors;
 }
 else {
-var valid30 = true;
+var valid32 = true;
 }
 }
 }
@@ -10467,33 +10507,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed
 return false;
 }
 }
-var valid0 = _errs88 === errors;
+var valid0 = _errs93 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.stopped"] !== undefined){
-let data39 = data["turn.stopped"];
-const _errs96 = errors;
-if(errors === _errs96){
-if(data39 && typeof data39 == "object" && !Array.isArray(data39)){
-let missing13;
-if(((data39.turnId === undefined) && (missing13 = "turnId")) || ((data39.usage === undefined) && (missing13 = "usage"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped",schemaPath:"#/properties/turn.stopped/required",keyword:"required",params:{missingProperty: missing13},message:"must have required property '"+missing13+"'"}];
+let data41 = data["turn.stopped"];
+const _errs101 = errors;
+if(errors === _errs101){
+if(data41 && typeof data41 == "object" && !Array.isArray(data41)){
+let missing14;
+if(((data41.turnId === undefined) && (missing14 = "turnId")) || ((data41.usage === undefined) && (missing14 = "usage"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped",schemaPath:"#/properties/turn.stopped/required",keyword:"required",params:{missingProperty: missing14},message:"must have required property '"+missing14+"'"}];
 return false;
 }
 else {
-if(data39.turnId !== undefined){
-let data40 = data39.turnId;
-const _errs98 = errors;
-const _errs99 = errors;
-if(typeof data40 === "string"){
-func_223810ecdb56(data40, data39, "turnId");
+if(data41.turnId !== undefined){
+let data42 = data41.turnId;
+const _errs103 = errors;
+const _errs104 = errors;
+if(typeof data42 === "string"){
+func_223810ecdb56(data42, data41, "turnId");
 }
-if(errors === _errs99){
-if(typeof data40 === "string"){
-if(!pattern_7048d6116204.test(data40)){
+if(errors === _errs104){
+if(typeof data42 === "string"){
+if(!pattern_7048d6116204.test(data42)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10503,22 +10543,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped/t
 return false;
 }
 }
-var valid32 = _errs98 === errors;
+var valid34 = _errs103 === errors;
 }
 else {
-var valid32 = true;
+var valid34 = true;
 }
-if(valid32){
-if(data39.usage !== undefined){
-const _errs101 = errors;
-if(!(validate_type_TurnUsage(data39.usage, {instancePath:instancePath+"/turn.stopped/usage",parentData:data39,parentDataProperty:"usage",rootData}))){
+if(valid34){
+if(data41.usage !== undefined){
+const _errs106 = errors;
+if(!(validate_type_TurnUsage(data41.usage, {instancePath:instancePath+"/turn.stopped/usage",parentData:data41,parentDataProperty:"usage",rootData}))){
 vErrors = vErrors === null ? validate_type_TurnUsage.errors : vErrors.concat(validate_type_TurnUsage.errors);
 errors = vErrors.length;
 }
-var valid32 = _errs101 === errors;
+var valid34 = _errs106 === errors;
 }
 else {
-var valid32 = true;
+var valid34 = true;
 }
 }
 }
@@ -10528,32 +10568,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped",
 return false;
 }
 }
-var valid0 = _errs96 === errors;
+var valid0 = _errs101 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.withdrawn"] !== undefined){
-let data42 = data["turn.withdrawn"];
-const _errs102 = errors;
-if(errors === _errs102){
-if(data42 && typeof data42 == "object" && !Array.isArray(data42)){
-let missing14;
-if((data42.turnId === undefined) && (missing14 = "turnId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn",schemaPath:"#/properties/turn.withdrawn/required",keyword:"required",params:{missingProperty: missing14},message:"must have required property '"+missing14+"'"}];
+let data44 = data["turn.withdrawn"];
+const _errs107 = errors;
+if(errors === _errs107){
+if(data44 && typeof data44 == "object" && !Array.isArray(data44)){
+let missing15;
+if((data44.turnId === undefined) && (missing15 = "turnId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn",schemaPath:"#/properties/turn.withdrawn/required",keyword:"required",params:{missingProperty: missing15},message:"must have required property '"+missing15+"'"}];
 return false;
 }
 else {
-if(data42.turnId !== undefined){
-let data43 = data42.turnId;
-const _errs105 = errors;
-if(typeof data43 === "string"){
-func_223810ecdb56(data43, data42, "turnId");
+if(data44.turnId !== undefined){
+let data45 = data44.turnId;
+const _errs110 = errors;
+if(typeof data45 === "string"){
+func_223810ecdb56(data45, data44, "turnId");
 }
-if(errors === _errs105){
-if(typeof data43 === "string"){
-if(!pattern_7048d6116204.test(data43)){
+if(errors === _errs110){
+if(typeof data45 === "string"){
+if(!pattern_7048d6116204.test(data45)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10571,33 +10611,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn
 return false;
 }
 }
-var valid0 = _errs102 === errors;
+var valid0 = _errs107 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.failed"] !== undefined){
-let data44 = data["turn.failed"];
-const _errs107 = errors;
-if(errors === _errs107){
-if(data44 && typeof data44 == "object" && !Array.isArray(data44)){
-let missing15;
-if(((data44.turnId === undefined) && (missing15 = "turnId")) || ((data44.code === undefined) && (missing15 = "code"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed",schemaPath:"#/properties/turn.failed/required",keyword:"required",params:{missingProperty: missing15},message:"must have required property '"+missing15+"'"}];
+let data46 = data["turn.failed"];
+const _errs112 = errors;
+if(errors === _errs112){
+if(data46 && typeof data46 == "object" && !Array.isArray(data46)){
+let missing16;
+if(((data46.turnId === undefined) && (missing16 = "turnId")) || ((data46.code === undefined) && (missing16 = "code"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed",schemaPath:"#/properties/turn.failed/required",keyword:"required",params:{missingProperty: missing16},message:"must have required property '"+missing16+"'"}];
 return false;
 }
 else {
-if(data44.turnId !== undefined){
-let data45 = data44.turnId;
-const _errs109 = errors;
-const _errs110 = errors;
-if(typeof data45 === "string"){
-func_223810ecdb56(data45, data44, "turnId");
+if(data46.turnId !== undefined){
+let data47 = data46.turnId;
+const _errs114 = errors;
+const _errs115 = errors;
+if(typeof data47 === "string"){
+func_223810ecdb56(data47, data46, "turnId");
 }
-if(errors === _errs110){
-if(typeof data45 === "string"){
-if(!pattern_7048d6116204.test(data45)){
+if(errors === _errs115){
+if(typeof data47 === "string"){
+if(!pattern_7048d6116204.test(data47)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10607,27 +10647,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/tu
 return false;
 }
 }
-var valid36 = _errs109 === errors;
+var valid38 = _errs114 === errors;
 }
 else {
-var valid36 = true;
+var valid38 = true;
 }
-if(valid36){
-if(data44.code !== undefined){
-let data46 = data44.code;
-const _errs112 = errors;
-if(typeof data46 !== "string"){
+if(valid38){
+if(data46.code !== undefined){
+let data48 = data46.code;
+const _errs117 = errors;
+if(typeof data48 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data46 === "INVALID_JSON") || (data46 === "INVALID_MESSAGE")) || (data46 === "INVALID_REQUEST")) || (data46 === "METHOD_NOT_FOUND")) || (data46 === "REQUEST_CANCELLED")) || (data46 === "MESSAGE_TOO_LARGE")) || (data46 === "UNAUTHENTICATED")) || (data46 === "AUTH_FAILED")) || (data46 === "AUTH_TIMEOUT")) || (data46 === "AUTH_RATE_LIMITED")) || (data46 === "FORBIDDEN")) || (data46 === "STEP_UP_REQUIRED")) || (data46 === "RATE_LIMITED")) || (data46 === "PROTOCOL_VERSION_MISMATCH")) || (data46 === "SESSION_NOT_FOUND")) || (data46 === "SESSION_ARCHIVED")) || (data46 === "INVALID_STATE")) || (data46 === "TURN_IN_PROGRESS")) || (data46 === "NO_ACTIVE_TURN")) || (data46 === "QUESTION_NOT_FOUND")) || (data46 === "FILE_NOT_FOUND")) || (data46 === "ITERATION_NOT_FOUND")) || (data46 === "PATH_OUTSIDE_WORKSPACE")) || (data46 === "FILE_TOO_LARGE")) || (data46 === "RANGE_NOT_SATISFIABLE")) || (data46 === "QUOTA_EXCEEDED")) || (data46 === "UNSUPPORTED_MEDIA_TYPE")) || (data46 === "OBJECTS_UNAVAILABLE")) || (data46 === "QUEUE_FULL")) || (data46 === "TURN_NOT_QUEUED")) || (data46 === "TURN_STOPPED")) || (data46 === "TURN_TIMED_OUT")) || (data46 === "OUTPUT_INVALID")) || (data46 === "AGENT_NOT_FOUND")) || (data46 === "AGENT_UNAVAILABLE")) || (data46 === "AGENT_FAILED")) || (data46 === "UPSTREAM_TIMEOUT")) || (data46 === "GATEWAY_RESTARTED")) || (data46 === "INSUFFICIENT_CREDITS")) || (data46 === "BUDGET_EXCEEDED")) || (data46 === "ROOM_NOT_FOUND")) || (data46 === "ROOM_EXISTS")) || (data46 === "ROOM_FULL")) || (data46 === "JOIN_DENIED")) || (data46 === "EVENT_NOT_ALLOWED")) || (data46 === "VALIDATION_FAILED")) || (data46 === "MEMBER_NOT_FOUND")) || (data46 === "LAST_OWNER")) || (data46 === "TENANT_SUSPENDED")) || (data46 === "TENANT_ARCHIVED")) || (data46 === "NOT_FOUND")) || (data46 === "CONFLICT")) || (data46 === "VERSION_CONFLICT")) || (data46 === "PRECONDITION_FAILED")) || (data46 === "INTEGRATION_NOT_CONNECTED")) || (data46 === "INTEGRATION_REFUSED")) || (data46 === "INTEGRATION_UNAVAILABLE")) || (data46 === "CONFIG_UNAVAILABLE")) || (data46 === "COMPACTED")) || (data46 === "SLOW_CONSUMER")) || (data46 === "SHUTTING_DOWN")) || (data46 === "OWNER_UNAVAILABLE")) || (data46 === "OUTCOME_UNKNOWN")) || (data46 === "INTERNAL"))){
+if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data48 === "INVALID_JSON") || (data48 === "INVALID_MESSAGE")) || (data48 === "INVALID_REQUEST")) || (data48 === "METHOD_NOT_FOUND")) || (data48 === "REQUEST_CANCELLED")) || (data48 === "MESSAGE_TOO_LARGE")) || (data48 === "UNAUTHENTICATED")) || (data48 === "AUTH_FAILED")) || (data48 === "AUTH_TIMEOUT")) || (data48 === "AUTH_RATE_LIMITED")) || (data48 === "FORBIDDEN")) || (data48 === "STEP_UP_REQUIRED")) || (data48 === "RATE_LIMITED")) || (data48 === "PROTOCOL_VERSION_MISMATCH")) || (data48 === "SESSION_NOT_FOUND")) || (data48 === "SESSION_ARCHIVED")) || (data48 === "INVALID_STATE")) || (data48 === "TURN_IN_PROGRESS")) || (data48 === "NO_ACTIVE_TURN")) || (data48 === "QUESTION_NOT_FOUND")) || (data48 === "FILE_NOT_FOUND")) || (data48 === "ITERATION_NOT_FOUND")) || (data48 === "PATH_OUTSIDE_WORKSPACE")) || (data48 === "FILE_TOO_LARGE")) || (data48 === "RANGE_NOT_SATISFIABLE")) || (data48 === "QUOTA_EXCEEDED")) || (data48 === "UNSUPPORTED_MEDIA_TYPE")) || (data48 === "OBJECTS_UNAVAILABLE")) || (data48 === "QUEUE_FULL")) || (data48 === "TURN_NOT_QUEUED")) || (data48 === "TURN_STOPPED")) || (data48 === "TURN_TIMED_OUT")) || (data48 === "OUTPUT_INVALID")) || (data48 === "AGENT_NOT_FOUND")) || (data48 === "AGENT_UNAVAILABLE")) || (data48 === "AGENT_FAILED")) || (data48 === "UPSTREAM_TIMEOUT")) || (data48 === "GATEWAY_RESTARTED")) || (data48 === "INSUFFICIENT_CREDITS")) || (data48 === "BUDGET_EXCEEDED")) || (data48 === "ROOM_NOT_FOUND")) || (data48 === "ROOM_EXISTS")) || (data48 === "ROOM_FULL")) || (data48 === "JOIN_DENIED")) || (data48 === "EVENT_NOT_ALLOWED")) || (data48 === "VALIDATION_FAILED")) || (data48 === "MEMBER_NOT_FOUND")) || (data48 === "LAST_OWNER")) || (data48 === "TENANT_SUSPENDED")) || (data48 === "TENANT_ARCHIVED")) || (data48 === "NOT_FOUND")) || (data48 === "CONFLICT")) || (data48 === "VERSION_CONFLICT")) || (data48 === "PRECONDITION_FAILED")) || (data48 === "INTEGRATION_NOT_CONNECTED")) || (data48 === "INTEGRATION_REFUSED")) || (data48 === "INTEGRATION_UNAVAILABLE")) || (data48 === "CONFIG_UNAVAILABLE")) || (data48 === "COMPACTED")) || (data48 === "SLOW_CONSUMER")) || (data48 === "SHUTTING_DOWN")) || (data48 === "OWNER_UNAVAILABLE")) || (data48 === "OUTCOME_UNKNOWN")) || (data48 === "INTERNAL"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema_5696378187a1.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid36 = _errs112 === errors;
+var valid38 = _errs117 === errors;
 }
 else {
-var valid36 = true;
+var valid38 = true;
 }
 }
 }
@@ -10637,45 +10677,45 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed",s
 return false;
 }
 }
-var valid0 = _errs107 === errors;
+var valid0 = _errs112 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["question.asked"] !== undefined){
-const _errs115 = errors;
+const _errs120 = errors;
 if(!(validate_type_RequestData(data["question.asked"], {instancePath:instancePath+"/question.asked",parentData:data,parentDataProperty:"question.asked",rootData}))){
 vErrors = vErrors === null ? validate_type_RequestData.errors : vErrors.concat(validate_type_RequestData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs115 === errors;
+var valid0 = _errs120 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["question.answered"] !== undefined){
-let data48 = data["question.answered"];
-const _errs116 = errors;
-if(errors === _errs116){
-if(data48 && typeof data48 == "object" && !Array.isArray(data48)){
-let missing16;
-if((((data48.turnId === undefined) && (missing16 = "turnId")) || ((data48.requestId === undefined) && (missing16 = "requestId"))) || ((data48.dismissed === undefined) && (missing16 = "dismissed"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered",schemaPath:"#/properties/question.answered/required",keyword:"required",params:{missingProperty: missing16},message:"must have required property '"+missing16+"'"}];
+let data50 = data["question.answered"];
+const _errs121 = errors;
+if(errors === _errs121){
+if(data50 && typeof data50 == "object" && !Array.isArray(data50)){
+let missing17;
+if((((data50.turnId === undefined) && (missing17 = "turnId")) || ((data50.requestId === undefined) && (missing17 = "requestId"))) || ((data50.dismissed === undefined) && (missing17 = "dismissed"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered",schemaPath:"#/properties/question.answered/required",keyword:"required",params:{missingProperty: missing17},message:"must have required property '"+missing17+"'"}];
 return false;
 }
 else {
-if(data48.turnId !== undefined){
-let data49 = data48.turnId;
-const _errs118 = errors;
-const _errs119 = errors;
-if(typeof data49 === "string"){
-func_223810ecdb56(data49, data48, "turnId");
+if(data50.turnId !== undefined){
+let data51 = data50.turnId;
+const _errs123 = errors;
+const _errs124 = errors;
+if(typeof data51 === "string"){
+func_223810ecdb56(data51, data50, "turnId");
 }
-if(errors === _errs119){
-if(typeof data49 === "string"){
-if(!pattern_7048d6116204.test(data49)){
+if(errors === _errs124){
+if(typeof data51 === "string"){
+if(!pattern_7048d6116204.test(data51)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10685,24 +10725,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answe
 return false;
 }
 }
-var valid39 = _errs118 === errors;
+var valid41 = _errs123 === errors;
 }
 else {
-var valid39 = true;
+var valid41 = true;
 }
-if(valid39){
-if(data48.requestId !== undefined){
-let data50 = data48.requestId;
-const _errs121 = errors;
-const _errs122 = errors;
-if(errors === _errs122){
-if(typeof data50 === "string"){
-if(data50.length > 128 && func_0044e423799d(data50) > 128){
+if(valid41){
+if(data50.requestId !== undefined){
+let data52 = data50.requestId;
+const _errs126 = errors;
+const _errs127 = errors;
+if(errors === _errs127){
+if(typeof data52 === "string"){
+if(data52.length > 128 && func_0044e423799d(data52) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data50.length < 1){
+if(data52.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -10713,22 +10753,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answe
 return false;
 }
 }
-var valid39 = _errs121 === errors;
+var valid41 = _errs126 === errors;
 }
 else {
-var valid39 = true;
+var valid41 = true;
 }
-if(valid39){
-if(data48.dismissed !== undefined){
-const _errs124 = errors;
-if(typeof data48.dismissed !== "boolean"){
+if(valid41){
+if(data50.dismissed !== undefined){
+const _errs129 = errors;
+if(typeof data50.dismissed !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/dismissed",schemaPath:"#/properties/question.answered/properties/dismissed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid39 = _errs124 === errors;
+var valid41 = _errs129 === errors;
 }
 else {
-var valid39 = true;
+var valid41 = true;
 }
 }
 }
@@ -10739,33 +10779,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answe
 return false;
 }
 }
-var valid0 = _errs116 === errors;
+var valid0 = _errs121 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission.asked"] !== undefined){
-let data52 = data["permission.asked"];
-const _errs126 = errors;
-if(errors === _errs126){
-if(data52 && typeof data52 == "object" && !Array.isArray(data52)){
-let missing17;
-if(((data52.turnId === undefined) && (missing17 = "turnId")) || ((data52.requestId === undefined) && (missing17 = "requestId"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked",schemaPath:"#/properties/permission.asked/required",keyword:"required",params:{missingProperty: missing17},message:"must have required property '"+missing17+"'"}];
+let data54 = data["permission.asked"];
+const _errs131 = errors;
+if(errors === _errs131){
+if(data54 && typeof data54 == "object" && !Array.isArray(data54)){
+let missing18;
+if(((data54.turnId === undefined) && (missing18 = "turnId")) || ((data54.requestId === undefined) && (missing18 = "requestId"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked",schemaPath:"#/properties/permission.asked/required",keyword:"required",params:{missingProperty: missing18},message:"must have required property '"+missing18+"'"}];
 return false;
 }
 else {
-if(data52.turnId !== undefined){
-let data53 = data52.turnId;
-const _errs128 = errors;
-const _errs129 = errors;
-if(typeof data53 === "string"){
-func_223810ecdb56(data53, data52, "turnId");
+if(data54.turnId !== undefined){
+let data55 = data54.turnId;
+const _errs133 = errors;
+const _errs134 = errors;
+if(typeof data55 === "string"){
+func_223810ecdb56(data55, data54, "turnId");
 }
-if(errors === _errs129){
-if(typeof data53 === "string"){
-if(!pattern_7048d6116204.test(data53)){
+if(errors === _errs134){
+if(typeof data55 === "string"){
+if(!pattern_7048d6116204.test(data55)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10775,24 +10815,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ask
 return false;
 }
 }
-var valid42 = _errs128 === errors;
+var valid44 = _errs133 === errors;
 }
 else {
-var valid42 = true;
+var valid44 = true;
 }
-if(valid42){
-if(data52.requestId !== undefined){
-let data54 = data52.requestId;
-const _errs131 = errors;
-const _errs132 = errors;
-if(errors === _errs132){
-if(typeof data54 === "string"){
-if(data54.length > 128 && func_0044e423799d(data54) > 128){
+if(valid44){
+if(data54.requestId !== undefined){
+let data56 = data54.requestId;
+const _errs136 = errors;
+const _errs137 = errors;
+if(errors === _errs137){
+if(typeof data56 === "string"){
+if(data56.length > 128 && func_0044e423799d(data56) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data54.length < 1){
+if(data56.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -10803,27 +10843,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ask
 return false;
 }
 }
-var valid42 = _errs131 === errors;
+var valid44 = _errs136 === errors;
 }
 else {
-var valid42 = true;
+var valid44 = true;
 }
-if(valid42){
-if(data52.kind !== undefined){
-let data55 = data52.kind;
-const _errs134 = errors;
-if(typeof data55 !== "string"){
+if(valid44){
+if(data54.kind !== undefined){
+let data57 = data54.kind;
+const _errs139 = errors;
+if(typeof data57 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((data55 === "read") || (data55 === "edit")) || (data55 === "delete")) || (data55 === "move")) || (data55 === "search")) || (data55 === "execute")) || (data55 === "think")) || (data55 === "fetch")) || (data55 === "switch_mode")) || (data55 === "other"))){
+if(!((((((((((data57 === "read") || (data57 === "edit")) || (data57 === "delete")) || (data57 === "move")) || (data57 === "search")) || (data57 === "execute")) || (data57 === "think")) || (data57 === "fetch")) || (data57 === "switch_mode")) || (data57 === "other"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema_f6ee9c5be26c.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid42 = _errs134 === errors;
+var valid44 = _errs139 === errors;
 }
 else {
-var valid42 = true;
+var valid44 = true;
 }
 }
 }
@@ -10834,33 +10874,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ask
 return false;
 }
 }
-var valid0 = _errs126 === errors;
+var valid0 = _errs131 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission.answered"] !== undefined){
-let data56 = data["permission.answered"];
-const _errs137 = errors;
-if(errors === _errs137){
-if(data56 && typeof data56 == "object" && !Array.isArray(data56)){
-let missing18;
-if((((data56.turnId === undefined) && (missing18 = "turnId")) || ((data56.requestId === undefined) && (missing18 = "requestId"))) || ((data56.approved === undefined) && (missing18 = "approved"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered",schemaPath:"#/properties/permission.answered/required",keyword:"required",params:{missingProperty: missing18},message:"must have required property '"+missing18+"'"}];
+let data58 = data["permission.answered"];
+const _errs142 = errors;
+if(errors === _errs142){
+if(data58 && typeof data58 == "object" && !Array.isArray(data58)){
+let missing19;
+if((((data58.turnId === undefined) && (missing19 = "turnId")) || ((data58.requestId === undefined) && (missing19 = "requestId"))) || ((data58.approved === undefined) && (missing19 = "approved"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered",schemaPath:"#/properties/permission.answered/required",keyword:"required",params:{missingProperty: missing19},message:"must have required property '"+missing19+"'"}];
 return false;
 }
 else {
-if(data56.turnId !== undefined){
-let data57 = data56.turnId;
-const _errs139 = errors;
-const _errs140 = errors;
-if(typeof data57 === "string"){
-func_223810ecdb56(data57, data56, "turnId");
+if(data58.turnId !== undefined){
+let data59 = data58.turnId;
+const _errs144 = errors;
+const _errs145 = errors;
+if(typeof data59 === "string"){
+func_223810ecdb56(data59, data58, "turnId");
 }
-if(errors === _errs140){
-if(typeof data57 === "string"){
-if(!pattern_7048d6116204.test(data57)){
+if(errors === _errs145){
+if(typeof data59 === "string"){
+if(!pattern_7048d6116204.test(data59)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10870,24 +10910,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ans
 return false;
 }
 }
-var valid46 = _errs139 === errors;
+var valid48 = _errs144 === errors;
 }
 else {
-var valid46 = true;
+var valid48 = true;
 }
-if(valid46){
-if(data56.requestId !== undefined){
-let data58 = data56.requestId;
-const _errs142 = errors;
-const _errs143 = errors;
-if(errors === _errs143){
-if(typeof data58 === "string"){
-if(data58.length > 128 && func_0044e423799d(data58) > 128){
+if(valid48){
+if(data58.requestId !== undefined){
+let data60 = data58.requestId;
+const _errs147 = errors;
+const _errs148 = errors;
+if(errors === _errs148){
+if(typeof data60 === "string"){
+if(data60.length > 128 && func_0044e423799d(data60) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data58.length < 1){
+if(data60.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -10898,22 +10938,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ans
 return false;
 }
 }
-var valid46 = _errs142 === errors;
+var valid48 = _errs147 === errors;
 }
 else {
-var valid46 = true;
+var valid48 = true;
 }
-if(valid46){
-if(data56.approved !== undefined){
-const _errs145 = errors;
-if(typeof data56.approved !== "boolean"){
+if(valid48){
+if(data58.approved !== undefined){
+const _errs150 = errors;
+if(typeof data58.approved !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/approved",schemaPath:"#/properties/permission.answered/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid46 = _errs145 === errors;
+var valid48 = _errs150 === errors;
 }
 else {
-var valid46 = true;
+var valid48 = true;
 }
 }
 }
@@ -10924,71 +10964,17 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ans
 return false;
 }
 }
-var valid0 = _errs137 === errors;
+var valid0 = _errs142 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.joined"] !== undefined){
-const _errs147 = errors;
+const _errs152 = errors;
 if(!(validate_type_MemberData(data["member.joined"], {instancePath:instancePath+"/member.joined",parentData:data,parentDataProperty:"member.joined",rootData}))){
 vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
 errors = vErrors.length;
-}
-var valid0 = _errs147 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.added"] !== undefined){
-const _errs148 = errors;
-if(!(validate_type_MemberData(data["member.added"], {instancePath:instancePath+"/member.added",parentData:data,parentDataProperty:"member.added",rootData}))){
-vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs148 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.role_changed"] !== undefined){
-const _errs149 = errors;
-if(!(validate_type_MemberData(data["member.role_changed"], {instancePath:instancePath+"/member.role_changed",parentData:data,parentDataProperty:"member.role_changed",rootData}))){
-vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs149 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.email_changed"] !== undefined){
-let data63 = data["member.email_changed"];
-const _errs150 = errors;
-if(errors === _errs150){
-if(!(data63 && typeof data63 == "object" && !Array.isArray(data63))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.email_changed",schemaPath:"#/properties/member.email_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs150 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.removed"] !== undefined){
-let data64 = data["member.removed"];
-const _errs152 = errors;
-if(errors === _errs152){
-if(!(data64 && typeof data64 == "object" && !Array.isArray(data64))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.removed",schemaPath:"#/properties/member.removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
 }
 var valid0 = _errs152 === errors;
 }
@@ -10996,23 +10982,77 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["member.signed_in"] !== undefined){
-let data65 = data["member.signed_in"];
+if(data["member.added"] !== undefined){
+const _errs153 = errors;
+if(!(validate_type_MemberData(data["member.added"], {instancePath:instancePath+"/member.added",parentData:data,parentDataProperty:"member.added",rootData}))){
+vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs153 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.role_changed"] !== undefined){
 const _errs154 = errors;
-if(errors === _errs154){
-if(data65 && typeof data65 == "object" && !Array.isArray(data65)){
-let missing19;
-if(((data65.signInId === undefined) && (missing19 = "signInId")) || ((data65.secondFactor === undefined) && (missing19 = "secondFactor"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in",schemaPath:"#/properties/member.signed_in/required",keyword:"required",params:{missingProperty: missing19},message:"must have required property '"+missing19+"'"}];
+if(!(validate_type_MemberData(data["member.role_changed"], {instancePath:instancePath+"/member.role_changed",parentData:data,parentDataProperty:"member.role_changed",rootData}))){
+vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs154 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.email_changed"] !== undefined){
+let data65 = data["member.email_changed"];
+const _errs155 = errors;
+if(errors === _errs155){
+if(!(data65 && typeof data65 == "object" && !Array.isArray(data65))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.email_changed",schemaPath:"#/properties/member.email_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs155 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.removed"] !== undefined){
+let data66 = data["member.removed"];
+const _errs157 = errors;
+if(errors === _errs157){
+if(!(data66 && typeof data66 == "object" && !Array.isArray(data66))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.removed",schemaPath:"#/properties/member.removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs157 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.signed_in"] !== undefined){
+let data67 = data["member.signed_in"];
+const _errs159 = errors;
+if(errors === _errs159){
+if(data67 && typeof data67 == "object" && !Array.isArray(data67)){
+let missing20;
+if(((data67.signInId === undefined) && (missing20 = "signInId")) || ((data67.secondFactor === undefined) && (missing20 = "secondFactor"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in",schemaPath:"#/properties/member.signed_in/required",keyword:"required",params:{missingProperty: missing20},message:"must have required property '"+missing20+"'"}];
 return false;
 }
 else {
-if(data65.signInId !== undefined){
-let data66 = data65.signInId;
-const _errs156 = errors;
-if(errors === _errs156){
-if(typeof data66 === "string"){
-if(data66.length > 64 && func_0044e423799d(data66) > 64){
+if(data67.signInId !== undefined){
+let data68 = data67.signInId;
+const _errs161 = errors;
+if(errors === _errs161){
+if(typeof data68 === "string"){
+if(data68.length > 64 && func_0044e423799d(data68) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/signInId",schemaPath:"#/properties/member.signed_in/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11022,31 +11062,31 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid49 = _errs156 === errors;
+var valid51 = _errs161 === errors;
 }
 else {
-var valid49 = true;
+var valid51 = true;
 }
-if(valid49){
-if(data65.secondFactor !== undefined){
-const _errs158 = errors;
-if(typeof data65.secondFactor !== "boolean"){
+if(valid51){
+if(data67.secondFactor !== undefined){
+const _errs163 = errors;
+if(typeof data67.secondFactor !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/secondFactor",schemaPath:"#/properties/member.signed_in/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid49 = _errs158 === errors;
+var valid51 = _errs163 === errors;
 }
 else {
-var valid49 = true;
+var valid51 = true;
 }
-if(valid49){
-if(data65.method !== undefined){
-let data68 = data65.method;
-const _errs160 = errors;
-const _errs161 = errors;
-if(errors === _errs161){
-if(typeof data68 === "string"){
-if(data68.length > 64 && func_0044e423799d(data68) > 64){
+if(valid51){
+if(data67.method !== undefined){
+let data70 = data67.method;
+const _errs165 = errors;
+const _errs166 = errors;
+if(errors === _errs166){
+if(typeof data70 === "string"){
+if(data70.length > 64 && func_0044e423799d(data70) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/method",schemaPath:"spec://protocol/#/$defs/SignInMethod/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11056,18 +11096,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid49 = _errs160 === errors;
+var valid51 = _errs165 === errors;
 }
 else {
-var valid49 = true;
+var valid51 = true;
 }
-if(valid49){
-if(data65.provider !== undefined){
-let data69 = data65.provider;
-const _errs163 = errors;
-if(errors === _errs163){
-if(typeof data69 === "string"){
-if(data69.length > 64 && func_0044e423799d(data69) > 64){
+if(valid51){
+if(data67.provider !== undefined){
+let data71 = data67.provider;
+const _errs168 = errors;
+if(errors === _errs168){
+if(typeof data71 === "string"){
+if(data71.length > 64 && func_0044e423799d(data71) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/provider",schemaPath:"#/properties/member.signed_in/properties/provider/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11077,10 +11117,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid49 = _errs163 === errors;
+var valid51 = _errs168 === errors;
 }
 else {
-var valid49 = true;
+var valid51 = true;
 }
 }
 }
@@ -11092,30 +11132,30 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid0 = _errs154 === errors;
+var valid0 = _errs159 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.signed_out"] !== undefined){
-let data70 = data["member.signed_out"];
-const _errs165 = errors;
-const _errs166 = errors;
-if(errors === _errs166){
-if(data70 && typeof data70 == "object" && !Array.isArray(data70)){
-let missing20;
-if((data70.signInId === undefined) && (missing20 = "signInId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_out",schemaPath:"spec://protocol/#/$defs/SignInData/required",keyword:"required",params:{missingProperty: missing20},message:"must have required property '"+missing20+"'"}];
+let data72 = data["member.signed_out"];
+const _errs170 = errors;
+const _errs171 = errors;
+if(errors === _errs171){
+if(data72 && typeof data72 == "object" && !Array.isArray(data72)){
+let missing21;
+if((data72.signInId === undefined) && (missing21 = "signInId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_out",schemaPath:"spec://protocol/#/$defs/SignInData/required",keyword:"required",params:{missingProperty: missing21},message:"must have required property '"+missing21+"'"}];
 return false;
 }
 else {
-if(data70.signInId !== undefined){
-let data71 = data70.signInId;
-const _errs168 = errors;
-if(errors === _errs168){
-if(typeof data71 === "string"){
-if(data71.length > 64 && func_0044e423799d(data71) > 64){
+if(data72.signInId !== undefined){
+let data73 = data72.signInId;
+const _errs173 = errors;
+if(errors === _errs173){
+if(typeof data73 === "string"){
+if(data73.length > 64 && func_0044e423799d(data73) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_out/signInId",schemaPath:"spec://protocol/#/$defs/SignInData/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11133,25 +11173,25 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid0 = _errs165 === errors;
+var valid0 = _errs170 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.sign_in_failed"] !== undefined){
-let data72 = data["member.sign_in_failed"];
-const _errs170 = errors;
-if(errors === _errs170){
-if(data72 && typeof data72 == "object" && !Array.isArray(data72)){
-let missing21;
-if((data72.secondFactor === undefined) && (missing21 = "secondFactor")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in_failed",schemaPath:"#/properties/member.sign_in_failed/required",keyword:"required",params:{missingProperty: missing21},message:"must have required property '"+missing21+"'"}];
+let data74 = data["member.sign_in_failed"];
+const _errs175 = errors;
+if(errors === _errs175){
+if(data74 && typeof data74 == "object" && !Array.isArray(data74)){
+let missing22;
+if((data74.secondFactor === undefined) && (missing22 = "secondFactor")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in_failed",schemaPath:"#/properties/member.sign_in_failed/required",keyword:"required",params:{missingProperty: missing22},message:"must have required property '"+missing22+"'"}];
 return false;
 }
 else {
-if(data72.secondFactor !== undefined){
-if(typeof data72.secondFactor !== "boolean"){
+if(data74.secondFactor !== undefined){
+if(typeof data74.secondFactor !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in_failed/secondFactor",schemaPath:"#/properties/member.sign_in_failed/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
@@ -11163,104 +11203,65 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in
 return false;
 }
 }
-var valid0 = _errs170 === errors;
+var valid0 = _errs175 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.password_changed"] !== undefined){
-let data74 = data["member.password_changed"];
-const _errs174 = errors;
-if(errors === _errs174){
-if(!(data74 && typeof data74 == "object" && !Array.isArray(data74))){
+let data76 = data["member.password_changed"];
+const _errs179 = errors;
+if(errors === _errs179){
+if(!(data76 && typeof data76 == "object" && !Array.isArray(data76))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.password_changed",schemaPath:"#/properties/member.password_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs174 === errors;
+var valid0 = _errs179 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.passkey_added"] !== undefined){
-let data75 = data["member.passkey_added"];
-const _errs176 = errors;
-if(errors === _errs176){
-if(!(data75 && typeof data75 == "object" && !Array.isArray(data75))){
+let data77 = data["member.passkey_added"];
+const _errs181 = errors;
+if(errors === _errs181){
+if(!(data77 && typeof data77 == "object" && !Array.isArray(data77))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.passkey_added",schemaPath:"#/properties/member.passkey_added/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs176 === errors;
+var valid0 = _errs181 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.passkey_removed"] !== undefined){
-let data76 = data["member.passkey_removed"];
-const _errs178 = errors;
-if(errors === _errs178){
-if(!(data76 && typeof data76 == "object" && !Array.isArray(data76))){
+let data78 = data["member.passkey_removed"];
+const _errs183 = errors;
+if(errors === _errs183){
+if(!(data78 && typeof data78 == "object" && !Array.isArray(data78))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.passkey_removed",schemaPath:"#/properties/member.passkey_removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs178 === errors;
+var valid0 = _errs183 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.two_factor_enabled"] !== undefined){
-let data77 = data["member.two_factor_enabled"];
-const _errs180 = errors;
-if(errors === _errs180){
-if(!(data77 && typeof data77 == "object" && !Array.isArray(data77))){
+let data79 = data["member.two_factor_enabled"];
+const _errs185 = errors;
+if(errors === _errs185){
+if(!(data79 && typeof data79 == "object" && !Array.isArray(data79))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_enabled",schemaPath:"#/properties/member.two_factor_enabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs180 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.two_factor_disabled"] !== undefined){
-let data78 = data["member.two_factor_disabled"];
-const _errs182 = errors;
-if(errors === _errs182){
-if(!(data78 && typeof data78 == "object" && !Array.isArray(data78))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_disabled",schemaPath:"#/properties/member.two_factor_disabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs182 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["invitation.created"] !== undefined){
-const _errs184 = errors;
-if(!(validate_type_MemberData(data["invitation.created"], {instancePath:instancePath+"/invitation.created",parentData:data,parentDataProperty:"invitation.created",rootData}))){
-vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs184 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["invitation.accepted"] !== undefined){
-const _errs185 = errors;
-if(!(validate_type_InvitationAcceptedData(data["invitation.accepted"], {instancePath:instancePath+"/invitation.accepted",parentData:data,parentDataProperty:"invitation.accepted",rootData}))){
-vErrors = vErrors === null ? validate_type_InvitationAcceptedData.errors : vErrors.concat(validate_type_InvitationAcceptedData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs185 === errors;
 }
@@ -11268,37 +11269,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["invitation.deleted"] !== undefined){
-let data81 = data["invitation.deleted"];
-const _errs186 = errors;
-if(errors === _errs186){
-if(!(data81 && typeof data81 == "object" && !Array.isArray(data81))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/invitation.deleted",schemaPath:"#/properties/invitation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(data["member.two_factor_disabled"] !== undefined){
+let data80 = data["member.two_factor_disabled"];
+const _errs187 = errors;
+if(errors === _errs187){
+if(!(data80 && typeof data80 == "object" && !Array.isArray(data80))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_disabled",schemaPath:"#/properties/member.two_factor_disabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs186 === errors;
+var valid0 = _errs187 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["setting.changed"] !== undefined){
-const _errs188 = errors;
-if(!(validate_type_ConfigurationData(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs188 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["setting.deleted"] !== undefined){
+if(data["invitation.created"] !== undefined){
 const _errs189 = errors;
-if(!(validate_type_ConfigurationData(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+if(!(validate_type_MemberData(data["invitation.created"], {instancePath:instancePath+"/invitation.created",parentData:data,parentDataProperty:"invitation.created",rootData}))){
+vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs189 === errors;
@@ -11307,10 +11296,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["project.changed"] !== undefined){
+if(data["invitation.accepted"] !== undefined){
 const _errs190 = errors;
-if(!(validate_type_ConfigurationData(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+if(!(validate_type_InvitationAcceptedData(data["invitation.accepted"], {instancePath:instancePath+"/invitation.accepted",parentData:data,parentDataProperty:"invitation.accepted",rootData}))){
+vErrors = vErrors === null ? validate_type_InvitationAcceptedData.errors : vErrors.concat(validate_type_InvitationAcceptedData.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs190 === errors;
@@ -11319,11 +11308,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["project.deleted"] !== undefined){
+if(data["invitation.deleted"] !== undefined){
+let data83 = data["invitation.deleted"];
 const _errs191 = errors;
-if(!(validate_type_ConfigurationData(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
+if(errors === _errs191){
+if(!(data83 && typeof data83 == "object" && !Array.isArray(data83))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/invitation.deleted",schemaPath:"#/properties/invitation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs191 === errors;
 }
@@ -11331,21 +11323,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["skill.changed"] !== undefined){
-const _errs192 = errors;
-if(!(validate_type_ConfigurationData(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs192 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["skill.deleted"] !== undefined){
+if(data["setting.changed"] !== undefined){
 const _errs193 = errors;
-if(!(validate_type_ConfigurationData(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -11355,9 +11335,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["device.changed"] !== undefined){
+if(data["setting.deleted"] !== undefined){
 const _errs194 = errors;
-if(!(validate_type_ConfigurationData(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
+if(!(validate_type_ConfigurationData(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -11367,9 +11347,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["device.deleted"] !== undefined){
+if(data["project.changed"] !== undefined){
 const _errs195 = errors;
-if(!(validate_type_ConfigurationData(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -11379,9 +11359,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.changed"] !== undefined){
+if(data["project.deleted"] !== undefined){
 const _errs196 = errors;
-if(!(validate_type_ConfigurationData(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
+if(!(validate_type_ConfigurationData(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -11391,9 +11371,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.deleted"] !== undefined){
+if(data["skill.changed"] !== undefined){
 const _errs197 = errors;
-if(!(validate_type_ConfigurationData(data["configuration.deleted"], {instancePath:instancePath+"/configuration.deleted",parentData:data,parentDataProperty:"configuration.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -11403,59 +11383,119 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.skipped"] !== undefined){
-let data92 = data["configuration.skipped"];
+if(data["skill.deleted"] !== undefined){
 const _errs198 = errors;
-if(errors === _errs198){
-if(data92 && typeof data92 == "object" && !Array.isArray(data92)){
-let missing22;
-if(((data92.afterRevision === undefined) && (missing22 = "afterRevision")) || ((data92.untilRevision === undefined) && (missing22 = "untilRevision"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/required",keyword:"required",params:{missingProperty: missing22},message:"must have required property '"+missing22+"'"}];
+if(!(validate_type_ConfigurationData(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs198 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["device.changed"] !== undefined){
+const _errs199 = errors;
+if(!(validate_type_ConfigurationData(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs199 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["device.deleted"] !== undefined){
+const _errs200 = errors;
+if(!(validate_type_ConfigurationData(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs200 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.changed"] !== undefined){
+const _errs201 = errors;
+if(!(validate_type_ConfigurationData(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs201 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.deleted"] !== undefined){
+const _errs202 = errors;
+if(!(validate_type_ConfigurationData(data["configuration.deleted"], {instancePath:instancePath+"/configuration.deleted",parentData:data,parentDataProperty:"configuration.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs202 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.skipped"] !== undefined){
+let data94 = data["configuration.skipped"];
+const _errs203 = errors;
+if(errors === _errs203){
+if(data94 && typeof data94 == "object" && !Array.isArray(data94)){
+let missing23;
+if(((data94.afterRevision === undefined) && (missing23 = "afterRevision")) || ((data94.untilRevision === undefined) && (missing23 = "untilRevision"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/required",keyword:"required",params:{missingProperty: missing23},message:"must have required property '"+missing23+"'"}];
 return false;
 }
 else {
-if(data92.afterRevision !== undefined){
-let data93 = data92.afterRevision;
-const _errs200 = errors;
-const _errs201 = errors;
-if(!(((typeof data93 == "number") && (!(data93 % 1) && !isNaN(data93))) && (isFinite(data93)))){
+if(data94.afterRevision !== undefined){
+let data95 = data94.afterRevision;
+const _errs205 = errors;
+const _errs206 = errors;
+if(!(((typeof data95 == "number") && (!(data95 % 1) && !isNaN(data95))) && (isFinite(data95)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs201){
-if((typeof data93 == "number") && (isFinite(data93))){
-if(data93 < 0 || isNaN(data93)){
+if(errors === _errs206){
+if((typeof data95 == "number") && (isFinite(data95))){
+if(data95 < 0 || isNaN(data95)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid54 = _errs200 === errors;
+var valid56 = _errs205 === errors;
 }
 else {
-var valid54 = true;
+var valid56 = true;
 }
-if(valid54){
-if(data92.untilRevision !== undefined){
-let data94 = data92.untilRevision;
-const _errs203 = errors;
-const _errs204 = errors;
-if(!(((typeof data94 == "number") && (!(data94 % 1) && !isNaN(data94))) && (isFinite(data94)))){
+if(valid56){
+if(data94.untilRevision !== undefined){
+let data96 = data94.untilRevision;
+const _errs208 = errors;
+const _errs209 = errors;
+if(!(((typeof data96 == "number") && (!(data96 % 1) && !isNaN(data96))) && (isFinite(data96)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs204){
-if((typeof data94 == "number") && (isFinite(data94))){
-if(data94 < 0 || isNaN(data94)){
+if(errors === _errs209){
+if((typeof data96 == "number") && (isFinite(data96))){
+if(data96 < 0 || isNaN(data96)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid54 = _errs203 === errors;
+var valid56 = _errs208 === errors;
 }
 else {
-var valid54 = true;
+var valid56 = true;
 }
 }
 }
@@ -11465,29 +11505,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.
 return false;
 }
 }
-var valid0 = _errs198 === errors;
+var valid0 = _errs203 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.uploaded"] !== undefined){
-let data95 = data["file.uploaded"];
-const _errs206 = errors;
-if(errors === _errs206){
-if(data95 && typeof data95 == "object" && !Array.isArray(data95)){
-let missing23;
-if((((data95.mimeType === undefined) && (missing23 = "mimeType")) || ((data95.size === undefined) && (missing23 = "size"))) || ((data95.hash === undefined) && (missing23 = "hash"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/properties/file.uploaded/required",keyword:"required",params:{missingProperty: missing23},message:"must have required property '"+missing23+"'"}];
+let data97 = data["file.uploaded"];
+const _errs211 = errors;
+if(errors === _errs211){
+if(data97 && typeof data97 == "object" && !Array.isArray(data97)){
+let missing24;
+if((((data97.mimeType === undefined) && (missing24 = "mimeType")) || ((data97.size === undefined) && (missing24 = "size"))) || ((data97.hash === undefined) && (missing24 = "hash"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/properties/file.uploaded/required",keyword:"required",params:{missingProperty: missing24},message:"must have required property '"+missing24+"'"}];
 return false;
 }
 else {
-if(data95.mimeType !== undefined){
-let data96 = data95.mimeType;
-const _errs208 = errors;
-if(errors === _errs208){
-if(typeof data96 === "string"){
-if(data96.length > 127 && func_0044e423799d(data96) > 127){
+if(data97.mimeType !== undefined){
+let data98 = data97.mimeType;
+const _errs213 = errors;
+if(errors === _errs213){
+if(typeof data98 === "string"){
+if(data98.length > 127 && func_0044e423799d(data98) > 127){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/mimeType",schemaPath:"#/properties/file.uploaded/properties/mimeType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 127 characters"}];
 return false;
 }
@@ -11497,41 +11537,41 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/
 return false;
 }
 }
-var valid57 = _errs208 === errors;
+var valid59 = _errs213 === errors;
 }
 else {
-var valid57 = true;
+var valid59 = true;
 }
-if(valid57){
-if(data95.size !== undefined){
-let data97 = data95.size;
-const _errs210 = errors;
-const _errs211 = errors;
-if(!(((typeof data97 == "number") && (!(data97 % 1) && !isNaN(data97))) && (isFinite(data97)))){
+if(valid59){
+if(data97.size !== undefined){
+let data99 = data97.size;
+const _errs215 = errors;
+const _errs216 = errors;
+if(!(((typeof data99 == "number") && (!(data99 % 1) && !isNaN(data99))) && (isFinite(data99)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs211){
-if((typeof data97 == "number") && (isFinite(data97))){
-if(data97 < 0 || isNaN(data97)){
+if(errors === _errs216){
+if((typeof data99 == "number") && (isFinite(data99))){
+if(data99 < 0 || isNaN(data99)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid57 = _errs210 === errors;
+var valid59 = _errs215 === errors;
 }
 else {
-var valid57 = true;
+var valid59 = true;
 }
-if(valid57){
-if(data95.hash !== undefined){
-let data98 = data95.hash;
-const _errs213 = errors;
-const _errs214 = errors;
-if(errors === _errs214){
-if(typeof data98 === "string"){
-if(!pattern_c55edb89f249.test(data98)){
+if(valid59){
+if(data97.hash !== undefined){
+let data100 = data97.hash;
+const _errs218 = errors;
+const _errs219 = errors;
+if(errors === _errs219){
+if(typeof data100 === "string"){
+if(!pattern_c55edb89f249.test(data100)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/hash",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{64}$\""}];
 return false;
 }
@@ -11541,10 +11581,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/
 return false;
 }
 }
-var valid57 = _errs213 === errors;
+var valid59 = _errs218 === errors;
 }
 else {
-var valid57 = true;
+var valid59 = true;
 }
 }
 }
@@ -11555,74 +11595,74 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded"
 return false;
 }
 }
-var valid0 = _errs206 === errors;
+var valid0 = _errs211 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.deleted"] !== undefined){
-let data99 = data["file.deleted"];
-const _errs216 = errors;
-if(errors === _errs216){
-if(!(data99 && typeof data99 == "object" && !Array.isArray(data99))){
+let data101 = data["file.deleted"];
+const _errs221 = errors;
+if(errors === _errs221){
+if(!(data101 && typeof data101 == "object" && !Array.isArray(data101))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.deleted",schemaPath:"#/properties/file.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs216 === errors;
+var valid0 = _errs221 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.restored"] !== undefined){
-let data100 = data["file.restored"];
-const _errs218 = errors;
-if(errors === _errs218){
-if(!(data100 && typeof data100 == "object" && !Array.isArray(data100))){
+let data102 = data["file.restored"];
+const _errs223 = errors;
+if(errors === _errs223){
+if(!(data102 && typeof data102 == "object" && !Array.isArray(data102))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.restored",schemaPath:"#/properties/file.restored/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs218 === errors;
+var valid0 = _errs223 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.purged"] !== undefined){
-let data101 = data["file.purged"];
-const _errs220 = errors;
-if(errors === _errs220){
-if(!(data101 && typeof data101 == "object" && !Array.isArray(data101))){
+let data103 = data["file.purged"];
+const _errs225 = errors;
+if(errors === _errs225){
+if(!(data103 && typeof data103 == "object" && !Array.isArray(data103))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.purged",schemaPath:"#/properties/file.purged/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs220 === errors;
+var valid0 = _errs225 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.signed"] !== undefined){
-let data102 = data["file.signed"];
-const _errs222 = errors;
-if(errors === _errs222){
-if(data102 && typeof data102 == "object" && !Array.isArray(data102)){
-let missing24;
-if((data102.expiresAt === undefined) && (missing24 = "expiresAt")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/properties/file.signed/required",keyword:"required",params:{missingProperty: missing24},message:"must have required property '"+missing24+"'"}];
+let data104 = data["file.signed"];
+const _errs227 = errors;
+if(errors === _errs227){
+if(data104 && typeof data104 == "object" && !Array.isArray(data104)){
+let missing25;
+if((data104.expiresAt === undefined) && (missing25 = "expiresAt")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/properties/file.signed/required",keyword:"required",params:{missingProperty: missing25},message:"must have required property '"+missing25+"'"}];
 return false;
 }
 else {
-if(data102.expiresAt !== undefined){
-let data103 = data102.expiresAt;
-const _errs225 = errors;
-if(errors === _errs225){
-if(typeof data103 === "string"){
-if(!pattern_f1b6aacfe57f.test(data103)){
+if(data104.expiresAt !== undefined){
+let data105 = data104.expiresAt;
+const _errs230 = errors;
+if(errors === _errs230){
+if(typeof data105 === "string"){
+if(!pattern_f1b6aacfe57f.test(data105)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -11640,33 +11680,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed",s
 return false;
 }
 }
-var valid0 = _errs222 === errors;
+var valid0 = _errs227 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.spent"] !== undefined){
-let data104 = data["credits.spent"];
-const _errs227 = errors;
-if(errors === _errs227){
-if(data104 && typeof data104 == "object" && !Array.isArray(data104)){
-let missing25;
-if(((data104.turnId === undefined) && (missing25 = "turnId")) || ((data104.amount === undefined) && (missing25 = "amount"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/properties/credits.spent/required",keyword:"required",params:{missingProperty: missing25},message:"must have required property '"+missing25+"'"}];
+let data106 = data["credits.spent"];
+const _errs232 = errors;
+if(errors === _errs232){
+if(data106 && typeof data106 == "object" && !Array.isArray(data106)){
+let missing26;
+if(((data106.turnId === undefined) && (missing26 = "turnId")) || ((data106.amount === undefined) && (missing26 = "amount"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/properties/credits.spent/required",keyword:"required",params:{missingProperty: missing26},message:"must have required property '"+missing26+"'"}];
 return false;
 }
 else {
-if(data104.turnId !== undefined){
-let data105 = data104.turnId;
-const _errs229 = errors;
-const _errs230 = errors;
-if(typeof data105 === "string"){
-func_223810ecdb56(data105, data104, "turnId");
+if(data106.turnId !== undefined){
+let data107 = data106.turnId;
+const _errs234 = errors;
+const _errs235 = errors;
+if(typeof data107 === "string"){
+func_223810ecdb56(data107, data106, "turnId");
 }
-if(errors === _errs230){
-if(typeof data105 === "string"){
-if(!pattern_7048d6116204.test(data105)){
+if(errors === _errs235){
+if(typeof data107 === "string"){
+if(!pattern_7048d6116204.test(data107)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11676,19 +11716,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/
 return false;
 }
 }
-var valid62 = _errs229 === errors;
+var valid64 = _errs234 === errors;
 }
 else {
-var valid62 = true;
+var valid64 = true;
 }
-if(valid62){
-if(data104.amount !== undefined){
-let data106 = data104.amount;
-const _errs232 = errors;
-const _errs233 = errors;
-if(errors === _errs233){
-if(typeof data106 === "string"){
-if(!pattern_be135fba95f1.test(data106)){
+if(valid64){
+if(data106.amount !== undefined){
+let data108 = data106.amount;
+const _errs237 = errors;
+const _errs238 = errors;
+if(errors === _errs238){
+if(typeof data108 === "string"){
+if(!pattern_be135fba95f1.test(data108)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -11698,10 +11738,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/
 return false;
 }
 }
-var valid62 = _errs232 === errors;
+var valid64 = _errs237 === errors;
 }
 else {
-var valid62 = true;
+var valid64 = true;
 }
 }
 }
@@ -11711,29 +11751,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent"
 return false;
 }
 }
-var valid0 = _errs227 === errors;
+var valid0 = _errs232 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["access.denied"] !== undefined){
-let data107 = data["access.denied"];
-const _errs235 = errors;
-if(errors === _errs235){
-if(data107 && typeof data107 == "object" && !Array.isArray(data107)){
-let missing26;
-if(((data107.action === undefined) && (missing26 = "action")) || ((data107.count === undefined) && (missing26 = "count"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/properties/access.denied/required",keyword:"required",params:{missingProperty: missing26},message:"must have required property '"+missing26+"'"}];
+let data109 = data["access.denied"];
+const _errs240 = errors;
+if(errors === _errs240){
+if(data109 && typeof data109 == "object" && !Array.isArray(data109)){
+let missing27;
+if(((data109.action === undefined) && (missing27 = "action")) || ((data109.count === undefined) && (missing27 = "count"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/properties/access.denied/required",keyword:"required",params:{missingProperty: missing27},message:"must have required property '"+missing27+"'"}];
 return false;
 }
 else {
-if(data107.action !== undefined){
-let data108 = data107.action;
-const _errs237 = errors;
-if(errors === _errs237){
-if(typeof data108 === "string"){
-if(data108.length > 128 && func_0044e423799d(data108) > 128){
+if(data109.action !== undefined){
+let data110 = data109.action;
+const _errs242 = errors;
+if(errors === _errs242){
+if(typeof data110 === "string"){
+if(data110.length > 128 && func_0044e423799d(data110) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/action",schemaPath:"#/properties/access.denied/properties/action/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -11743,32 +11783,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/
 return false;
 }
 }
-var valid65 = _errs237 === errors;
+var valid67 = _errs242 === errors;
 }
 else {
-var valid65 = true;
+var valid67 = true;
 }
-if(valid65){
-if(data107.count !== undefined){
-let data109 = data107.count;
-const _errs239 = errors;
-const _errs240 = errors;
-if(!(((typeof data109 == "number") && (!(data109 % 1) && !isNaN(data109))) && (isFinite(data109)))){
+if(valid67){
+if(data109.count !== undefined){
+let data111 = data109.count;
+const _errs244 = errors;
+const _errs245 = errors;
+if(!(((typeof data111 == "number") && (!(data111 % 1) && !isNaN(data111))) && (isFinite(data111)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs240){
-if((typeof data109 == "number") && (isFinite(data109))){
-if(data109 < 0 || isNaN(data109)){
+if(errors === _errs245){
+if((typeof data111 == "number") && (isFinite(data111))){
+if(data111 < 0 || isNaN(data111)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid65 = _errs239 === errors;
+var valid67 = _errs244 === errors;
 }
 else {
-var valid65 = true;
+var valid67 = true;
 }
 }
 }
@@ -11778,68 +11818,68 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied"
 return false;
 }
 }
-var valid0 = _errs235 === errors;
+var valid0 = _errs240 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.created"] !== undefined){
-const _errs242 = errors;
+const _errs247 = errors;
 if(!(validate_type_NotificationData(data["notification.created"], {instancePath:instancePath+"/notification.created",parentData:data,parentDataProperty:"notification.created",rootData}))){
 vErrors = vErrors === null ? validate_type_NotificationData.errors : vErrors.concat(validate_type_NotificationData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs242 === errors;
+var valid0 = _errs247 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.read"] !== undefined){
-const _errs243 = errors;
+const _errs248 = errors;
 if(!(validate_type_NotificationData(data["notification.read"], {instancePath:instancePath+"/notification.read",parentData:data,parentDataProperty:"notification.read",rootData}))){
 vErrors = vErrors === null ? validate_type_NotificationData.errors : vErrors.concat(validate_type_NotificationData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs243 === errors;
+var valid0 = _errs248 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.all_read"] !== undefined){
-let data112 = data["notification.all_read"];
-const _errs244 = errors;
-if(errors === _errs244){
-if(!(data112 && typeof data112 == "object" && !Array.isArray(data112))){
+let data114 = data["notification.all_read"];
+const _errs249 = errors;
+if(errors === _errs249){
+if(!(data114 && typeof data114 == "object" && !Array.isArray(data114))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.all_read",schemaPath:"#/properties/notification.all_read/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs244 === errors;
+var valid0 = _errs249 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.closed"] !== undefined){
-let data113 = data["notification.closed"];
-const _errs246 = errors;
-if(errors === _errs246){
-if(data113 && typeof data113 == "object" && !Array.isArray(data113)){
-let missing27;
-if((data113.key === undefined) && (missing27 = "key")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.closed",schemaPath:"#/properties/notification.closed/required",keyword:"required",params:{missingProperty: missing27},message:"must have required property '"+missing27+"'"}];
+let data115 = data["notification.closed"];
+const _errs251 = errors;
+if(errors === _errs251){
+if(data115 && typeof data115 == "object" && !Array.isArray(data115)){
+let missing28;
+if((data115.key === undefined) && (missing28 = "key")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.closed",schemaPath:"#/properties/notification.closed/required",keyword:"required",params:{missingProperty: missing28},message:"must have required property '"+missing28+"'"}];
 return false;
 }
 else {
-if(data113.key !== undefined){
-let data114 = data113.key;
-const _errs248 = errors;
-if(errors === _errs248){
-if(typeof data114 === "string"){
-if(data114.length > 512 && func_0044e423799d(data114) > 512){
+if(data115.key !== undefined){
+let data116 = data115.key;
+const _errs253 = errors;
+if(errors === _errs253){
+if(typeof data116 === "string"){
+if(data116.length > 512 && func_0044e423799d(data116) > 512){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.closed/key",schemaPath:"#/properties/notification.closed/properties/key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
@@ -11857,32 +11897,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.c
 return false;
 }
 }
-var valid0 = _errs246 === errors;
+var valid0 = _errs251 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.process_started"] !== undefined){
-let data115 = data["session.process_started"];
-const _errs250 = errors;
-if(errors === _errs250){
-if(data115 && typeof data115 == "object" && !Array.isArray(data115)){
-let missing28;
-if((data115.processId === undefined) && (missing28 = "processId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_started",schemaPath:"#/properties/session.process_started/required",keyword:"required",params:{missingProperty: missing28},message:"must have required property '"+missing28+"'"}];
+let data117 = data["session.process_started"];
+const _errs255 = errors;
+if(errors === _errs255){
+if(data117 && typeof data117 == "object" && !Array.isArray(data117)){
+let missing29;
+if((data117.processId === undefined) && (missing29 = "processId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_started",schemaPath:"#/properties/session.process_started/required",keyword:"required",params:{missingProperty: missing29},message:"must have required property '"+missing29+"'"}];
 return false;
 }
 else {
-if(data115.processId !== undefined){
-let data116 = data115.processId;
-const _errs253 = errors;
-if(typeof data116 === "string"){
-func_223810ecdb56(data116, data115, "processId");
+if(data117.processId !== undefined){
+let data118 = data117.processId;
+const _errs258 = errors;
+if(typeof data118 === "string"){
+func_223810ecdb56(data118, data117, "processId");
 }
-if(errors === _errs253){
-if(typeof data116 === "string"){
-if(!pattern_7048d6116204.test(data116)){
+if(errors === _errs258){
+if(typeof data118 === "string"){
+if(!pattern_7048d6116204.test(data118)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_started/processId",schemaPath:"spec://protocol/#/$defs/ProcessId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11900,32 +11940,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.proces
 return false;
 }
 }
-var valid0 = _errs250 === errors;
+var valid0 = _errs255 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.process_removed"] !== undefined){
-let data117 = data["session.process_removed"];
-const _errs255 = errors;
-if(errors === _errs255){
-if(data117 && typeof data117 == "object" && !Array.isArray(data117)){
-let missing29;
-if((data117.processId === undefined) && (missing29 = "processId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_removed",schemaPath:"#/properties/session.process_removed/required",keyword:"required",params:{missingProperty: missing29},message:"must have required property '"+missing29+"'"}];
+let data119 = data["session.process_removed"];
+const _errs260 = errors;
+if(errors === _errs260){
+if(data119 && typeof data119 == "object" && !Array.isArray(data119)){
+let missing30;
+if((data119.processId === undefined) && (missing30 = "processId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_removed",schemaPath:"#/properties/session.process_removed/required",keyword:"required",params:{missingProperty: missing30},message:"must have required property '"+missing30+"'"}];
 return false;
 }
 else {
-if(data117.processId !== undefined){
-let data118 = data117.processId;
-const _errs258 = errors;
-if(typeof data118 === "string"){
-func_223810ecdb56(data118, data117, "processId");
+if(data119.processId !== undefined){
+let data120 = data119.processId;
+const _errs263 = errors;
+if(typeof data120 === "string"){
+func_223810ecdb56(data120, data119, "processId");
 }
-if(errors === _errs258){
-if(typeof data118 === "string"){
-if(!pattern_7048d6116204.test(data118)){
+if(errors === _errs263){
+if(typeof data120 === "string"){
+if(!pattern_7048d6116204.test(data120)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_removed/processId",schemaPath:"spec://protocol/#/$defs/ProcessId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11943,77 +11983,77 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.proces
 return false;
 }
 }
-var valid0 = _errs255 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["repository.created"] !== undefined){
-let data119 = data["repository.created"];
-const _errs260 = errors;
-if(errors === _errs260){
-if(!(data119 && typeof data119 == "object" && !Array.isArray(data119))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.created",schemaPath:"#/properties/repository.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs260 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["repository.created"] !== undefined){
+let data121 = data["repository.created"];
+const _errs265 = errors;
+if(errors === _errs265){
+if(!(data121 && typeof data121 == "object" && !Array.isArray(data121))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.created",schemaPath:"#/properties/repository.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs265 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["repository.changed"] !== undefined){
-let data120 = data["repository.changed"];
-const _errs262 = errors;
-if(errors === _errs262){
-if(!(data120 && typeof data120 == "object" && !Array.isArray(data120))){
+let data122 = data["repository.changed"];
+const _errs267 = errors;
+if(errors === _errs267){
+if(!(data122 && typeof data122 == "object" && !Array.isArray(data122))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.changed",schemaPath:"#/properties/repository.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs262 === errors;
+var valid0 = _errs267 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["repository.deleted"] !== undefined){
-let data121 = data["repository.deleted"];
-const _errs264 = errors;
-if(errors === _errs264){
-if(!(data121 && typeof data121 == "object" && !Array.isArray(data121))){
+let data123 = data["repository.deleted"];
+const _errs269 = errors;
+if(errors === _errs269){
+if(!(data123 && typeof data123 == "object" && !Array.isArray(data123))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.deleted",schemaPath:"#/properties/repository.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs264 === errors;
+var valid0 = _errs269 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission_rule.created"] !== undefined){
-let data122 = data["permission_rule.created"];
-const _errs266 = errors;
-if(errors === _errs266){
-if(data122 && typeof data122 == "object" && !Array.isArray(data122)){
-let missing30;
-if((data122.ruleId === undefined) && (missing30 = "ruleId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.created",schemaPath:"#/properties/permission_rule.created/required",keyword:"required",params:{missingProperty: missing30},message:"must have required property '"+missing30+"'"}];
+let data124 = data["permission_rule.created"];
+const _errs271 = errors;
+if(errors === _errs271){
+if(data124 && typeof data124 == "object" && !Array.isArray(data124)){
+let missing31;
+if((data124.ruleId === undefined) && (missing31 = "ruleId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.created",schemaPath:"#/properties/permission_rule.created/required",keyword:"required",params:{missingProperty: missing31},message:"must have required property '"+missing31+"'"}];
 return false;
 }
 else {
-if(data122.ruleId !== undefined){
-let data123 = data122.ruleId;
-const _errs269 = errors;
-if(typeof data123 === "string"){
-func_223810ecdb56(data123, data122, "ruleId");
+if(data124.ruleId !== undefined){
+let data125 = data124.ruleId;
+const _errs274 = errors;
+if(typeof data125 === "string"){
+func_223810ecdb56(data125, data124, "ruleId");
 }
-if(errors === _errs269){
-if(typeof data123 === "string"){
-if(!pattern_7048d6116204.test(data123)){
+if(errors === _errs274){
+if(typeof data125 === "string"){
+if(!pattern_7048d6116204.test(data125)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.created/ruleId",schemaPath:"spec://protocol/#/$defs/Uuid/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12031,33 +12071,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid0 = _errs266 === errors;
+var valid0 = _errs271 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission_rule.applied"] !== undefined){
-let data124 = data["permission_rule.applied"];
-const _errs271 = errors;
-if(errors === _errs271){
-if(data124 && typeof data124 == "object" && !Array.isArray(data124)){
-let missing31;
-if((data124.turnId === undefined) && (missing31 = "turnId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied",schemaPath:"#/properties/permission_rule.applied/required",keyword:"required",params:{missingProperty: missing31},message:"must have required property '"+missing31+"'"}];
+let data126 = data["permission_rule.applied"];
+const _errs276 = errors;
+if(errors === _errs276){
+if(data126 && typeof data126 == "object" && !Array.isArray(data126)){
+let missing32;
+if((data126.turnId === undefined) && (missing32 = "turnId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied",schemaPath:"#/properties/permission_rule.applied/required",keyword:"required",params:{missingProperty: missing32},message:"must have required property '"+missing32+"'"}];
 return false;
 }
 else {
-if(data124.turnId !== undefined){
-let data125 = data124.turnId;
-const _errs273 = errors;
-const _errs274 = errors;
-if(typeof data125 === "string"){
-func_223810ecdb56(data125, data124, "turnId");
+if(data126.turnId !== undefined){
+let data127 = data126.turnId;
+const _errs278 = errors;
+const _errs279 = errors;
+if(typeof data127 === "string"){
+func_223810ecdb56(data127, data126, "turnId");
 }
-if(errors === _errs274){
-if(typeof data125 === "string"){
-if(!pattern_7048d6116204.test(data125)){
+if(errors === _errs279){
+if(typeof data127 === "string"){
+if(!pattern_7048d6116204.test(data127)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12067,27 +12107,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid74 = _errs273 === errors;
+var valid76 = _errs278 === errors;
 }
 else {
-var valid74 = true;
+var valid76 = true;
 }
-if(valid74){
-if(data124.kind !== undefined){
-let data126 = data124.kind;
-const _errs276 = errors;
-if(typeof data126 !== "string"){
+if(valid76){
+if(data126.kind !== undefined){
+let data128 = data126.kind;
+const _errs281 = errors;
+if(typeof data128 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((data126 === "read") || (data126 === "edit")) || (data126 === "delete")) || (data126 === "move")) || (data126 === "search")) || (data126 === "execute")) || (data126 === "think")) || (data126 === "fetch")) || (data126 === "switch_mode")) || (data126 === "other"))){
+if(!((((((((((data128 === "read") || (data128 === "edit")) || (data128 === "delete")) || (data128 === "move")) || (data128 === "search")) || (data128 === "execute")) || (data128 === "think")) || (data128 === "fetch")) || (data128 === "switch_mode")) || (data128 === "other"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema_f6ee9c5be26c.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid74 = _errs276 === errors;
+var valid76 = _errs281 === errors;
 }
 else {
-var valid74 = true;
+var valid76 = true;
 }
 }
 }
@@ -12097,32 +12137,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid0 = _errs271 === errors;
+var valid0 = _errs276 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission_rule.deleted"] !== undefined){
-let data127 = data["permission_rule.deleted"];
-const _errs279 = errors;
-if(errors === _errs279){
-if(data127 && typeof data127 == "object" && !Array.isArray(data127)){
-let missing32;
-if((data127.ruleId === undefined) && (missing32 = "ruleId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.deleted",schemaPath:"#/properties/permission_rule.deleted/required",keyword:"required",params:{missingProperty: missing32},message:"must have required property '"+missing32+"'"}];
+let data129 = data["permission_rule.deleted"];
+const _errs284 = errors;
+if(errors === _errs284){
+if(data129 && typeof data129 == "object" && !Array.isArray(data129)){
+let missing33;
+if((data129.ruleId === undefined) && (missing33 = "ruleId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.deleted",schemaPath:"#/properties/permission_rule.deleted/required",keyword:"required",params:{missingProperty: missing33},message:"must have required property '"+missing33+"'"}];
 return false;
 }
 else {
-if(data127.ruleId !== undefined){
-let data128 = data127.ruleId;
-const _errs282 = errors;
-if(typeof data128 === "string"){
-func_223810ecdb56(data128, data127, "ruleId");
+if(data129.ruleId !== undefined){
+let data130 = data129.ruleId;
+const _errs287 = errors;
+if(typeof data130 === "string"){
+func_223810ecdb56(data130, data129, "ruleId");
 }
-if(errors === _errs282){
-if(typeof data128 === "string"){
-if(!pattern_7048d6116204.test(data128)){
+if(errors === _errs287){
+if(typeof data130 === "string"){
+if(!pattern_7048d6116204.test(data130)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.deleted/ruleId",schemaPath:"spec://protocol/#/$defs/Uuid/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12140,51 +12180,51 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid0 = _errs279 === errors;
+var valid0 = _errs284 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.proposed"] !== undefined){
-let data129 = data["pull_request.proposed"];
-const _errs284 = errors;
-if(errors === _errs284){
-if(data129 && typeof data129 == "object" && !Array.isArray(data129)){
-let missing33;
-if((((((data129.number === undefined) && (missing33 = "number")) || ((data129.commit === undefined) && (missing33 = "commit"))) || ((data129.head === undefined) && (missing33 = "head"))) || ((data129.base === undefined) && (missing33 = "base"))) || ((data129.isNew === undefined) && (missing33 = "isNew"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed",schemaPath:"#/properties/pull_request.proposed/required",keyword:"required",params:{missingProperty: missing33},message:"must have required property '"+missing33+"'"}];
+let data131 = data["pull_request.proposed"];
+const _errs289 = errors;
+if(errors === _errs289){
+if(data131 && typeof data131 == "object" && !Array.isArray(data131)){
+let missing34;
+if((((((data131.number === undefined) && (missing34 = "number")) || ((data131.commit === undefined) && (missing34 = "commit"))) || ((data131.head === undefined) && (missing34 = "head"))) || ((data131.base === undefined) && (missing34 = "base"))) || ((data131.isNew === undefined) && (missing34 = "isNew"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed",schemaPath:"#/properties/pull_request.proposed/required",keyword:"required",params:{missingProperty: missing34},message:"must have required property '"+missing34+"'"}];
 return false;
 }
 else {
-if(data129.number !== undefined){
-let data130 = data129.number;
-const _errs286 = errors;
-if(!(((typeof data130 == "number") && (!(data130 % 1) && !isNaN(data130))) && (isFinite(data130)))){
+if(data131.number !== undefined){
+let data132 = data131.number;
+const _errs291 = errors;
+if(!(((typeof data132 == "number") && (!(data132 % 1) && !isNaN(data132))) && (isFinite(data132)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/number",schemaPath:"#/properties/pull_request.proposed/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs286){
-if((typeof data130 == "number") && (isFinite(data130))){
-if(data130 < 1 || isNaN(data130)){
+if(errors === _errs291){
+if((typeof data132 == "number") && (isFinite(data132))){
+if(data132 < 1 || isNaN(data132)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/number",schemaPath:"#/properties/pull_request.proposed/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid79 = _errs286 === errors;
+var valid81 = _errs291 === errors;
 }
 else {
-var valid79 = true;
+var valid81 = true;
 }
-if(valid79){
-if(data129.commit !== undefined){
-let data131 = data129.commit;
-const _errs288 = errors;
-const _errs289 = errors;
-if(errors === _errs289){
-if(typeof data131 === "string"){
-if(!pattern_1401a3e7c43e.test(data131)){
+if(valid81){
+if(data131.commit !== undefined){
+let data133 = data131.commit;
+const _errs293 = errors;
+const _errs294 = errors;
+if(errors === _errs294){
+if(typeof data133 === "string"){
+if(!pattern_1401a3e7c43e.test(data133)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -12194,29 +12234,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid79 = _errs288 === errors;
+var valid81 = _errs293 === errors;
 }
 else {
-var valid79 = true;
+var valid81 = true;
 }
-if(valid79){
-if(data129.head !== undefined){
-let data132 = data129.head;
-const _errs291 = errors;
-const _errs292 = errors;
-if(errors === _errs292){
-if(typeof data132 === "string"){
-if(data132.length > 250 && func_0044e423799d(data132) > 250){
+if(valid81){
+if(data131.head !== undefined){
+let data134 = data131.head;
+const _errs296 = errors;
+const _errs297 = errors;
+if(errors === _errs297){
+if(typeof data134 === "string"){
+if(data134.length > 250 && func_0044e423799d(data134) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data132.length < 1){
+if(data134.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data132)){
+if(!pattern_4ba7c4dde302.test(data134)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -12228,29 +12268,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid79 = _errs291 === errors;
+var valid81 = _errs296 === errors;
 }
 else {
-var valid79 = true;
+var valid81 = true;
 }
-if(valid79){
-if(data129.base !== undefined){
-let data133 = data129.base;
-const _errs294 = errors;
-const _errs295 = errors;
-if(errors === _errs295){
-if(typeof data133 === "string"){
-if(data133.length > 250 && func_0044e423799d(data133) > 250){
+if(valid81){
+if(data131.base !== undefined){
+let data135 = data131.base;
+const _errs299 = errors;
+const _errs300 = errors;
+if(errors === _errs300){
+if(typeof data135 === "string"){
+if(data135.length > 250 && func_0044e423799d(data135) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data133.length < 1){
+if(data135.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data133)){
+if(!pattern_4ba7c4dde302.test(data135)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -12262,22 +12302,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid79 = _errs294 === errors;
+var valid81 = _errs299 === errors;
 }
 else {
-var valid79 = true;
+var valid81 = true;
 }
-if(valid79){
-if(data129.isNew !== undefined){
-const _errs297 = errors;
-if(typeof data129.isNew !== "boolean"){
+if(valid81){
+if(data131.isNew !== undefined){
+const _errs302 = errors;
+if(typeof data131.isNew !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/isNew",schemaPath:"#/properties/pull_request.proposed/properties/isNew/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid79 = _errs297 === errors;
+var valid81 = _errs302 === errors;
 }
 else {
-var valid79 = true;
+var valid81 = true;
 }
 }
 }
@@ -12290,75 +12330,15 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid0 = _errs284 === errors;
+var valid0 = _errs289 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["comparison.created"] !== undefined){
-const _errs299 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.created"], {instancePath:instancePath+"/comparison.created",parentData:data,parentDataProperty:"comparison.created",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs299 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.ready"] !== undefined){
-const _errs300 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs300 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.feedback_sent"] !== undefined){
-const _errs301 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
-vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs301 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.retested"] !== undefined){
-const _errs302 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs302 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.kept"] !== undefined){
-const _errs303 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
-vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs303 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.stopped"] !== undefined){
 const _errs304 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
+if(!(validate_type_ComparisonEntry(data["comparison.created"], {instancePath:instancePath+"/comparison.created",parentData:data,parentDataProperty:"comparison.created",rootData}))){
 vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
@@ -12368,33 +12348,93 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["agent.changed"] !== undefined){
-let data141 = data["agent.changed"];
+if(data["comparison.ready"] !== undefined){
 const _errs305 = errors;
-if(errors === _errs305){
-if(data141 && typeof data141 == "object" && !Array.isArray(data141)){
-let missing34;
-if((data141.agentType === undefined) && (missing34 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/required",keyword:"required",params:{missingProperty: missing34},message:"must have required property '"+missing34+"'"}];
+if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs305 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["comparison.feedback_sent"] !== undefined){
+const _errs306 = errors;
+if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
+vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs306 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["comparison.retested"] !== undefined){
+const _errs307 = errors;
+if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs307 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["comparison.kept"] !== undefined){
+const _errs308 = errors;
+if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
+vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs308 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["comparison.stopped"] !== undefined){
+const _errs309 = errors;
+if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs309 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["agent.changed"] !== undefined){
+let data143 = data["agent.changed"];
+const _errs310 = errors;
+if(errors === _errs310){
+if(data143 && typeof data143 == "object" && !Array.isArray(data143)){
+let missing35;
+if((data143.agentType === undefined) && (missing35 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/required",keyword:"required",params:{missingProperty: missing35},message:"must have required property '"+missing35+"'"}];
 return false;
 }
 else {
-if(data141.agentType !== undefined){
-let data142 = data141.agentType;
-const _errs308 = errors;
-if(errors === _errs308){
-if(typeof data142 === "string"){
-if(data142.length > 64 && func_0044e423799d(data142) > 64){
+if(data143.agentType !== undefined){
+let data144 = data143.agentType;
+const _errs313 = errors;
+if(errors === _errs313){
+if(typeof data144 === "string"){
+if(data144.length > 64 && func_0044e423799d(data144) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data142.length < 1){
+if(data144.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data142)){
+if(!pattern_2cc762e757a6.test(data144)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -12414,39 +12454,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed"
 return false;
 }
 }
-var valid0 = _errs305 === errors;
+var valid0 = _errs310 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["agent.deleted"] !== undefined){
-let data143 = data["agent.deleted"];
-const _errs310 = errors;
-if(errors === _errs310){
-if(data143 && typeof data143 == "object" && !Array.isArray(data143)){
-let missing35;
-if((data143.agentType === undefined) && (missing35 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/required",keyword:"required",params:{missingProperty: missing35},message:"must have required property '"+missing35+"'"}];
+let data145 = data["agent.deleted"];
+const _errs315 = errors;
+if(errors === _errs315){
+if(data145 && typeof data145 == "object" && !Array.isArray(data145)){
+let missing36;
+if((data145.agentType === undefined) && (missing36 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/required",keyword:"required",params:{missingProperty: missing36},message:"must have required property '"+missing36+"'"}];
 return false;
 }
 else {
-if(data143.agentType !== undefined){
-let data144 = data143.agentType;
-const _errs313 = errors;
-if(errors === _errs313){
-if(typeof data144 === "string"){
-if(data144.length > 64 && func_0044e423799d(data144) > 64){
+if(data145.agentType !== undefined){
+let data146 = data145.agentType;
+const _errs318 = errors;
+if(errors === _errs318){
+if(typeof data146 === "string"){
+if(data146.length > 64 && func_0044e423799d(data146) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data144.length < 1){
+if(data146.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data144)){
+if(!pattern_2cc762e757a6.test(data146)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -12466,39 +12506,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted"
 return false;
 }
 }
-var valid0 = _errs310 === errors;
+var valid0 = _errs315 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.changed"] !== undefined){
-let data145 = data["mcp_server.changed"];
-const _errs315 = errors;
-if(errors === _errs315){
-if(data145 && typeof data145 == "object" && !Array.isArray(data145)){
-let missing36;
-if((data145.name === undefined) && (missing36 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing36},message:"must have required property '"+missing36+"'"}];
+let data147 = data["mcp_server.changed"];
+const _errs320 = errors;
+if(errors === _errs320){
+if(data147 && typeof data147 == "object" && !Array.isArray(data147)){
+let missing37;
+if((data147.name === undefined) && (missing37 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing37},message:"must have required property '"+missing37+"'"}];
 return false;
 }
 else {
-if(data145.name !== undefined){
-let data146 = data145.name;
-const _errs318 = errors;
-if(errors === _errs318){
-if(typeof data146 === "string"){
-if(data146.length > 64 && func_0044e423799d(data146) > 64){
+if(data147.name !== undefined){
+let data148 = data147.name;
+const _errs323 = errors;
+if(errors === _errs323){
+if(typeof data148 === "string"){
+if(data148.length > 64 && func_0044e423799d(data148) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data146.length < 1){
+if(data148.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data146)){
+if(!pattern_4557c6f7301c.test(data148)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -12518,39 +12558,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.cha
 return false;
 }
 }
-var valid0 = _errs315 === errors;
+var valid0 = _errs320 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.deleted"] !== undefined){
-let data147 = data["mcp_server.deleted"];
-const _errs320 = errors;
-if(errors === _errs320){
-if(data147 && typeof data147 == "object" && !Array.isArray(data147)){
-let missing37;
-if((data147.name === undefined) && (missing37 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing37},message:"must have required property '"+missing37+"'"}];
+let data149 = data["mcp_server.deleted"];
+const _errs325 = errors;
+if(errors === _errs325){
+if(data149 && typeof data149 == "object" && !Array.isArray(data149)){
+let missing38;
+if((data149.name === undefined) && (missing38 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing38},message:"must have required property '"+missing38+"'"}];
 return false;
 }
 else {
-if(data147.name !== undefined){
-let data148 = data147.name;
-const _errs323 = errors;
-if(errors === _errs323){
-if(typeof data148 === "string"){
-if(data148.length > 64 && func_0044e423799d(data148) > 64){
+if(data149.name !== undefined){
+let data150 = data149.name;
+const _errs328 = errors;
+if(errors === _errs328){
+if(typeof data150 === "string"){
+if(data150.length > 64 && func_0044e423799d(data150) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data148.length < 1){
+if(data150.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data148)){
+if(!pattern_4557c6f7301c.test(data150)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -12570,89 +12610,44 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.del
 return false;
 }
 }
-var valid0 = _errs320 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.erased"] !== undefined){
-let data149 = data["member.erased"];
-const _errs325 = errors;
-if(errors === _errs325){
-if(!(data149 && typeof data149 == "object" && !Array.isArray(data149))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.erased",schemaPath:"#/properties/member.erased/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs325 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["member.erased"] !== undefined){
+let data151 = data["member.erased"];
+const _errs330 = errors;
+if(errors === _errs330){
+if(!(data151 && typeof data151 == "object" && !Array.isArray(data151))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.erased",schemaPath:"#/properties/member.erased/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs330 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["room.changed"] !== undefined){
-const _errs327 = errors;
+const _errs332 = errors;
 if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs327 === errors;
+var valid0 = _errs332 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["room.deleted"] !== undefined){
-const _errs328 = errors;
+const _errs333 = errors;
 if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
-}
-var valid0 = _errs328 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.created"] !== undefined){
-let data152 = data["api_key.created"];
-const _errs329 = errors;
-if(errors === _errs329){
-if(!(data152 && typeof data152 == "object" && !Array.isArray(data152))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs329 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.changed"] !== undefined){
-let data153 = data["api_key.changed"];
-const _errs331 = errors;
-if(errors === _errs331){
-if(!(data153 && typeof data153 == "object" && !Array.isArray(data153))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs331 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.rotated"] !== undefined){
-let data154 = data["api_key.rotated"];
-const _errs333 = errors;
-if(errors === _errs333){
-if(!(data154 && typeof data154 == "object" && !Array.isArray(data154))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
 }
 var valid0 = _errs333 === errors;
 }
@@ -12660,83 +12655,89 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.deleted"] !== undefined){
-let data155 = data["api_key.deleted"];
-const _errs335 = errors;
-if(errors === _errs335){
+if(data["api_key.created"] !== undefined){
+let data154 = data["api_key.created"];
+const _errs334 = errors;
+if(errors === _errs334){
+if(!(data154 && typeof data154 == "object" && !Array.isArray(data154))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs334 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.changed"] !== undefined){
+let data155 = data["api_key.changed"];
+const _errs336 = errors;
+if(errors === _errs336){
 if(!(data155 && typeof data155 == "object" && !Array.isArray(data155))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs336 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.rotated"] !== undefined){
+let data156 = data["api_key.rotated"];
+const _errs338 = errors;
+if(errors === _errs338){
+if(!(data156 && typeof data156 == "object" && !Array.isArray(data156))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs338 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.deleted"] !== undefined){
+let data157 = data["api_key.deleted"];
+const _errs340 = errors;
+if(errors === _errs340){
+if(!(data157 && typeof data157 == "object" && !Array.isArray(data157))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs335 === errors;
+var valid0 = _errs340 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["role.created"] !== undefined){
-let data156 = data["role.created"];
-const _errs337 = errors;
-if(errors === _errs337){
-if(!(data156 && typeof data156 == "object" && !Array.isArray(data156))){
+let data158 = data["role.created"];
+const _errs342 = errors;
+if(errors === _errs342){
+if(!(data158 && typeof data158 == "object" && !Array.isArray(data158))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs337 === errors;
+var valid0 = _errs342 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["role.changed"] !== undefined){
-let data157 = data["role.changed"];
-const _errs339 = errors;
-if(errors === _errs339){
-if(!(data157 && typeof data157 == "object" && !Array.isArray(data157))){
+let data159 = data["role.changed"];
+const _errs344 = errors;
+if(errors === _errs344){
+if(!(data159 && typeof data159 == "object" && !Array.isArray(data159))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs339 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["role.deleted"] !== undefined){
-let data158 = data["role.deleted"];
-const _errs341 = errors;
-if(errors === _errs341){
-if(!(data158 && typeof data158 == "object" && !Array.isArray(data158))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs341 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.dead"] !== undefined){
-const _errs343 = errors;
-if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs343 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.cancelled"] !== undefined){
-const _errs344 = errors;
-if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs344 === errors;
 }
@@ -12744,24 +12745,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.retried"] !== undefined){
-const _errs345 = errors;
-if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs345 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["sign_in_provider.created"] !== undefined){
-let data162 = data["sign_in_provider.created"];
+if(data["role.deleted"] !== undefined){
+let data160 = data["role.deleted"];
 const _errs346 = errors;
 if(errors === _errs346){
-if(!(data162 && typeof data162 == "object" && !Array.isArray(data162))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data160 && typeof data160 == "object" && !Array.isArray(data160))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -12771,14 +12760,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.changed"] !== undefined){
-let data163 = data["sign_in_provider.changed"];
+if(data["job.dead"] !== undefined){
 const _errs348 = errors;
-if(errors === _errs348){
-if(!(data163 && typeof data163 == "object" && !Array.isArray(data163))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs348 === errors;
 }
@@ -12786,14 +12772,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.deleted"] !== undefined){
-let data164 = data["sign_in_provider.deleted"];
-const _errs350 = errors;
-if(errors === _errs350){
-if(!(data164 && typeof data164 == "object" && !Array.isArray(data164))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["job.cancelled"] !== undefined){
+const _errs349 = errors;
+if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
+var valid0 = _errs349 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["job.retried"] !== undefined){
+const _errs350 = errors;
+if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs350 === errors;
 }
@@ -12801,113 +12796,119 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.created"] !== undefined){
-let data165 = data["directory_user.created"];
-const _errs352 = errors;
-if(errors === _errs352){
+if(data["sign_in_provider.created"] !== undefined){
+let data164 = data["sign_in_provider.created"];
+const _errs351 = errors;
+if(errors === _errs351){
+if(!(data164 && typeof data164 == "object" && !Array.isArray(data164))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs351 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.changed"] !== undefined){
+let data165 = data["sign_in_provider.changed"];
+const _errs353 = errors;
+if(errors === _errs353){
 if(!(data165 && typeof data165 == "object" && !Array.isArray(data165))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs353 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.deleted"] !== undefined){
+let data166 = data["sign_in_provider.deleted"];
+const _errs355 = errors;
+if(errors === _errs355){
+if(!(data166 && typeof data166 == "object" && !Array.isArray(data166))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs355 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["directory_user.created"] !== undefined){
+let data167 = data["directory_user.created"];
+const _errs357 = errors;
+if(errors === _errs357){
+if(!(data167 && typeof data167 == "object" && !Array.isArray(data167))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs352 === errors;
+var valid0 = _errs357 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_user.changed"] !== undefined){
-let data166 = data["directory_user.changed"];
-const _errs354 = errors;
-if(errors === _errs354){
-if(!(data166 && typeof data166 == "object" && !Array.isArray(data166))){
+let data168 = data["directory_user.changed"];
+const _errs359 = errors;
+if(errors === _errs359){
+if(!(data168 && typeof data168 == "object" && !Array.isArray(data168))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.changed",schemaPath:"#/properties/directory_user.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs354 === errors;
+var valid0 = _errs359 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_user.deleted"] !== undefined){
-let data167 = data["directory_user.deleted"];
-const _errs356 = errors;
-if(errors === _errs356){
-if(!(data167 && typeof data167 == "object" && !Array.isArray(data167))){
+let data169 = data["directory_user.deleted"];
+const _errs361 = errors;
+if(errors === _errs361){
+if(!(data169 && typeof data169 == "object" && !Array.isArray(data169))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.deleted",schemaPath:"#/properties/directory_user.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs356 === errors;
+var valid0 = _errs361 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_group.created"] !== undefined){
-let data168 = data["directory_group.created"];
-const _errs358 = errors;
-if(errors === _errs358){
-if(!(data168 && typeof data168 == "object" && !Array.isArray(data168))){
+let data170 = data["directory_group.created"];
+const _errs363 = errors;
+if(errors === _errs363){
+if(!(data170 && typeof data170 == "object" && !Array.isArray(data170))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.created",schemaPath:"#/properties/directory_group.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs358 === errors;
+var valid0 = _errs363 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_group.changed"] !== undefined){
-let data169 = data["directory_group.changed"];
-const _errs360 = errors;
-if(errors === _errs360){
-if(!(data169 && typeof data169 == "object" && !Array.isArray(data169))){
+let data171 = data["directory_group.changed"];
+const _errs365 = errors;
+if(errors === _errs365){
+if(!(data171 && typeof data171 == "object" && !Array.isArray(data171))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs360 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["directory_group.deleted"] !== undefined){
-let data170 = data["directory_group.deleted"];
-const _errs362 = errors;
-if(errors === _errs362){
-if(!(data170 && typeof data170 == "object" && !Array.isArray(data170))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs362 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["credential.changed"] !== undefined){
-const _errs364 = errors;
-if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs364 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["credential.deleted"] !== undefined){
-const _errs365 = errors;
-if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs365 === errors;
 }
@@ -12915,29 +12916,68 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["directory_group.deleted"] !== undefined){
+let data172 = data["directory_group.deleted"];
+const _errs367 = errors;
+if(errors === _errs367){
+if(!(data172 && typeof data172 == "object" && !Array.isArray(data172))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs367 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.changed"] !== undefined){
+const _errs369 = errors;
+if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs369 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.deleted"] !== undefined){
+const _errs370 = errors;
+if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs370 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["credential.key_rotated"] !== undefined){
-let data173 = data["credential.key_rotated"];
-const _errs366 = errors;
-if(errors === _errs366){
-if(data173 && typeof data173 == "object" && !Array.isArray(data173)){
-let missing38;
-if(((data173.keyId === undefined) && (missing38 = "keyId")) || ((data173.count === undefined) && (missing38 = "count"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing38},message:"must have required property '"+missing38+"'"}];
+let data175 = data["credential.key_rotated"];
+const _errs371 = errors;
+if(errors === _errs371){
+if(data175 && typeof data175 == "object" && !Array.isArray(data175)){
+let missing39;
+if(((data175.keyId === undefined) && (missing39 = "keyId")) || ((data175.count === undefined) && (missing39 = "count"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing39},message:"must have required property '"+missing39+"'"}];
 return false;
 }
 else {
-if(data173.keyId !== undefined){
-let data174 = data173.keyId;
-const _errs368 = errors;
-const _errs369 = errors;
-if(errors === _errs369){
-if(typeof data174 === "string"){
-if(data174.length > 64 && func_0044e423799d(data174) > 64){
+if(data175.keyId !== undefined){
+let data176 = data175.keyId;
+const _errs373 = errors;
+const _errs374 = errors;
+if(errors === _errs374){
+if(typeof data176 === "string"){
+if(data176.length > 64 && func_0044e423799d(data176) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data174.length < 1){
+if(data176.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -12948,32 +12988,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid91 = _errs368 === errors;
+var valid93 = _errs373 === errors;
 }
 else {
-var valid91 = true;
+var valid93 = true;
 }
-if(valid91){
-if(data173.count !== undefined){
-let data175 = data173.count;
-const _errs371 = errors;
-const _errs372 = errors;
-if(!(((typeof data175 == "number") && (!(data175 % 1) && !isNaN(data175))) && (isFinite(data175)))){
+if(valid93){
+if(data175.count !== undefined){
+let data177 = data175.count;
+const _errs376 = errors;
+const _errs377 = errors;
+if(!(((typeof data177 == "number") && (!(data177 % 1) && !isNaN(data177))) && (isFinite(data177)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs372){
-if((typeof data175 == "number") && (isFinite(data175))){
-if(data175 < 0 || isNaN(data175)){
+if(errors === _errs377){
+if((typeof data177 == "number") && (isFinite(data177))){
+if(data177 < 0 || isNaN(data177)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid91 = _errs371 === errors;
+var valid93 = _errs376 === errors;
 }
 else {
-var valid91 = true;
+var valid93 = true;
 }
 }
 }
@@ -12983,39 +13023,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid0 = _errs366 === errors;
+var valid0 = _errs371 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.changed"] !== undefined){
-let data176 = data["personal_credential.changed"];
-const _errs374 = errors;
-if(errors === _errs374){
-if(data176 && typeof data176 == "object" && !Array.isArray(data176)){
-let missing39;
-if((data176.name === undefined) && (missing39 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing39},message:"must have required property '"+missing39+"'"}];
+let data178 = data["personal_credential.changed"];
+const _errs379 = errors;
+if(errors === _errs379){
+if(data178 && typeof data178 == "object" && !Array.isArray(data178)){
+let missing40;
+if((data178.name === undefined) && (missing40 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing40},message:"must have required property '"+missing40+"'"}];
 return false;
 }
 else {
-if(data176.name !== undefined){
-let data177 = data176.name;
-const _errs377 = errors;
-if(errors === _errs377){
-if(typeof data177 === "string"){
-if(data177.length > 100 && func_0044e423799d(data177) > 100){
+if(data178.name !== undefined){
+let data179 = data178.name;
+const _errs382 = errors;
+if(errors === _errs382){
+if(typeof data179 === "string"){
+if(data179.length > 100 && func_0044e423799d(data179) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data177.length < 1){
+if(data179.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data177)){
+if(!pattern_f950d5ebe423.test(data179)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -13035,39 +13075,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs374 === errors;
+var valid0 = _errs379 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.deleted"] !== undefined){
-let data178 = data["personal_credential.deleted"];
-const _errs379 = errors;
-if(errors === _errs379){
-if(data178 && typeof data178 == "object" && !Array.isArray(data178)){
-let missing40;
-if((data178.name === undefined) && (missing40 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing40},message:"must have required property '"+missing40+"'"}];
+let data180 = data["personal_credential.deleted"];
+const _errs384 = errors;
+if(errors === _errs384){
+if(data180 && typeof data180 == "object" && !Array.isArray(data180)){
+let missing41;
+if((data180.name === undefined) && (missing41 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing41},message:"must have required property '"+missing41+"'"}];
 return false;
 }
 else {
-if(data178.name !== undefined){
-let data179 = data178.name;
-const _errs382 = errors;
-if(errors === _errs382){
-if(typeof data179 === "string"){
-if(data179.length > 100 && func_0044e423799d(data179) > 100){
+if(data180.name !== undefined){
+let data181 = data180.name;
+const _errs387 = errors;
+if(errors === _errs387){
+if(typeof data181 === "string"){
+if(data181.length > 100 && func_0044e423799d(data181) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data179.length < 1){
+if(data181.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data179)){
+if(!pattern_f950d5ebe423.test(data181)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -13087,39 +13127,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs379 === errors;
+var valid0 = _errs384 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.started"] !== undefined){
-let data180 = data["personal_sign_in.started"];
-const _errs384 = errors;
-if(errors === _errs384){
-if(data180 && typeof data180 == "object" && !Array.isArray(data180)){
-let missing41;
-if((data180.agentType === undefined) && (missing41 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing41},message:"must have required property '"+missing41+"'"}];
+let data182 = data["personal_sign_in.started"];
+const _errs389 = errors;
+if(errors === _errs389){
+if(data182 && typeof data182 == "object" && !Array.isArray(data182)){
+let missing42;
+if((data182.agentType === undefined) && (missing42 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing42},message:"must have required property '"+missing42+"'"}];
 return false;
 }
 else {
-if(data180.agentType !== undefined){
-let data181 = data180.agentType;
-const _errs387 = errors;
-if(errors === _errs387){
-if(typeof data181 === "string"){
-if(data181.length > 64 && func_0044e423799d(data181) > 64){
+if(data182.agentType !== undefined){
+let data183 = data182.agentType;
+const _errs392 = errors;
+if(errors === _errs392){
+if(typeof data183 === "string"){
+if(data183.length > 64 && func_0044e423799d(data183) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data181.length < 1){
+if(data183.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data181)){
+if(!pattern_2cc762e757a6.test(data183)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13139,39 +13179,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs384 === errors;
+var valid0 = _errs389 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.created"] !== undefined){
-let data182 = data["personal_sign_in.created"];
-const _errs389 = errors;
-if(errors === _errs389){
-if(data182 && typeof data182 == "object" && !Array.isArray(data182)){
-let missing42;
-if((data182.agentType === undefined) && (missing42 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing42},message:"must have required property '"+missing42+"'"}];
+let data184 = data["personal_sign_in.created"];
+const _errs394 = errors;
+if(errors === _errs394){
+if(data184 && typeof data184 == "object" && !Array.isArray(data184)){
+let missing43;
+if((data184.agentType === undefined) && (missing43 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing43},message:"must have required property '"+missing43+"'"}];
 return false;
 }
 else {
-if(data182.agentType !== undefined){
-let data183 = data182.agentType;
-const _errs392 = errors;
-if(errors === _errs392){
-if(typeof data183 === "string"){
-if(data183.length > 64 && func_0044e423799d(data183) > 64){
+if(data184.agentType !== undefined){
+let data185 = data184.agentType;
+const _errs397 = errors;
+if(errors === _errs397){
+if(typeof data185 === "string"){
+if(data185.length > 64 && func_0044e423799d(data185) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data183.length < 1){
+if(data185.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data183)){
+if(!pattern_2cc762e757a6.test(data185)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13191,39 +13231,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs389 === errors;
+var valid0 = _errs394 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.deleted"] !== undefined){
-let data184 = data["personal_sign_in.deleted"];
-const _errs394 = errors;
-if(errors === _errs394){
-if(data184 && typeof data184 == "object" && !Array.isArray(data184)){
-let missing43;
-if((data184.agentType === undefined) && (missing43 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing43},message:"must have required property '"+missing43+"'"}];
+let data186 = data["personal_sign_in.deleted"];
+const _errs399 = errors;
+if(errors === _errs399){
+if(data186 && typeof data186 == "object" && !Array.isArray(data186)){
+let missing44;
+if((data186.agentType === undefined) && (missing44 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing44},message:"must have required property '"+missing44+"'"}];
 return false;
 }
 else {
-if(data184.agentType !== undefined){
-let data185 = data184.agentType;
-const _errs397 = errors;
-if(errors === _errs397){
-if(typeof data185 === "string"){
-if(data185.length > 64 && func_0044e423799d(data185) > 64){
+if(data186.agentType !== undefined){
+let data187 = data186.agentType;
+const _errs402 = errors;
+if(errors === _errs402){
+if(typeof data187 === "string"){
+if(data187.length > 64 && func_0044e423799d(data187) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data185.length < 1){
+if(data187.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data185)){
+if(!pattern_2cc762e757a6.test(data187)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13243,74 +13283,35 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs394 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.connected"] !== undefined){
-let data186 = data["integration.connected"];
-const _errs399 = errors;
-if(errors === _errs399){
-if(!(data186 && typeof data186 == "object" && !Array.isArray(data186))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs399 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["integration.connected"] !== undefined){
+let data188 = data["integration.connected"];
+const _errs404 = errors;
+if(errors === _errs404){
+if(!(data188 && typeof data188 == "object" && !Array.isArray(data188))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs404 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["integration.changed"] !== undefined){
-let data187 = data["integration.changed"];
-const _errs401 = errors;
-if(errors === _errs401){
-if(!(data187 && typeof data187 == "object" && !Array.isArray(data187))){
+let data189 = data["integration.changed"];
+const _errs406 = errors;
+if(errors === _errs406){
+if(!(data189 && typeof data189 == "object" && !Array.isArray(data189))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs401 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.disconnected"] !== undefined){
-let data188 = data["integration.disconnected"];
-const _errs403 = errors;
-if(errors === _errs403){
-if(!(data188 && typeof data188 == "object" && !Array.isArray(data188))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs403 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["issue.created"] !== undefined){
-const _errs405 = errors;
-if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs405 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comment.created"] !== undefined){
-const _errs406 = errors;
-if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs406 === errors;
 }
@@ -13318,24 +13319,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["pull_request.created"] !== undefined){
-const _errs407 = errors;
-if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs407 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["webhook.created"] !== undefined){
-let data192 = data["webhook.created"];
+if(data["integration.disconnected"] !== undefined){
+let data190 = data["integration.disconnected"];
 const _errs408 = errors;
 if(errors === _errs408){
-if(!(data192 && typeof data192 == "object" && !Array.isArray(data192))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data190 && typeof data190 == "object" && !Array.isArray(data190))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13345,14 +13334,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.changed"] !== undefined){
-let data193 = data["webhook.changed"];
+if(data["issue.created"] !== undefined){
 const _errs410 = errors;
-if(errors === _errs410){
-if(!(data193 && typeof data193 == "object" && !Array.isArray(data193))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs410 === errors;
 }
@@ -13360,14 +13346,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.rotated"] !== undefined){
-let data194 = data["webhook.rotated"];
-const _errs412 = errors;
-if(errors === _errs412){
-if(!(data194 && typeof data194 == "object" && !Array.isArray(data194))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["comment.created"] !== undefined){
+const _errs411 = errors;
+if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
 }
+var valid0 = _errs411 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["pull_request.created"] !== undefined){
+const _errs412 = errors;
+if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs412 === errors;
 }
@@ -13375,46 +13370,91 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["webhook.created"] !== undefined){
+let data194 = data["webhook.created"];
+const _errs413 = errors;
+if(errors === _errs413){
+if(!(data194 && typeof data194 == "object" && !Array.isArray(data194))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs413 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.changed"] !== undefined){
+let data195 = data["webhook.changed"];
+const _errs415 = errors;
+if(errors === _errs415){
+if(!(data195 && typeof data195 == "object" && !Array.isArray(data195))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs415 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.rotated"] !== undefined){
+let data196 = data["webhook.rotated"];
+const _errs417 = errors;
+if(errors === _errs417){
+if(!(data196 && typeof data196 == "object" && !Array.isArray(data196))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs417 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["webhook.disabled"] !== undefined){
-let data195 = data["webhook.disabled"];
-const _errs414 = errors;
-if(errors === _errs414){
-if(data195 && typeof data195 == "object" && !Array.isArray(data195)){
-let missing44;
-if(((data195.reason === undefined) && (missing44 = "reason")) || ((data195.owner === undefined) && (missing44 = "owner"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing44},message:"must have required property '"+missing44+"'"}];
+let data197 = data["webhook.disabled"];
+const _errs419 = errors;
+if(errors === _errs419){
+if(data197 && typeof data197 == "object" && !Array.isArray(data197)){
+let missing45;
+if(((data197.reason === undefined) && (missing45 = "reason")) || ((data197.owner === undefined) && (missing45 = "owner"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing45},message:"must have required property '"+missing45+"'"}];
 return false;
 }
 else {
-if(data195.reason !== undefined){
-let data196 = data195.reason;
-const _errs416 = errors;
-if(typeof data196 !== "string"){
+if(data197.reason !== undefined){
+let data198 = data197.reason;
+const _errs421 = errors;
+if(typeof data198 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data196 === "gone") || (data196 === "failing"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_3b1ff83b9c24.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
+if(!((data198 === "gone") || (data198 === "failing"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_20d0b1a22f22.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid104 = _errs416 === errors;
+var valid106 = _errs421 === errors;
 }
 else {
-var valid104 = true;
+var valid106 = true;
 }
-if(valid104){
-if(data195.owner !== undefined){
-let data197 = data195.owner;
-const _errs418 = errors;
-const _errs419 = errors;
-if(errors === _errs419){
-if(typeof data197 === "string"){
-if(data197.length > 255 && func_0044e423799d(data197) > 255){
+if(valid106){
+if(data197.owner !== undefined){
+let data199 = data197.owner;
+const _errs423 = errors;
+const _errs424 = errors;
+if(errors === _errs424){
+if(typeof data199 === "string"){
+if(data199.length > 255 && func_0044e423799d(data199) > 255){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data197.length < 1){
+if(data199.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -13425,10 +13465,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid104 = _errs418 === errors;
+var valid106 = _errs423 === errors;
 }
 else {
-var valid104 = true;
+var valid106 = true;
 }
 }
 }
@@ -13438,59 +13478,59 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid0 = _errs414 === errors;
+var valid0 = _errs419 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.tested"] !== undefined){
-let data198 = data["webhook.tested"];
-const _errs421 = errors;
-if(errors === _errs421){
-if(!(data198 && typeof data198 == "object" && !Array.isArray(data198))){
+let data200 = data["webhook.tested"];
+const _errs426 = errors;
+if(errors === _errs426){
+if(!(data200 && typeof data200 == "object" && !Array.isArray(data200))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs421 === errors;
+var valid0 = _errs426 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.deleted"] !== undefined){
-let data199 = data["webhook.deleted"];
-const _errs423 = errors;
-if(errors === _errs423){
-if(!(data199 && typeof data199 == "object" && !Array.isArray(data199))){
+let data201 = data["webhook.deleted"];
+const _errs428 = errors;
+if(errors === _errs428){
+if(!(data201 && typeof data201 == "object" && !Array.isArray(data201))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs423 === errors;
+var valid0 = _errs428 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.granted"] !== undefined){
-let data200 = data["credits.granted"];
-const _errs425 = errors;
-if(errors === _errs425){
-if(data200 && typeof data200 == "object" && !Array.isArray(data200)){
-let missing45;
-if((data200.amount === undefined) && (missing45 = "amount")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing45},message:"must have required property '"+missing45+"'"}];
+let data202 = data["credits.granted"];
+const _errs430 = errors;
+if(errors === _errs430){
+if(data202 && typeof data202 == "object" && !Array.isArray(data202)){
+let missing46;
+if((data202.amount === undefined) && (missing46 = "amount")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing46},message:"must have required property '"+missing46+"'"}];
 return false;
 }
 else {
-if(data200.amount !== undefined){
-let data201 = data200.amount;
-const _errs428 = errors;
-if(errors === _errs428){
-if(typeof data201 === "string"){
-if(!pattern_be135fba95f1.test(data201)){
+if(data202.amount !== undefined){
+let data203 = data202.amount;
+const _errs433 = errors;
+if(errors === _errs433){
+if(typeof data203 === "string"){
+if(!pattern_be135fba95f1.test(data203)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -13508,46 +13548,46 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.grante
 return false;
 }
 }
-var valid0 = _errs425 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["budget.changed"] !== undefined){
-let data202 = data["budget.changed"];
-const _errs430 = errors;
-if(errors === _errs430){
-if(!(data202 && typeof data202 == "object" && !Array.isArray(data202))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs430 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["budget.changed"] !== undefined){
+let data204 = data["budget.changed"];
+const _errs435 = errors;
+if(errors === _errs435){
+if(!(data204 && typeof data204 == "object" && !Array.isArray(data204))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs435 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["budget.exceeded"] !== undefined){
-let data203 = data["budget.exceeded"];
-const _errs432 = errors;
-if(errors === _errs432){
-if(data203 && typeof data203 == "object" && !Array.isArray(data203)){
-let missing46;
-if((data203.period === undefined) && (missing46 = "period")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing46},message:"must have required property '"+missing46+"'"}];
+let data205 = data["budget.exceeded"];
+const _errs437 = errors;
+if(errors === _errs437){
+if(data205 && typeof data205 == "object" && !Array.isArray(data205)){
+let missing47;
+if((data205.period === undefined) && (missing47 = "period")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing47},message:"must have required property '"+missing47+"'"}];
 return false;
 }
 else {
-if(data203.period !== undefined){
-let data204 = data203.period;
-if(typeof data204 !== "string"){
+if(data205.period !== undefined){
+let data206 = data205.period;
+if(typeof data206 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data204 === "day") || (data204 === "month"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_3b1ff83b9c24.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
+if(!((data206 === "day") || (data206 === "month"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_20d0b1a22f22.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 }
@@ -13558,108 +13598,108 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceede
 return false;
 }
 }
-var valid0 = _errs432 === errors;
+var valid0 = _errs437 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.created"] !== undefined){
-let data205 = data["automation.created"];
-const _errs436 = errors;
-if(errors === _errs436){
-if(!(data205 && typeof data205 == "object" && !Array.isArray(data205))){
+let data207 = data["automation.created"];
+const _errs441 = errors;
+if(errors === _errs441){
+if(!(data207 && typeof data207 == "object" && !Array.isArray(data207))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs436 === errors;
+var valid0 = _errs441 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.changed"] !== undefined){
-let data206 = data["automation.changed"];
-const _errs438 = errors;
-if(errors === _errs438){
-if(!(data206 && typeof data206 == "object" && !Array.isArray(data206))){
+let data208 = data["automation.changed"];
+const _errs443 = errors;
+if(errors === _errs443){
+if(!(data208 && typeof data208 == "object" && !Array.isArray(data208))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs438 === errors;
+var valid0 = _errs443 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.paused"] !== undefined){
-let data207 = data["automation.paused"];
-const _errs440 = errors;
-if(errors === _errs440){
-if(!(data207 && typeof data207 == "object" && !Array.isArray(data207))){
+let data209 = data["automation.paused"];
+const _errs445 = errors;
+if(errors === _errs445){
+if(!(data209 && typeof data209 == "object" && !Array.isArray(data209))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs440 === errors;
+var valid0 = _errs445 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.resumed"] !== undefined){
-let data208 = data["automation.resumed"];
-const _errs442 = errors;
-if(errors === _errs442){
-if(!(data208 && typeof data208 == "object" && !Array.isArray(data208))){
+let data210 = data["automation.resumed"];
+const _errs447 = errors;
+if(errors === _errs447){
+if(!(data210 && typeof data210 == "object" && !Array.isArray(data210))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs442 === errors;
+var valid0 = _errs447 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.deleted"] !== undefined){
-let data209 = data["automation.deleted"];
-const _errs444 = errors;
-if(errors === _errs444){
-if(!(data209 && typeof data209 == "object" && !Array.isArray(data209))){
+let data211 = data["automation.deleted"];
+const _errs449 = errors;
+if(errors === _errs449){
+if(!(data211 && typeof data211 == "object" && !Array.isArray(data211))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs444 === errors;
+var valid0 = _errs449 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.created"] !== undefined){
-let data210 = data["automation_run.created"];
-const _errs446 = errors;
-if(errors === _errs446){
-if(data210 && typeof data210 == "object" && !Array.isArray(data210)){
-let missing47;
-if(((data210.runId === undefined) && (missing47 = "runId")) || ((data210.cause === undefined) && (missing47 = "cause"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing47},message:"must have required property '"+missing47+"'"}];
+let data212 = data["automation_run.created"];
+const _errs451 = errors;
+if(errors === _errs451){
+if(data212 && typeof data212 == "object" && !Array.isArray(data212)){
+let missing48;
+if(((data212.runId === undefined) && (missing48 = "runId")) || ((data212.cause === undefined) && (missing48 = "cause"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing48},message:"must have required property '"+missing48+"'"}];
 return false;
 }
 else {
-if(data210.runId !== undefined){
-let data211 = data210.runId;
-const _errs448 = errors;
-const _errs449 = errors;
-if(typeof data211 === "string"){
-func_223810ecdb56(data211, data210, "runId");
+if(data212.runId !== undefined){
+let data213 = data212.runId;
+const _errs453 = errors;
+const _errs454 = errors;
+if(typeof data213 === "string"){
+func_223810ecdb56(data213, data212, "runId");
 }
-if(errors === _errs449){
-if(typeof data211 === "string"){
-if(!pattern_7048d6116204.test(data211)){
+if(errors === _errs454){
+if(typeof data213 === "string"){
+if(!pattern_7048d6116204.test(data213)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -13669,27 +13709,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid109 = _errs448 === errors;
+var valid111 = _errs453 === errors;
 }
 else {
-var valid109 = true;
+var valid111 = true;
 }
-if(valid109){
-if(data210.cause !== undefined){
-let data212 = data210.cause;
-const _errs451 = errors;
-if(typeof data212 !== "string"){
+if(valid111){
+if(data212.cause !== undefined){
+let data214 = data212.cause;
+const _errs456 = errors;
+if(typeof data214 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((data212 === "schedule") || (data212 === "interval")) || (data212 === "event")) || (data212 === "webhook")) || (data212 === "user"))){
+if(!(((((data214 === "schedule") || (data214 === "interval")) || (data214 === "event")) || (data214 === "webhook")) || (data214 === "user"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema_1cc7928049bb.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid109 = _errs451 === errors;
+var valid111 = _errs456 === errors;
 }
 else {
-var valid109 = true;
+var valid111 = true;
 }
 }
 }
@@ -13699,33 +13739,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs446 === errors;
+var valid0 = _errs451 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.held"] !== undefined){
-let data213 = data["automation_run.held"];
-const _errs454 = errors;
-if(errors === _errs454){
-if(data213 && typeof data213 == "object" && !Array.isArray(data213)){
-let missing48;
-if(((data213.runId === undefined) && (missing48 = "runId")) || ((data213.heldBy === undefined) && (missing48 = "heldBy"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/required",keyword:"required",params:{missingProperty: missing48},message:"must have required property '"+missing48+"'"}];
+let data215 = data["automation_run.held"];
+const _errs459 = errors;
+if(errors === _errs459){
+if(data215 && typeof data215 == "object" && !Array.isArray(data215)){
+let missing49;
+if(((data215.runId === undefined) && (missing49 = "runId")) || ((data215.heldBy === undefined) && (missing49 = "heldBy"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/required",keyword:"required",params:{missingProperty: missing49},message:"must have required property '"+missing49+"'"}];
 return false;
 }
 else {
-if(data213.runId !== undefined){
-let data214 = data213.runId;
-const _errs456 = errors;
-const _errs457 = errors;
-if(typeof data214 === "string"){
-func_223810ecdb56(data214, data213, "runId");
+if(data215.runId !== undefined){
+let data216 = data215.runId;
+const _errs461 = errors;
+const _errs462 = errors;
+if(typeof data216 === "string"){
+func_223810ecdb56(data216, data215, "runId");
 }
-if(errors === _errs457){
-if(typeof data214 === "string"){
-if(!pattern_7048d6116204.test(data214)){
+if(errors === _errs462){
+if(typeof data216 === "string"){
+if(!pattern_7048d6116204.test(data216)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -13735,27 +13775,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid112 = _errs456 === errors;
+var valid114 = _errs461 === errors;
 }
 else {
-var valid112 = true;
+var valid114 = true;
 }
-if(valid112){
-if(data213.heldBy !== undefined){
-let data215 = data213.heldBy;
-const _errs459 = errors;
-if(typeof data215 !== "string"){
+if(valid114){
+if(data215.heldBy !== undefined){
+let data217 = data215.heldBy;
+const _errs464 = errors;
+if(typeof data217 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data215 === "pause") || (data215 === "dailyLimit")) || (data215 === "overload"))){
+if(!(((data217 === "pause") || (data217 === "dailyLimit")) || (data217 === "overload"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/enum",keyword:"enum",params:{allowedValues: schema_d557c4e0fc15.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid112 = _errs459 === errors;
+var valid114 = _errs464 === errors;
 }
 else {
-var valid112 = true;
+var valid114 = true;
 }
 }
 }
@@ -13765,69 +13805,69 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs454 === errors;
+var valid0 = _errs459 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.released"] !== undefined){
-const _errs462 = errors;
+const _errs467 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.released"], {instancePath:instancePath+"/automation_run.released",parentData:data,parentDataProperty:"automation_run.released",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs462 === errors;
+var valid0 = _errs467 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.started"] !== undefined){
-const _errs463 = errors;
+const _errs468 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs463 === errors;
+var valid0 = _errs468 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.waiting"] !== undefined){
-const _errs464 = errors;
+const _errs469 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs464 === errors;
+var valid0 = _errs469 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.decided"] !== undefined){
-let data219 = data["automation_run.decided"];
-const _errs465 = errors;
-if(errors === _errs465){
-if(data219 && typeof data219 == "object" && !Array.isArray(data219)){
-let missing49;
-if(((data219.runId === undefined) && (missing49 = "runId")) || ((data219.approved === undefined) && (missing49 = "approved"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing49},message:"must have required property '"+missing49+"'"}];
+let data221 = data["automation_run.decided"];
+const _errs470 = errors;
+if(errors === _errs470){
+if(data221 && typeof data221 == "object" && !Array.isArray(data221)){
+let missing50;
+if(((data221.runId === undefined) && (missing50 = "runId")) || ((data221.approved === undefined) && (missing50 = "approved"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing50},message:"must have required property '"+missing50+"'"}];
 return false;
 }
 else {
-if(data219.runId !== undefined){
-let data220 = data219.runId;
-const _errs467 = errors;
-const _errs468 = errors;
-if(typeof data220 === "string"){
-func_223810ecdb56(data220, data219, "runId");
+if(data221.runId !== undefined){
+let data222 = data221.runId;
+const _errs472 = errors;
+const _errs473 = errors;
+if(typeof data222 === "string"){
+func_223810ecdb56(data222, data221, "runId");
 }
-if(errors === _errs468){
-if(typeof data220 === "string"){
-if(!pattern_7048d6116204.test(data220)){
+if(errors === _errs473){
+if(typeof data222 === "string"){
+if(!pattern_7048d6116204.test(data222)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -13837,22 +13877,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid115 = _errs467 === errors;
+var valid117 = _errs472 === errors;
 }
 else {
-var valid115 = true;
+var valid117 = true;
 }
-if(valid115){
-if(data219.approved !== undefined){
-const _errs470 = errors;
-if(typeof data219.approved !== "boolean"){
+if(valid117){
+if(data221.approved !== undefined){
+const _errs475 = errors;
+if(typeof data221.approved !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid115 = _errs470 === errors;
+var valid117 = _errs475 === errors;
 }
 else {
-var valid115 = true;
+var valid117 = true;
 }
 }
 }
@@ -13862,45 +13902,45 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs465 === errors;
+var valid0 = _errs470 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.succeeded"] !== undefined){
-const _errs472 = errors;
+const _errs477 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs472 === errors;
+var valid0 = _errs477 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.posted"] !== undefined){
-let data223 = data["automation_run.posted"];
-const _errs473 = errors;
-if(errors === _errs473){
-if(data223 && typeof data223 == "object" && !Array.isArray(data223)){
-let missing50;
-if(((data223.runId === undefined) && (missing50 = "runId")) || ((data223.url === undefined) && (missing50 = "url"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/required",keyword:"required",params:{missingProperty: missing50},message:"must have required property '"+missing50+"'"}];
+let data225 = data["automation_run.posted"];
+const _errs478 = errors;
+if(errors === _errs478){
+if(data225 && typeof data225 == "object" && !Array.isArray(data225)){
+let missing51;
+if(((data225.runId === undefined) && (missing51 = "runId")) || ((data225.url === undefined) && (missing51 = "url"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/required",keyword:"required",params:{missingProperty: missing51},message:"must have required property '"+missing51+"'"}];
 return false;
 }
 else {
-if(data223.runId !== undefined){
-let data224 = data223.runId;
-const _errs475 = errors;
-const _errs476 = errors;
-if(typeof data224 === "string"){
-func_223810ecdb56(data224, data223, "runId");
+if(data225.runId !== undefined){
+let data226 = data225.runId;
+const _errs480 = errors;
+const _errs481 = errors;
+if(typeof data226 === "string"){
+func_223810ecdb56(data226, data225, "runId");
 }
-if(errors === _errs476){
-if(typeof data224 === "string"){
-if(!pattern_7048d6116204.test(data224)){
+if(errors === _errs481){
+if(typeof data226 === "string"){
+if(!pattern_7048d6116204.test(data226)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -13910,18 +13950,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid117 = _errs475 === errors;
+var valid119 = _errs480 === errors;
 }
 else {
-var valid117 = true;
+var valid119 = true;
 }
-if(valid117){
-if(data223.url !== undefined){
-let data225 = data223.url;
-const _errs478 = errors;
-if(errors === _errs478){
-if(typeof data225 === "string"){
-if(data225.length > 2000 && func_0044e423799d(data225) > 2000){
+if(valid119){
+if(data225.url !== undefined){
+let data227 = data225.url;
+const _errs483 = errors;
+if(errors === _errs483){
+if(typeof data227 === "string"){
+if(data227.length > 2000 && func_0044e423799d(data227) > 2000){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/url",schemaPath:"#/properties/automation_run.posted/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
@@ -13931,10 +13971,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid117 = _errs478 === errors;
+var valid119 = _errs483 === errors;
 }
 else {
-var valid117 = true;
+var valid119 = true;
 }
 }
 }
@@ -13944,33 +13984,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs473 === errors;
+var valid0 = _errs478 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.failed"] !== undefined){
-let data226 = data["automation_run.failed"];
-const _errs480 = errors;
-if(errors === _errs480){
-if(data226 && typeof data226 == "object" && !Array.isArray(data226)){
-let missing51;
-if(((data226.runId === undefined) && (missing51 = "runId")) || ((data226.code === undefined) && (missing51 = "code"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing51},message:"must have required property '"+missing51+"'"}];
+let data228 = data["automation_run.failed"];
+const _errs485 = errors;
+if(errors === _errs485){
+if(data228 && typeof data228 == "object" && !Array.isArray(data228)){
+let missing52;
+if(((data228.runId === undefined) && (missing52 = "runId")) || ((data228.code === undefined) && (missing52 = "code"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing52},message:"must have required property '"+missing52+"'"}];
 return false;
 }
 else {
-if(data226.runId !== undefined){
-let data227 = data226.runId;
-const _errs482 = errors;
-const _errs483 = errors;
-if(typeof data227 === "string"){
-func_223810ecdb56(data227, data226, "runId");
+if(data228.runId !== undefined){
+let data229 = data228.runId;
+const _errs487 = errors;
+const _errs488 = errors;
+if(typeof data229 === "string"){
+func_223810ecdb56(data229, data228, "runId");
 }
-if(errors === _errs483){
-if(typeof data227 === "string"){
-if(!pattern_7048d6116204.test(data227)){
+if(errors === _errs488){
+if(typeof data229 === "string"){
+if(!pattern_7048d6116204.test(data229)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -13980,27 +14020,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid119 = _errs482 === errors;
+var valid121 = _errs487 === errors;
 }
 else {
-var valid119 = true;
+var valid121 = true;
 }
-if(valid119){
-if(data226.code !== undefined){
-let data228 = data226.code;
-const _errs485 = errors;
-if(typeof data228 !== "string"){
+if(valid121){
+if(data228.code !== undefined){
+let data230 = data228.code;
+const _errs490 = errors;
+if(typeof data230 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data228 === "INVALID_JSON") || (data228 === "INVALID_MESSAGE")) || (data228 === "INVALID_REQUEST")) || (data228 === "METHOD_NOT_FOUND")) || (data228 === "REQUEST_CANCELLED")) || (data228 === "MESSAGE_TOO_LARGE")) || (data228 === "UNAUTHENTICATED")) || (data228 === "AUTH_FAILED")) || (data228 === "AUTH_TIMEOUT")) || (data228 === "AUTH_RATE_LIMITED")) || (data228 === "FORBIDDEN")) || (data228 === "STEP_UP_REQUIRED")) || (data228 === "RATE_LIMITED")) || (data228 === "PROTOCOL_VERSION_MISMATCH")) || (data228 === "SESSION_NOT_FOUND")) || (data228 === "SESSION_ARCHIVED")) || (data228 === "INVALID_STATE")) || (data228 === "TURN_IN_PROGRESS")) || (data228 === "NO_ACTIVE_TURN")) || (data228 === "QUESTION_NOT_FOUND")) || (data228 === "FILE_NOT_FOUND")) || (data228 === "ITERATION_NOT_FOUND")) || (data228 === "PATH_OUTSIDE_WORKSPACE")) || (data228 === "FILE_TOO_LARGE")) || (data228 === "RANGE_NOT_SATISFIABLE")) || (data228 === "QUOTA_EXCEEDED")) || (data228 === "UNSUPPORTED_MEDIA_TYPE")) || (data228 === "OBJECTS_UNAVAILABLE")) || (data228 === "QUEUE_FULL")) || (data228 === "TURN_NOT_QUEUED")) || (data228 === "TURN_STOPPED")) || (data228 === "TURN_TIMED_OUT")) || (data228 === "OUTPUT_INVALID")) || (data228 === "AGENT_NOT_FOUND")) || (data228 === "AGENT_UNAVAILABLE")) || (data228 === "AGENT_FAILED")) || (data228 === "UPSTREAM_TIMEOUT")) || (data228 === "GATEWAY_RESTARTED")) || (data228 === "INSUFFICIENT_CREDITS")) || (data228 === "BUDGET_EXCEEDED")) || (data228 === "ROOM_NOT_FOUND")) || (data228 === "ROOM_EXISTS")) || (data228 === "ROOM_FULL")) || (data228 === "JOIN_DENIED")) || (data228 === "EVENT_NOT_ALLOWED")) || (data228 === "VALIDATION_FAILED")) || (data228 === "MEMBER_NOT_FOUND")) || (data228 === "LAST_OWNER")) || (data228 === "TENANT_SUSPENDED")) || (data228 === "TENANT_ARCHIVED")) || (data228 === "NOT_FOUND")) || (data228 === "CONFLICT")) || (data228 === "VERSION_CONFLICT")) || (data228 === "PRECONDITION_FAILED")) || (data228 === "INTEGRATION_NOT_CONNECTED")) || (data228 === "INTEGRATION_REFUSED")) || (data228 === "INTEGRATION_UNAVAILABLE")) || (data228 === "CONFIG_UNAVAILABLE")) || (data228 === "COMPACTED")) || (data228 === "SLOW_CONSUMER")) || (data228 === "SHUTTING_DOWN")) || (data228 === "OWNER_UNAVAILABLE")) || (data228 === "OUTCOME_UNKNOWN")) || (data228 === "INTERNAL"))){
+if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data230 === "INVALID_JSON") || (data230 === "INVALID_MESSAGE")) || (data230 === "INVALID_REQUEST")) || (data230 === "METHOD_NOT_FOUND")) || (data230 === "REQUEST_CANCELLED")) || (data230 === "MESSAGE_TOO_LARGE")) || (data230 === "UNAUTHENTICATED")) || (data230 === "AUTH_FAILED")) || (data230 === "AUTH_TIMEOUT")) || (data230 === "AUTH_RATE_LIMITED")) || (data230 === "FORBIDDEN")) || (data230 === "STEP_UP_REQUIRED")) || (data230 === "RATE_LIMITED")) || (data230 === "PROTOCOL_VERSION_MISMATCH")) || (data230 === "SESSION_NOT_FOUND")) || (data230 === "SESSION_ARCHIVED")) || (data230 === "INVALID_STATE")) || (data230 === "TURN_IN_PROGRESS")) || (data230 === "NO_ACTIVE_TURN")) || (data230 === "QUESTION_NOT_FOUND")) || (data230 === "FILE_NOT_FOUND")) || (data230 === "ITERATION_NOT_FOUND")) || (data230 === "PATH_OUTSIDE_WORKSPACE")) || (data230 === "FILE_TOO_LARGE")) || (data230 === "RANGE_NOT_SATISFIABLE")) || (data230 === "QUOTA_EXCEEDED")) || (data230 === "UNSUPPORTED_MEDIA_TYPE")) || (data230 === "OBJECTS_UNAVAILABLE")) || (data230 === "QUEUE_FULL")) || (data230 === "TURN_NOT_QUEUED")) || (data230 === "TURN_STOPPED")) || (data230 === "TURN_TIMED_OUT")) || (data230 === "OUTPUT_INVALID")) || (data230 === "AGENT_NOT_FOUND")) || (data230 === "AGENT_UNAVAILABLE")) || (data230 === "AGENT_FAILED")) || (data230 === "UPSTREAM_TIMEOUT")) || (data230 === "GATEWAY_RESTARTED")) || (data230 === "INSUFFICIENT_CREDITS")) || (data230 === "BUDGET_EXCEEDED")) || (data230 === "ROOM_NOT_FOUND")) || (data230 === "ROOM_EXISTS")) || (data230 === "ROOM_FULL")) || (data230 === "JOIN_DENIED")) || (data230 === "EVENT_NOT_ALLOWED")) || (data230 === "VALIDATION_FAILED")) || (data230 === "MEMBER_NOT_FOUND")) || (data230 === "LAST_OWNER")) || (data230 === "TENANT_SUSPENDED")) || (data230 === "TENANT_ARCHIVED")) || (data230 === "NOT_FOUND")) || (data230 === "CONFLICT")) || (data230 === "VERSION_CONFLICT")) || (data230 === "PRECONDITION_FAILED")) || (data230 === "INTEGRATION_NOT_CONNECTED")) || (data230 === "INTEGRATION_REFUSED")) || (data230 === "INTEGRATION_UNAVAILABLE")) || (data230 === "CONFIG_UNAVAILABLE")) || (data230 === "COMPACTED")) || (data230 === "SLOW_CONSUMER")) || (data230 === "SHUTTING_DOWN")) || (data230 === "OWNER_UNAVAILABLE")) || (data230 === "OUTCOME_UNKNOWN")) || (data230 === "INTERNAL"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema_5696378187a1.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid119 = _errs485 === errors;
+var valid121 = _errs490 === errors;
 }
 else {
-var valid119 = true;
+var valid121 = true;
 }
 }
 }
@@ -14010,84 +14050,84 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs480 === errors;
+var valid0 = _errs485 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.cancelled"] !== undefined){
-const _errs488 = errors;
+const _errs493 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs488 === errors;
+var valid0 = _errs493 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.created"] !== undefined){
-const _errs489 = errors;
+const _errs494 = errors;
 if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
 vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs489 === errors;
+var valid0 = _errs494 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.completed"] !== undefined){
-const _errs490 = errors;
+const _errs495 = errors;
 if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
 vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs490 === errors;
+var valid0 = _errs495 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.failed"] !== undefined){
-let data232 = data["export.failed"];
-const _errs491 = errors;
-if(errors === _errs491){
-if(!(data232 && typeof data232 == "object" && !Array.isArray(data232))){
+let data234 = data["export.failed"];
+const _errs496 = errors;
+if(errors === _errs496){
+if(!(data234 && typeof data234 == "object" && !Array.isArray(data234))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs491 === errors;
+var valid0 = _errs496 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.created"] !== undefined){
-let data233 = data["import.created"];
-const _errs493 = errors;
-if(errors === _errs493){
-if(data233 && typeof data233 == "object" && !Array.isArray(data233)){
-let missing52;
-if(((data233.fileId === undefined) && (missing52 = "fileId")) || ((data233.dryRun === undefined) && (missing52 = "dryRun"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing52},message:"must have required property '"+missing52+"'"}];
+let data235 = data["import.created"];
+const _errs498 = errors;
+if(errors === _errs498){
+if(data235 && typeof data235 == "object" && !Array.isArray(data235)){
+let missing53;
+if(((data235.fileId === undefined) && (missing53 = "fileId")) || ((data235.dryRun === undefined) && (missing53 = "dryRun"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing53},message:"must have required property '"+missing53+"'"}];
 return false;
 }
 else {
-if(data233.fileId !== undefined){
-let data234 = data233.fileId;
-const _errs495 = errors;
-const _errs496 = errors;
-if(typeof data234 === "string"){
-func_223810ecdb56(data234, data233, "fileId");
+if(data235.fileId !== undefined){
+let data236 = data235.fileId;
+const _errs500 = errors;
+const _errs501 = errors;
+if(typeof data236 === "string"){
+func_223810ecdb56(data236, data235, "fileId");
 }
-if(errors === _errs496){
-if(typeof data234 === "string"){
-if(!pattern_7048d6116204.test(data234)){
+if(errors === _errs501){
+if(typeof data236 === "string"){
+if(!pattern_7048d6116204.test(data236)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14097,22 +14137,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid122 = _errs495 === errors;
+var valid124 = _errs500 === errors;
 }
 else {
-var valid122 = true;
+var valid124 = true;
 }
-if(valid122){
-if(data233.dryRun !== undefined){
-const _errs498 = errors;
-if(typeof data233.dryRun !== "boolean"){
+if(valid124){
+if(data235.dryRun !== undefined){
+const _errs503 = errors;
+if(typeof data235.dryRun !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid122 = _errs498 === errors;
+var valid124 = _errs503 === errors;
 }
 else {
-var valid122 = true;
+var valid124 = true;
 }
 }
 }
@@ -14122,37 +14162,38 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid0 = _errs493 === errors;
+var valid0 = _errs498 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.completed"] !== undefined){
-const _errs500 = errors;
+const _errs505 = errors;
 if(!(validate_type_TransferEntryData(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
 vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs500 === errors;
+var valid0 = _errs505 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.failed"] !== undefined){
-let data237 = data["import.failed"];
-const _errs501 = errors;
-if(errors === _errs501){
-if(!(data237 && typeof data237 == "object" && !Array.isArray(data237))){
+let data239 = data["import.failed"];
+const _errs506 = errors;
+if(errors === _errs506){
+if(!(data239 && typeof data239 == "object" && !Array.isArray(data239))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs501 === errors;
+var valid0 = _errs506 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

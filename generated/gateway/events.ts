@@ -13,6 +13,7 @@ import type {
   Authenticate,
   Authenticated,
   AutomationRun,
+  BranchUpdated,
   ChangeQueuedTurn,
   CheckpointCreated,
   CheckpointFailed,
@@ -229,6 +230,7 @@ export type AnyServerEvent =
   | CheckpointCreated
   | CheckpointFailed
   | CommitCreated
+  | BranchUpdated
   | CommitDelivered
   | PullRequestUpdated
   | ProcessStarted
@@ -306,6 +308,7 @@ export const DURABLE_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   "checkpoint.created",
   "checkpoint.failed",
   "commit.created",
+  "branch.updated",
   "commit.delivered",
   "pull_request.updated",
   "process.started",

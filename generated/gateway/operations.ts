@@ -33,6 +33,8 @@ import type {
   AutomationPage,
   AutomationPatch,
   AutomationRunId,
+  BranchState,
+  BranchUpdateReceipt,
   Budget,
   ChangedFilePage,
   Checkout,
@@ -138,6 +140,7 @@ import type {
   NewAnswer,
   NewApiKey,
   NewAutomation,
+  NewBranchUpdate,
   NewCommit,
   NewComparison,
   NewCredential,
@@ -1037,6 +1040,34 @@ export interface SessionDraftsCreateInput {
 }
 
 export type SessionDraftsCreateResult = { status: 200; body: Draft };
+
+export interface SessionBranchReadInput {
+  sessionId: SessionId;
+  /** If true, fetches now, and waits up to 20 seconds. Otherwise a server is asked once a minute, and after a failure once in ten. */
+  fetch: boolean;
+  /** If false, uses the newest checkpoint, and reads no working file. */
+  takeCheckpoint: boolean;
+}
+
+export type SessionBranchReadResult = { status: 200; body: BranchState };
+
+export interface SessionBranchUpdateInput {
+  sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
+  body: WithDefaults<NewBranchUpdate, "action">;
+}
+
+export type SessionBranchUpdateResult = { status: 200; body: BranchUpdateReceipt };
 
 export interface SessionPullRequestsPushInput {
   sessionId: SessionId;
@@ -3614,11 +3645,26 @@ export interface SessionDraftsOperations<Call> {
   readonly create: (input: SessionDraftsCreateInput, call: Call) => Promise<SessionDraftsCreateResult>;
 }
 
+export interface SessionBranchOperations<Call> {
+  /** Returns the state of a session's branch. It changes nothing in the workspace, and waits at most 2 seconds for a fetch. */
+  readonly read: (input: SessionBranchReadInput, call: Call) => Promise<SessionBranchReadResult>;
+
+  /**
+   * Fetches, and updates a session's branch by a merge or a rebase. Uncommitted changes stay uncommitted. In development mode, it runs the
+   * user's hooks and signs the commits. Fails with `INVALID_STATE` if the branch does not exist or has no commit in common with the
+   * session. A detail for `/body/action` means that an operation is unfinished, or cannot be continued or aborted. Fails with `CONFLICT` if
+   * files change meanwhile.
+   */
+  readonly update: (input: SessionBranchUpdateInput, call: Call) => Promise<SessionBranchUpdateResult>;
+}
+
 export interface SessionPullRequestsOperations<Call> {
   /**
    * Pushes a commit to the session's branch at the repository's server. Fails with `CONFLICT` if the branch has commits that it does not
    * contain. The detail for `replaces` then names the commit by which the caller can confirm that they are replaced. Fails with
    * `NOT_FOUND` if the commit is not one of the session, and with `INVALID_STATE` if the server rejects it.
+   *
+   * Commits that `commit` has rebased onto a newer base are replaced without confirmation.
    *
    * For a folder whose user signs commits, the session's unsigned commits are first replaced by signed copies. Then the hook `pre-push` runs
    * in the session's sandbox. If either fails, so does the request, with `INVALID_STATE`.
@@ -4666,6 +4712,7 @@ export interface Operations<Call> {
   readonly sessionChanges: SessionChangesOperations<Call>;
   readonly sessionCommits: SessionCommitsOperations<Call>;
   readonly sessionDrafts: SessionDraftsOperations<Call>;
+  readonly sessionBranch: SessionBranchOperations<Call>;
   readonly sessionPullRequests: SessionPullRequestsOperations<Call>;
   readonly comparisons: ComparisonsOperations<Call>;
   readonly files: FilesOperations<Call>;

@@ -104,6 +104,10 @@ export const SessionCommitsDeliver_path = validate_cf5f523dbbaa;
 export const SessionCommitsDeliver_header = validate_2764cfe11555;
 export const SessionDraftsCreate_path = validate_cf5f523dbbaa;
 export const SessionDraftsCreate_header = validate_2764cfe11555;
+export const SessionBranchRead_path = validate_cf5f523dbbaa;
+export const SessionBranchRead_query = validate_14146ca7ea76;
+export const SessionBranchUpdate_path = validate_cf5f523dbbaa;
+export const SessionBranchUpdate_header = validate_2764cfe11555;
 export const SessionPullRequestsPush_path = validate_cf5f523dbbaa;
 export const SessionPullRequestsPush_header = validate_2764cfe11555;
 export const SessionPullRequestsRead_path = validate_cf5f523dbbaa;
@@ -1397,6 +1401,77 @@ return false;
 }
 }
 validate_14035097e10e.errors = vErrors;
+return errors === 0;
+}
+
+function validate_14146ca7ea76(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.fetch === undefined){
+data.fetch = false;
+}
+if(data.takeCheckpoint === undefined){
+data.takeCheckpoint = true;
+}
+let data0 = data.fetch;
+const _errs1 = errors;
+if(typeof data0 !== "boolean"){
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(data0 === "false" || data0 === 0 || data0 === null){
+coerced0 = false;
+}
+else if(data0 === "true" || data0 === 1){
+coerced0 = true;
+}
+else {
+validate_14146ca7ea76.errors = [{instancePath:instancePath+"/fetch",schemaPath:"#/properties/fetch/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["fetch"] = coerced0;
+}
+}
+}
+var valid0 = _errs1 === errors;
+if(valid0){
+let data1 = data.takeCheckpoint;
+const _errs3 = errors;
+if(typeof data1 !== "boolean"){
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(data1 === "false" || data1 === 0 || data1 === null){
+coerced1 = false;
+}
+else if(data1 === "true" || data1 === 1){
+coerced1 = true;
+}
+else {
+validate_14146ca7ea76.errors = [{instancePath:instancePath+"/takeCheckpoint",schemaPath:"#/properties/takeCheckpoint/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["takeCheckpoint"] = coerced1;
+}
+}
+}
+var valid0 = _errs3 === errors;
+}
+}
+else {
+validate_14146ca7ea76.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_14146ca7ea76.errors = vErrors;
 return errors === 0;
 }
 

@@ -67,6 +67,8 @@ export const PATHS = {
   "SessionCommits.create": "/api/v1/sessions/{sessionId}/commits",
   "SessionCommits.deliver": "/api/v1/sessions/{sessionId}/deliveries",
   "SessionDrafts.create": "/api/v1/sessions/{sessionId}/drafts",
+  "SessionBranch.read": "/api/v1/sessions/{sessionId}/branch",
+  "SessionBranch.update": "/api/v1/sessions/{sessionId}/branch/updates",
   "SessionPullRequests.push": "/api/v1/sessions/{sessionId}/push",
   "SessionPullRequests.read": "/api/v1/sessions/{sessionId}/pull-request",
   "SessionPullRequests.propose": "/api/v1/sessions/{sessionId}/pull-request",

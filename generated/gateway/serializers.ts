@@ -49,6 +49,10 @@ import type {
   AutomationRun,
   AutomationStep,
   AutomationTrigger,
+  BranchComparison,
+  BranchState,
+  BranchUpdateReceipt,
+  BranchUpdated,
   ChangeTotals,
   ChangedFile,
   ChangedFilePage,
@@ -374,6 +378,7 @@ import type {
   TurnStarted,
   TurnStopped,
   TurnUsage,
+  UnfinishedOperation,
   UnpushedCommits,
   UnreadableSecret,
   Upload,
@@ -858,6 +863,25 @@ export function serializeDeliveryReceipt(value: DeliveryReceipt): string {
 export function serializeDraft(value: Draft): string {
   let json = "{\"message\":" + JSON.stringify(value.message) + ",\"title\":" + JSON.stringify(value.title) + ",\"body\":" + JSON.stringify(value.body) + ",\"source\":\"" + value.source + "\"";
   if (value.problem !== undefined) json += ",\"problem\":" + serializeDraftProblem(value.problem);
+  return json + "}";
+}
+
+export function serializeBranchState(value: BranchState): string {
+  let json = "{\"head\":" + (value.head === null ? "null" : JSON.stringify(value.head)) + ",\"isPushed\":" + value.isPushed + ",\"method\":\"" + value.method + "\"";
+  if (value.base !== undefined) json += ",\"base\":" + serializeBranchComparison(value.base);
+  if (value.missingBase !== undefined) json += ",\"missingBase\":" + JSON.stringify(value.missingBase);
+  if (value.folder !== undefined) json += ",\"folder\":" + serializeBranchComparison(value.folder);
+  if (value.pushed !== undefined) json += ",\"pushed\":" + serializeBranchComparison(value.pushed);
+  if (value.operation !== undefined) json += ",\"operation\":" + serializeUnfinishedOperation(value.operation);
+  if (value.isFetching !== undefined) json += ",\"isFetching\":" + value.isFetching;
+  if (value.warning !== undefined) json += ",\"warning\":" + JSON.stringify(value.warning);
+  return json + "}";
+}
+
+export function serializeBranchUpdateReceipt(value: BranchUpdateReceipt): string {
+  let json = "{\"outcome\":\"" + value.outcome + "\",\"head\":" + JSON.stringify(value.head) + ",\"conflicts\":" + (JSON.stringify(value.conflicts) ?? "null");
+  if (value.prompt !== undefined) json += ",\"prompt\":" + JSON.stringify(value.prompt);
+  if (value.warning !== undefined) json += ",\"warning\":" + JSON.stringify(value.warning);
   return json + "}";
 }
 
@@ -1890,6 +1914,17 @@ export function serializeDraftProblem(value: DraftProblem): string {
   return "{\"code\":\"" + value.code + "\",\"message\":" + JSON.stringify(value.message) + "}";
 }
 
+export function serializeBranchComparison(value: BranchComparison): string {
+  let json = "{\"name\":" + JSON.stringify(value.name) + ",\"commit\":" + JSON.stringify(value.commit) + ",\"ahead\":" + jsonNumber(value.ahead) + ",\"behind\":" + jsonNumber(value.behind);
+  if (value.remote !== undefined) json += ",\"remote\":" + JSON.stringify(value.remote);
+  if (value.conflicts !== undefined) json += ",\"conflicts\":" + (JSON.stringify(value.conflicts) ?? "null");
+  return json + "}";
+}
+
+export function serializeUnfinishedOperation(value: UnfinishedOperation): string {
+  return "{\"kind\":\"" + value.kind + "\",\"conflicts\":" + (JSON.stringify(value.conflicts) ?? "null") + ",\"hasMarkers\":" + value.hasMarkers + ",\"canAbort\":" + value.canAbort + ",\"prompt\":" + JSON.stringify(value.prompt) + "}";
+}
+
 export function serializePullRequestCheck(value: PullRequestCheck): string {
   let json = "{\"name\":" + JSON.stringify(value.name) + ",\"state\":\"" + value.state + "\"";
   if (value.url !== undefined) json += ",\"url\":" + JSON.stringify(value.url);
@@ -2705,6 +2740,12 @@ function logCommitCreated(value: LogBody<CommitCreated>, head: string): string {
   return "{\"type\":\"commit.created\"" + head + ",\"commit\":" + JSON.stringify(value.commit) + ",\"subject\":" + JSON.stringify(value.subject) + ",\"userId\":" + JSON.stringify(value.userId) + "}";
 }
 
+function logBranchUpdated(value: LogBody<BranchUpdated>, head: string): string {
+  let json = "{\"type\":\"branch.updated\"" + head + ",\"commit\":" + JSON.stringify(value.commit) + ",\"how\":\"" + value.how + "\",\"hasConflicts\":" + value.hasConflicts + ",\"userId\":" + JSON.stringify(value.userId);
+  if (value.branch !== undefined) json += ",\"branch\":" + JSON.stringify(value.branch);
+  return json + "}";
+}
+
 function logCommitDelivered(value: LogBody<CommitDelivered>, head: string): string {
   let json = "{\"type\":\"commit.delivered\"" + head + ",\"commit\":" + JSON.stringify(value.commit) + ",\"how\":\"" + value.how + "\",\"userId\":" + JSON.stringify(value.userId);
   if (value.branch !== undefined) json += ",\"branch\":" + JSON.stringify(value.branch);
@@ -2862,6 +2903,8 @@ export function serializeDurable(event: DurableEventBody, head: string): string 
       return logCheckpointFailed(event, head);
     case "commit.created":
       return logCommitCreated(event, head);
+    case "branch.updated":
+      return logBranchUpdated(event, head);
     case "commit.delivered":
       return logCommitDelivered(event, head);
     case "pull_request.updated":

@@ -247,6 +247,29 @@ model CommitCreated {
   userId: UserId;
 }
 
+/** A user has updated the session's branch from another one, or has continued or aborted an unfinished operation of git. */
+@event
+@durable
+@chapter("Git")
+model BranchUpdated {
+  ...SessionEvent<"branch.updated">;
+
+  /** Commit that is checked out afterwards. */
+  commit: GitObjectId;
+
+  /** Step that was taken. */
+  how: "merge" | "rebase" | "continue" | "abort";
+
+  /** The other branch, with the name of its remote if it has one. Absent for `continue` and `abort`. */
+  branch?: string;
+
+  /** Whether files have conflicts afterwards. */
+  hasConflicts: boolean;
+
+  /** User who made the update. */
+  userId: UserId;
+}
+
 /** A user has brought a commit into the repository's folder, or pushed it. A rewind does not undo that. */
 @event
 @durable

@@ -651,6 +651,7 @@ union DurableEvent {
   CheckpointFailed,
   CommitCreated,
   CommitDelivered,
+  BranchUpdated,
   PullRequestUpdated,
   ComparisonUpdated,
   ProcessStarted,

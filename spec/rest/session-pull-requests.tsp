@@ -55,6 +55,8 @@ interface SessionPullRequests {
    * contain. The detail for `replaces` then names the commit by which the caller can confirm that they are replaced. Fails with
    * `NOT_FOUND` if the commit is not one of the session, and with `INVALID_STATE` if the server rejects it.
    *
+   * Commits that `commit` has rebased onto a newer base are replaced without confirmation.
+   *
    * For a folder whose user signs commits, the session's unsigned commits are first replaced by signed copies. Then the hook `pre-push` runs
    * in the session's sandbox. If either fails, so does the request, with `INVALID_STATE`.
    */

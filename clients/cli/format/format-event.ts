@@ -11,6 +11,7 @@ import type {
   TurnUsage,
 } from "#sdk";
 import { type SessionView, type ToolItem, type TurnView, titleOf } from "#sdk/view";
+import { updateText } from "../../shared/branch-text.ts";
 import { type DiffLine, diffLines } from "../../shared/line-diff.ts";
 import { failureText, withoutFence } from "../../shared/turn-text.ts";
 import { fewLines, harmless, oneLine, type Style } from "../style.ts";
@@ -148,6 +149,8 @@ function eventLines(event: SessionItem, { activeTurn: turn, context }: Pick<Sess
       return style("yellow", `No checkpoint was stored. ${harmless(event.message)}`);
     case "commit.created":
       return style("dim", `  ${harmless(event.userId)} committed ${event.commit.slice(0, 7)} ${oneLine(event.subject, TITLE_LENGTH)}`);
+    case "branch.updated":
+      return style("dim", `  ${harmless(`${event.userId} ${updateText(event)}`)}`);
     case "commit.delivered":
       return style(
         "dim",

@@ -27,6 +27,12 @@ export const CHANGE_MUTANTS: readonly Mutant[] = [
         ? { status: 200, headers: JSON_TYPE, body: { how: "apply" } }
         : answer,
   })),
+  onHttp({ name: "branch-of-nothing", rule: "REST-BRANCH-1", about: "Reports a branch for a session without a repository." }, () => ({
+    answer: ({ method, path }, answer) =>
+      method === "GET" && answer.status === 409 && path.endsWith("/branch")
+        ? { status: 200, headers: JSON_TYPE, body: { head: null, isPushed: false, method: "merge" } }
+        : answer,
+  })),
   onHttp({ name: "unreviewed-commit", rule: "REST-CHANGES-2", about: "Reports a commit of files that were not reviewed." }, () => ({
     answer: ({ method, path }, answer) =>
       method === "POST" && /\/sessions\/[^/]+\/commits$/.test(path) && JSON.stringify(answer.body).includes('"CONFLICT"')

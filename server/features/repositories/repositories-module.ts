@@ -5,6 +5,7 @@ import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { SessionRepositories } from "../../sessions/session-repositories.ts";
 import type { Credentials } from "../credentials/credentials.ts";
 import type { Integrations } from "../integrations/integrations-module.ts";
+import { BranchOperations } from "./branch/branch-operations.ts";
 import { createClones } from "./clones/create-clones.ts";
 import type { WorkspaceFiller } from "./clones/workspace-filler.ts";
 import { baseRemotes } from "./deliveries/base-remotes.ts";
@@ -85,6 +86,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
       sessionChanges: changes.operations,
       sessionCommits: commits,
       sessionDrafts: new DraftsOperations({ ...context, diffs: changes.diffs, questions }),
+      sessionBranch: new BranchOperations({ ...context, ...parts, remotes, mirrors, conventions, diffs: changes.diffs }),
       ...pullRequests.operations,
     },
     jobs: [pullRequests.job],

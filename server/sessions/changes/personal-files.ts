@@ -5,6 +5,7 @@ import type { Git } from "../git/git.ts";
 import { decodePath, splitBytes } from "../git/git.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
+import { BASE_REFS } from "./store-queries.ts";
 import { changedFiles, changedPaths, type TreeChange } from "./tree-diff.ts";
 
 type Kind = NonNullable<ChangedFile["personal"]>;
@@ -82,11 +83,12 @@ async function withRenamed(
   return found;
 }
 
-/** Returns the paths that the commits up to `head` change, without merges, `skipped`, and the commits that `bases` contain. */
+/** Returns the paths that the commits up to `head` change, without merges, `skipped`, and the commits that `bases` or updates contain. */
 async function pathsOfCommits(git: Git, head: string | null, bases: readonly (string | null)[], skipped = new Set<string>()) {
   if (head === null || bases.includes(head)) return new Set<string>();
   const range = [head, ...bases.flatMap((base) => (base === null ? [] : `^${base}`)), ""].join("\n");
-  const commits = (await git.text(["rev-list", "--no-merges", "--ignore-missing", "--stdin"], { input: range })).split("\n");
+  const args = ["rev-list", "--no-merges", "--ignore-missing", "--stdin", "--not", `--glob=${BASE_REFS}*`];
+  const commits = (await git.text(args, { input: range })).split("\n");
   const input = commits.flatMap((commit) => (commit === "" || skipped.has(commit) ? [] : `${commit}\n`)).join("");
   const output = await git.bytes(["diff-tree", "--stdin", "-r", "-z", "--root", "--name-only", "--no-commit-id"], { input });
   return new Set(splitBytes(output, "\0").map(decodePath));

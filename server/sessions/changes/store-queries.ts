@@ -16,6 +16,8 @@ const MERGER = Object.fromEntries(
 );
 /** Prefix of the refs by which a store keeps the signed copy of a commit, under the ID of the original. */
 export const SIGNED_REFS = "refs/signed/";
+/** Prefix of the refs by which a store keeps the commits of bases that the session was updated from. */
+export const BASE_REFS = "refs/bases/";
 
 /** Returns the object that each revision names; null for one that does not exist. */
 export async function resolveRevisions(git: Git, revisions: readonly string[], signal?: AbortSignal): Promise<(string | null)[]> {

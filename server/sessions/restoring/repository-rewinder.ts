@@ -13,8 +13,8 @@ import { isRewoundAfter } from "./rewind-queries.ts";
 
 /** The step of a rewind that follows the versions of files. */
 export interface RepositoryStep {
-  /** `seq` of the last event before those of the rewind. */
-  readonly afterSeq: number;
+  /** `seq` of the last event before those of the rewind. Absent if the step follows no rewind. */
+  readonly afterSeq?: number;
   /** Checkpoint to restore. */
   readonly checkpoint?: string;
   /** Files that stay although the checkpoint lacks them. */
@@ -55,17 +55,28 @@ export class RepositoryRewinder {
     return this.#run(tenantId, session, step);
   }
 
+  /**
+   * Gives the workspace the state of a checkpoint, without a rewind. Call it between turns.
+   *
+   * @param kept see `RepositoryStep`
+   * @returns the reason if that has failed; otherwise null
+   */
+  replace(tenantId: string, session: SessionRuntime, checkpoint: string, kept: readonly string[]): Promise<string | null> {
+    return this.after(tenantId, session, { checkpoint, kept, removes: false }, async () => undefined);
+  }
+
   /** Completes the step that was begun for a session, or discards it if the events of its rewind were not committed. */
   async resume(tenantId: string, session: SessionRuntime): Promise<void> {
     const text = await readFile(this.#fileOf(session), "utf8").catch(nullIfMissing);
     if (text === null) return;
     const step = JSON.parse(text) as RepositoryStep;
     const query = await upToDateQuery(this.#options.storage, session.record.id);
-    if (await isRewoundAfter(query, step.afterSeq)) await this.#run(tenantId, session, step);
+    if (step.afterSeq === undefined || (await isRewoundAfter(query, step.afterSeq))) await this.#run(tenantId, session, step);
     else await rm(this.#fileOf(session), { force: true });
   }
 
-  async #run(tenantId: string, session: SessionRuntime, { checkpoint, kept, removes }: RepositoryStep): Promise<string | null> {
+  async #run(tenantId: string, session: SessionRuntime, step: RepositoryStep): Promise<string | null> {
+    const { afterSeq, checkpoint, kept, removes } = step;
     const { storage, checkpoints } = this.#options;
     const { record } = session;
     const logger = this.#options.logger.child({ tenantId, sessionId: record.id });
@@ -80,7 +91,8 @@ export class RepositoryRewinder {
         return message;
       }
     };
-    const failure = await attempt("The conversation and the file versions were rewound, but the repository was not.", async () => {
+    const rewound = "The conversation and the file versions were rewound, but the repository was not.";
+    const failure = await attempt(afterSeq === undefined ? "Writing the files has failed." : rewound, async () => {
       const damaged = checkpoint === undefined ? null : await checkpoints.restore(tenantId, record, checkpoint, undefined, kept);
       if (damaged !== null) {
         const message = `The repository was damaged, so the checkpoint was restored in a new one. Other branches and the stash are in ${damaged}.`;

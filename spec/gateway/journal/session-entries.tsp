@@ -75,6 +75,13 @@ model SessionEntries {
     commit: GitObjectId;
   };
 
+  /** A user updated the session's branch, or ended an unfinished operation of git. */
+  @withoutContent
+  `session.branch_updated`: {
+    /** Commit that is checked out afterwards. */
+    commit: GitObjectId;
+  };
+
   /** A user brought a commit into the repository's folder, or pushed it. */
   @withoutContent
   `session.delivered`: {

@@ -1,6 +1,8 @@
 import type { JSX } from "preact";
 import type { Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
+import { branchOf } from "./branch/branch-state.ts";
+import { BranchStatus } from "./branch/branch-status.tsx";
 import { GitIcon } from "./git-icons.tsx";
 import { HostLink, PullRequestLink } from "./pull-request.tsx";
 import { originOf, shortHash } from "./session-origin.ts";
@@ -25,13 +27,15 @@ export function RepositoryLine({ session, view }: { session: Session; view: Sess
   const { source } = session;
   const checkpoint = view?.checkpoint;
   const branch = checkpoint === undefined ? (origin.branch ?? origin.ref) : (checkpoint.branch ?? shortHash(checkpoint.head ?? ""));
+  const base = branchOf(session.id).state.value?.base?.name ?? origin.ref;
   return (
     <>
       <span class="soft cut place" title={branch}>
         {name} <span class="unseen">· </span>
         <GitIcon name="branch" size={13} /> {branch}
-        {origin.ref !== undefined && origin.ref !== branch && ` into ${origin.ref}`}
+        {base !== undefined && base !== branch && ` into ${base}`}
       </span>
+      {view !== null && <BranchStatus session={session} view={view} />}
       {source?.pullRequest !== undefined && (
         <span class="pull-request-link">
           <HostLink url={source.pullRequestUrl}>

@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import type { ProcessStarted } from "#sdk";
 import { processOf, type TurnView, type WorkspaceEvent } from "#sdk/view";
+import { updateText } from "../../../shared/branch-text.ts";
 import { Terminal } from "../content/terminal.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { nameInSentence } from "../gateway/names.ts";
@@ -46,6 +47,13 @@ function Line({ event }: { event: Exclude<ShownEvent, ProcessStarted> }): JSX.El
           <span>
             {sentence(`${nameInSentence(event.userId)} committed`)} <code>{shortHash(event.commit)}</code> {visibleText(event.subject)}
           </span>
+        </p>
+      );
+    case "branch.updated":
+      return (
+        <p class="note">
+          <GitIcon name="branch" />
+          <span>{visibleText(sentence(`${nameInSentence(event.userId)} ${updateText(event)}`))}</span>
         </p>
       );
     case "commit.delivered":

@@ -9,6 +9,7 @@ import type {
   ApprovalResolved,
   Authenticated,
   AutomationRun,
+  BranchUpdated,
   CheckpointCreated,
   CheckpointFailed,
   CommandsUpdated,
@@ -152,6 +153,7 @@ export interface EventMap {
   "checkpoint.created": CheckpointCreated;
   "checkpoint.failed": CheckpointFailed;
   "commit.created": CommitCreated;
+  "branch.updated": BranchUpdated;
   "commit.delivered": CommitDelivered;
   "pull_request.updated": PullRequestUpdated;
   "process.started": ProcessStarted;
@@ -234,6 +236,7 @@ export type DurableEventMap = Pick<
   | "checkpoint.created"
   | "checkpoint.failed"
   | "commit.created"
+  | "branch.updated"
   | "commit.delivered"
   | "pull_request.updated"
   | "process.started"

@@ -34,6 +34,8 @@ import type {
   AutomationPage,
   AutomationPatch,
   AutomationRunId,
+  BranchState,
+  BranchUpdateReceipt,
   Budget,
   ChangedFile,
   ChangedFilePage,
@@ -152,6 +154,7 @@ import type {
   NewAnswer,
   NewApiKey,
   NewAutomation,
+  NewBranchUpdate,
   NewCommit,
   NewComparison,
   NewCredential,
@@ -903,6 +906,25 @@ export interface SessionDraftsCreateParams {
    */
   readonly idempotencyKey?: string;
   readonly body: NewDraft;
+}
+
+export interface SessionBranchReadParams {
+  readonly sessionId: SessionId;
+  /** If true, fetches now, and waits up to 20 seconds. Otherwise a server is asked once a minute, and after a failure once in ten. */
+  readonly fetch?: boolean;
+  /** If false, uses the newest checkpoint, and reads no working file. */
+  readonly takeCheckpoint?: boolean;
+}
+
+export interface SessionBranchUpdateParams {
+  readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: NewBranchUpdate;
 }
 
 export interface SessionPullRequestsPushParams {
@@ -3461,6 +3483,35 @@ export class SessionDraftsRest {
   }
 }
 
+export class SessionBranchRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Returns the state of a session's branch. It changes nothing in the workspace, and waits at most 2 seconds for a fetch.
+   *
+   * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/branch`.
+   */
+  read(input: SessionBranchReadParams, options?: RequestOptions): Promise<Answer<BranchState>> {
+    return this.#rest.request<BranchState>({"method":"GET","path":"/api/v1/sessions/{sessionId}/branch","body":"json","query":["fetch","takeCheckpoint"]}, input, options);
+  }
+
+  /**
+   * Fetches, and updates a session's branch by a merge or a rebase. Uncommitted changes stay uncommitted. In development mode, it runs the
+   * user's hooks and signs the commits. Fails with `INVALID_STATE` if the branch does not exist or has no commit in common with the
+   * session. A detail for `/body/action` means that an operation is unfinished, or cannot be continued or aborted. Fails with `CONFLICT` if
+   * files change meanwhile.
+   *
+   * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/branch/updates`.
+   */
+  update(input: SessionBranchUpdateParams, options?: RequestOptions): Promise<Answer<BranchUpdateReceipt>> {
+    return this.#rest.request<BranchUpdateReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/branch/updates","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
+  }
+}
+
 export class SessionPullRequestsRest {
   readonly #rest: RestCaller;
 
@@ -3472,6 +3523,8 @@ export class SessionPullRequestsRest {
    * Pushes a commit to the session's branch at the repository's server. Fails with `CONFLICT` if the branch has commits that it does not
    * contain. The detail for `replaces` then names the commit by which the caller can confirm that they are replaced. Fails with
    * `NOT_FOUND` if the commit is not one of the session, and with `INVALID_STATE` if the server rejects it.
+   *
+   * Commits that `commit` has rebased onto a newer base are replaced without confirmation.
    *
    * For a folder whose user signs commits, the session's unsigned commits are first replaced by signed copies. Then the hook `pre-push` runs
    * in the session's sandbox. If either fails, so does the request, with `INVALID_STATE`.
@@ -6012,6 +6065,7 @@ export class RestResources {
   readonly sessionChanges: SessionChangesRest;
   readonly sessionCommits: SessionCommitsRest;
   readonly sessionDrafts: SessionDraftsRest;
+  readonly sessionBranch: SessionBranchRest;
   readonly sessionPullRequests: SessionPullRequestsRest;
   readonly comparisons: ComparisonsRest;
   readonly files: FilesRest;
@@ -6083,6 +6137,7 @@ export class RestResources {
     this.sessionChanges = new SessionChangesRest(rest);
     this.sessionCommits = new SessionCommitsRest(rest);
     this.sessionDrafts = new SessionDraftsRest(rest);
+    this.sessionBranch = new SessionBranchRest(rest);
     this.sessionPullRequests = new SessionPullRequestsRest(rest);
     this.comparisons = new ComparisonsRest(rest);
     this.files = new FilesRest(rest);

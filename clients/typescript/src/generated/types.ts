@@ -1040,6 +1040,88 @@ export type AutomationTriggers = AutomationTrigger[];
 /** Base64 (RFC 4648, section 4) with padding. Empty if there are no bytes. */
 export type Base64 = string;
 
+/** HEAD of a session, compared with another branch. */
+export interface BranchComparison {
+  /** Name of the other branch, or of a tag. */
+  name: string;
+  /** Remote of the folder that has it. Absent for a branch of the repository itself. */
+  remote?: string;
+  /** Its newest commit. */
+  commit: GitObjectId;
+  /** Number of the session's commits that it lacks. */
+  ahead: Count;
+  /** Number of its commits that the session lacks. */
+  behind: Count;
+  /** Files that a merge would conflict in, committed or not, at most 100. Absent if git is too old to find that out: before 2.38. */
+  conflicts?: WorkspacePath[];
+}
+
+/** The state of a session's branch. A session that began without a repository has none of the comparisons. */
+export interface BranchState {
+  /** Commit that is checked out; null if there is none yet. */
+  head: GitObjectId | null;
+  /**
+   * The branch that the work goes to: the base of the open pull request, else the branch that the session began from. For a folder in
+   * development mode, that of its remote if the remote has it.
+   */
+  base?: BranchComparison;
+  /** Name of a base that no longer exists. `base` is then the default branch. */
+  missingBase?: string;
+  /** The branch that is checked out in the folder, which a delivery merges into. Absent if it is at the commit of `base`. */
+  folder?: BranchComparison;
+  /** The session's branch at the server. Commits that the session has rebased do not count as `behind`. */
+  pushed?: BranchComparison;
+  /** Whether the session's branch at the server contains `head`. */
+  isPushed: boolean;
+  operation?: UnfinishedOperation;
+  /** Default of an update: `rebase` if the user's git has `pull.rebase` in the folder, in development mode; otherwise `merge`. */
+  method: UpdateMethod;
+  /** True if a fetch is still running, so that a later request may have a newer state. Absent otherwise. */
+  isFetching?: boolean;
+  /** Reason why the state may be outdated, for example a server that cannot be reached. */
+  warning?: ErrorMessage;
+}
+
+/** Result of updating a session's branch. */
+export interface BranchUpdateReceipt {
+  /**
+   * State of the workspace.
+   * - `updated`: it has the commits, and its uncommitted changes.
+   * - `unchanged`: it already had them.
+   * - `conflicts`: the update is unfinished, and files have conflicts.
+   * - `needs_agent`: nothing has changed, because the gateway cannot do this update, for example a rebase whose commits conflict.
+   * - `aborted`: the unfinished operation was undone.
+   */
+  outcome: "updated" | "unchanged" | "conflicts" | "needs_agent" | "aborted";
+  /** Commit that is checked out now. */
+  head: GitObjectId;
+  /** Files that conflict or are in the way, at most 100. */
+  conflicts: WorkspacePath[];
+  /** Text of a turn that asks the agent to do the rest, such as resolving conflicts or updating submodules. Absent if nothing is left. */
+  prompt?: string;
+  /** A step that has failed or is left, for example a fetch or the hook `post-merge`. */
+  warning?: ErrorMessage;
+}
+
+/** A user has updated the session's branch from another one, or has continued or aborted an unfinished operation of git. */
+export interface BranchUpdated {
+  type: "branch.updated";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  /** Commit that is checked out afterwards. */
+  commit: GitObjectId;
+  /** Step that was taken. */
+  how: "merge" | "rebase" | "continue" | "abort";
+  /** The other branch, with the name of its remote if it has one. Absent for `continue` and `abort`. */
+  branch?: string;
+  /** Whether files have conflicts afterwards. */
+  hasConflicts: boolean;
+  /** User who made the update. */
+  userId: UserId;
+}
+
 /** Budget of a tenant. It applies to the turns of agents that have a price, whether or not they are charged. */
 export interface Budget {
   /** Limits for the tenant as a whole. */
@@ -2019,7 +2101,7 @@ export interface DraftProblem {
 }
 
 /** Any event of a session's log. */
-export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | CheckpointCreated | CheckpointFailed | CommitCreated | CommitDelivered | PullRequestUpdated | ComparisonUpdated | ProcessStarted | ProcessOutput | ProcessExited;
+export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | CheckpointCreated | CheckpointFailed | CommitCreated | CommitDelivered | BranchUpdated | PullRequestUpdated | ComparisonUpdated | ProcessStarted | ProcessOutput | ProcessExited;
 
 /**
  * Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in
@@ -3413,6 +3495,11 @@ export interface JournalData {
   "session.committed": {
     commit: GitObjectId;
   };
+  /** A user updated the session's branch, or ended an unfinished operation of git. */
+  "session.branch_updated": {
+    /** Commit that is checked out afterwards. */
+    commit: GitObjectId;
+  };
   /** A user brought a commit into the repository's folder, or pushed it. */
   "session.delivered": {
     commit: GitObjectId;
@@ -4455,6 +4542,20 @@ export interface NewAutomation {
    * an agent of the automation has no price.
    */
   maxCost?: CreditAmount;
+}
+
+/** Request body for updating a session's branch. */
+export interface NewBranchUpdate {
+  /** `continue` and `abort` end the unfinished operation. They fail with `INVALID_MESSAGE` together with `from` or `method`. */
+  action?: "start" | "continue" | "abort";
+  /** The comparison of the branch's state whose commits the session gets. By default `base`. */
+  from?: "base" | "folder" | "pushed";
+  /** By default that of the branch's state. For `pushed`, the gateway uses the other way if this one would duplicate commits. */
+  method?: UpdateMethod;
+  /** If true, no hook runs. */
+  skipHooks?: boolean;
+  /** If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`. */
+  skipSigning?: boolean;
 }
 
 /** Request body for committing files of the workspace. */
@@ -8327,6 +8428,20 @@ export interface UnarchiveSession {
   sessionId: SessionId;
 }
 
+/** An operation of git that has stopped halfway in a workspace. */
+export interface UnfinishedOperation {
+  /** Name of the operation; `uncommitted` if only uncommitted changes have conflicts. */
+  kind: "merge" | "rebase" | "cherry-pick" | "revert" | "uncommitted";
+  /** Files whose conflicts are not marked as resolved, at most 100. */
+  conflicts: WorkspacePath[];
+  /** Whether some of them contain conflict markers, so that the operation cannot continue. */
+  hasMarkers: boolean;
+  /** Whether the state before the operation is known. */
+  canAbort: boolean;
+  /** Text of a turn that asks the agent to complete the operation. */
+  prompt: string;
+}
+
 /** Unix time in milliseconds. */
 export type UnixMillis = number;
 
@@ -8356,6 +8471,9 @@ export interface UnwatchSessions {
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
 }
+
+/** Way in which a session gets the commits of another branch. */
+export type UpdateMethod = "merge" | "rebase";
 
 /** Result of an upload: the file and, if the request had several, the others in `items`. */
 export interface Upload {

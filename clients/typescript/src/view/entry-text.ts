@@ -36,6 +36,7 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "session.committed": "committed files in the session",
   "session.process_started": "opened a terminal in the session",
   "session.process_removed": "closed a terminal in the session",
+  "session.branch_updated": "updated the branch of the session",
   "session.delivered": "delivered the work of the session",
   "session.settings_changed": "set the agent's options in the session",
   "session.queue_changed": "changed the queued turns of the session",

@@ -3,6 +3,7 @@ import type {
   AgentNotice,
   AgentStarting,
   ApprovalResolved,
+  BranchUpdated,
   CheckpointCreated,
   CheckpointFailed,
   CommitCreated,
@@ -109,6 +110,7 @@ export type WorkspaceEvent =
   | CheckpointFailed
   | CommitCreated
   | CommitDelivered
+  | BranchUpdated
   | PullRequestUpdated
   | ProcessStarted
   | ProcessOutput

@@ -110,6 +110,7 @@ export class ViewDraft {
       case "checkpoint.failed":
       case "commit.created":
       case "commit.delivered":
+      case "branch.updated":
       case "pull_request.updated":
       case "process.started":
       case "process.output":
@@ -189,7 +190,9 @@ export class ViewDraft {
     const { firstSeq, rewoundTo } = this.#view;
     // A turn without its start began before the view.
     this.#turns = this.#allTurns.filter(({ start }) => (start?.seq ?? firstSeq) <= afterSeq);
-    this.#workspaceEvents = this.#allWorkspaceEvents.filter(({ type, seq }) => seq <= afterSeq || type !== "commit.created");
+    this.#workspaceEvents = this.#allWorkspaceEvents.filter(
+      ({ type, seq }) => seq <= afterSeq || (type !== "commit.created" && type !== "branch.updated"),
+    );
     if (this.#view.checkpoint !== undefined) this.#set({ checkpoint: undefined });
     if (this.#view.context !== undefined) this.#set({ context: undefined });
     this.#set({ plan: null, rewoundTo: Math.min(afterSeq, rewoundTo ?? afterSeq) });

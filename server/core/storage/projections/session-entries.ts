@@ -24,6 +24,7 @@ const RECORDED = new Set<string>([
   "file_saved",
   "commit.created",
   "commit.delivered",
+  "branch.updated",
   "settings.updated",
   "queue.updated",
   "steered",
@@ -141,9 +142,11 @@ function toEventEntry(event: DurableEvent): EventEntry | null {
       const { iteration, size, hash, userId } = event;
       return { type: `session.${event.type}`, data: { iteration }, before: null, after: { iteration, size, hash }, userId };
     }
-    case "commit.created": {
+    case "commit.created":
+    case "branch.updated": {
       const data = { commit: event.commit };
-      return { type: "session.committed", data, before: null, after: data, userId: event.userId };
+      const type = event.type === "commit.created" ? "session.committed" : "session.branch_updated";
+      return { type, data, before: null, after: data, userId: event.userId };
     }
     case "commit.delivered": {
       const data = { commit: event.commit, how: event.how };

@@ -152,7 +152,7 @@ export async function clonedServers(root: string): Promise<NonNullable<CloneRemo
 }
 
 /** Returns the name that a clone has for the repository itself. Pure. */
-function ownRemoteName(servers: NonNullable<CloneRemotes["servers"]>): string {
+export function ownRemoteName(servers: NonNullable<CloneRemotes["servers"]>): string {
   if (servers.length === 0) return "origin";
   return servers.some(({ name }) => name === "folder") ? "local-folder" : "folder";
 }

@@ -81,9 +81,13 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
     return (await this.#remotes.ofSession(membership.tenantId, record))?.location ?? null;
   }
 
-  /** In development mode, the caller is the person whose folder it is. */
-  async #authorOf({ membership }: SessionCall, folder: string | null): Promise<Author> {
-    const address = (!membership.hasUnverifiedEmail && membership.email) || membership.userId;
-    return (this.#devMode && folder !== null ? await folderAuthor(folder).catch(() => null) : null) ?? { name: address, email: address };
+  #authorOf(call: SessionCall, folder: string | null): Promise<Author> {
+    return authorOf(call, this.#devMode ? folder : null);
   }
+}
+
+/** Returns the caller as the author of commits. @param ownFolder set in development mode, where the caller is the person whose folder it is */
+export async function authorOf({ membership }: SessionCall, ownFolder: string | null): Promise<Author> {
+  const address = (!membership.hasUnverifiedEmail && membership.email) || membership.userId;
+  return (ownFolder === null ? null : await folderAuthor(ownFolder).catch(() => null)) ?? { name: address, email: address };
 }

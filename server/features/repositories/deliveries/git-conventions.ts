@@ -220,7 +220,12 @@ export class SessionConventions {
     return edited ?? message;
   }
 
-  /** Returns a merge commit of a bare repository, or its signed copy. */
+  /** Runs a hook in the workspace. @param hook its name and arguments */
+  async runHook(hook: readonly string[], input?: string): Promise<void> {
+    await this.#withHooks((git, output) => runHook(git, hook, output, { input }));
+  }
+
+  /** Returns a new commit of a bare repository, or its signed copy. */
   async signMerge(repository: string, commit: string): Promise<string> {
     return (await this.#situation.signer?.sign(repository, commit)) ?? commit;
   }

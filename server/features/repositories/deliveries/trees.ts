@@ -1,8 +1,24 @@
+import { randomUUID } from "node:crypto";
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { mergeBase } from "../../../sessions/changes/store-queries.ts";
 import type { TreeChange } from "../../../sessions/changes/tree-diff.ts";
+import { EMPTY_TREE } from "../../../sessions/git/checkpoint.ts";
+import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import { decodePath, expectSuccess, type Git, joinRecords, splitBytes } from "../../../sessions/git/git.ts";
 
-type IndexEntry = Pick<TreeChange, "bytes" | "after">;
+export type IndexEntry = Pick<TreeChange, "bytes" | "after">;
+
+/** Result of a merge. */
+export interface MergedTree {
+  /** Has markers in the files that conflict. */
+  readonly tree: string;
+  readonly isClean: boolean;
+  readonly conflicts: readonly string[];
+  /** The unmerged entries of these files. */
+  readonly stages: readonly (IndexEntry & { readonly stage: string })[];
+}
 
 const NO_FILE = { mode: "0", id: "0".repeat(40) };
 
@@ -23,14 +39,41 @@ export async function overlayTree(git: Git, index: string, tree: string, entries
   return indexed.text(["write-tree"]);
 }
 
-/** Merges two commits without working files. The tree has markers in the files that conflict. @throws GatewayError INVALID_STATE */
-export async function mergeTree(git: Git, ours: string, theirs: string): Promise<{ tree: string; isClean: boolean; conflicts: string[] }> {
-  const options = ["--write-tree", "-z", "--name-only", "--no-messages", "--allow-unrelated-histories"];
-  const result = await git.run(["merge-tree", ...options, ours, theirs]);
+/** Merges two commits without working files. @throws GatewayError INVALID_STATE if git is too old */
+export async function mergeTree(git: Git, ours: string, theirs: string): Promise<MergedTree> {
+  const result = await git.run(["merge-tree", "--write-tree", "-z", "--no-messages", "--allow-unrelated-histories", ours, theirs]);
   if (result.lines.some((line) => /^usage: |unknown rev --write-tree/.test(line))) {
     throw new GatewayError("INVALID_STATE", "Merging requires git 2.38 or newer. Update it, or deliver the work as a branch.");
   }
-  const [tree = "", ...conflicts] = splitBytes(result.output, "\0").map(decodePath);
-  if (result.exitCode !== 1 || tree === "") expectSuccess(result);
-  return { tree, isClean: result.exitCode === 0, conflicts };
+  const [tree, ...records] = splitBytes(result.output, "\0");
+  if (result.exitCode !== 1 || tree === undefined) expectSuccess(result);
+  const stages = records.map((record) => {
+    const end = record.indexOf("\t");
+    const [mode = "", id = "", stage = ""] = record.subarray(0, end).toString().split(" ");
+    return { stage, bytes: record.subarray(end + 1), after: { mode, id } };
+  });
+  const conflicts = [...new Set(stages.map(({ bytes }) => decodePath(bytes)))];
+  return { tree: String(tree), isClean: result.exitCode === 0, conflicts, stages };
+}
+
+/** Like `mergeTree` in a store, with any version of git. Returns null if an old one would have to merge the lines of a file. */
+export async function tryMerge({ git, path }: CheckpointStore, ours: string, theirs: string): Promise<MergedTree | null> {
+  try {
+    return await mergeTree(git, ours, theirs);
+  } catch (error) {
+    if (!(error instanceof GatewayError)) throw error;
+  }
+  const base = (await mergeBase(git, ours, theirs)) ?? EMPTY_TREE;
+  return withIndex(path, async (file) => {
+    const indexed = git.with({ GIT_INDEX_FILE: file });
+    if ((await indexed.run(["read-tree", "-i", "-m", "--aggressive", base, ours, theirs])).exitCode !== 0) return null;
+    const { exitCode, output } = await indexed.run(["write-tree"]);
+    return exitCode === 0 ? { tree: output.toString().trim(), isClean: true, conflicts: [], stages: [] } : null;
+  });
+}
+
+/** Calls a function with the path of a temporary index in a folder. */
+export async function withIndex<Result>(folder: string, work: (file: string) => Promise<Result>): Promise<Result> {
+  const file = join(folder, `index-${randomUUID()}`);
+  return work(file).finally(() => rm(file, { force: true }));
 }

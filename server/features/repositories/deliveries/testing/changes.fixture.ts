@@ -2,16 +2,17 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { startTurn } from "../../../../sessions/testing/sessions.fixture.ts";
 import { type Fixture, type FixtureTenant, oncePerTest } from "../../../../test/endpoints/fixture.ts";
+import { commitFiles } from "../../../../test/fixtures/git-repository.ts";
 
 /** Returns a session on a folder that has changed two files, and its changes. */
 async function changed(tenant: FixtureTenant) {
-  const { id: repositoryId } = await tenant.call("Repositories.create");
+  const { id: repositoryId, location } = await tenant.call("Repositories.create");
   const { sessionId, workspace, end } = await startTurn(tenant, { source: { repositoryId } });
   for (const name of ["a.txt", "b.txt"]) await writeFile(join(workspace, name), "Changed\n");
   await end();
   const path = { sessionId };
   const { from, to, head } = await tenant.call("SessionChanges.list", { path });
-  return { path, from, to, head };
+  return { path, from, to, head, location: String(location) };
 }
 
 const shared = oncePerTest(changed);
@@ -31,6 +32,12 @@ export default {
     "SessionCommits.create": async (tenant) => {
       const { path, to } = await changed(tenant);
       return { path, body: { tree: to } };
+    },
+    "SessionBranch.read": async (tenant) => ({ path: (await shared(tenant)).path }),
+    "SessionBranch.update": async (tenant) => {
+      const { path, location } = await changed(tenant);
+      await commitFiles(location, { [`${path.sessionId}.txt`]: "New\n" });
+      return { path };
     },
     "SessionCommits.deliver": async (tenant) => {
       const { path, head } = await shared(tenant);

@@ -17,6 +17,7 @@ import type { Remote } from "../../remotes/remote.ts";
 import { type BranchSources, mayPushTo, ownBranchOf } from "../../remotes/session-branches.ts";
 import { folderRemote, folderRemoteUrl } from "./folder-remote.ts";
 import { pushLfsContent } from "./lfs-push.ts";
+import { isRebasedIn } from "./rebased-commits.ts";
 import { divergedBranch, type PushRemote, pushBranch, remoteBranches } from "./remote-branches.ts";
 import { checkSubmodules } from "./submodule-check.ts";
 
@@ -159,7 +160,8 @@ export class Pusher {
     const previous = attempt.branches.get(branch);
     if (previous === commit) return { branch, previous };
     await this.#prepare(attempt, branch);
-    const lease = replaces !== undefined && replaces === previous ? { lease: replaces } : {};
+    const mayReplace = previous !== undefined && (replaces === previous || (await isRebasedIn(attempt.store, previous, commit)));
+    const lease = mayReplace ? { lease: previous } : {};
     if (await pushBranch(access, { commit, branch, ...lease }, signal)) return { branch, previous };
     throw divergedBranch(branch, (await remoteBranches(access, signal)).get(branch));
   }

@@ -70,6 +70,8 @@ from .types import (
     AutomationSession,
     AutomationSteps,
     AutomationTriggers,
+    BranchState,
+    BranchUpdateReceipt,
     CatchUpPolicy,
     ChangedFile,
     ChangedFilePage,
@@ -337,6 +339,7 @@ from .types import (
     TurnReceipt,
     TurnReference,
     TurnResult,
+    UpdateMethod,
     Upload,
     UploadedFile,
     UploadedFilePage,
@@ -3591,6 +3594,103 @@ class SyncSessionDraftsOperations:
         return body
 
 
+class SyncSessionBranchOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def read(
+        self,
+        *,
+        session_id: SessionId,
+        fetch: Optional[bool] = None,
+        take_checkpoint: Optional[bool] = None,
+    ) -> BranchState:
+        """Returns the state of a session's branch. It changes nothing in the workspace, and waits at most 2 seconds for a fetch.
+
+        `GET /api/v1/sessions/{sessionId}/branch`. Requires `session:read`.
+
+        Arguments:
+
+        - fetch: If true, fetches now, and waits up to 20 seconds. Otherwise a server is asked once a minute, and after a failure once in ten.
+        - take_checkpoint: If false, uses the newest checkpoint, and reads no working file.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/branch",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "fetch": fetch,
+                    "takeCheckpoint": take_checkpoint,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: BranchState = answer.body
+        return body
+
+    def update(
+        self,
+        *,
+        session_id: SessionId,
+        idempotency_key: Optional[str] = None,
+        action: Optional[Literal["start", "continue", "abort"]] = None,
+        from_: Optional[Literal["base", "folder", "pushed"]] = None,
+        method: Optional[UpdateMethod] = None,
+        skip_hooks: Optional[bool] = None,
+        skip_signing: Optional[bool] = None,
+    ) -> BranchUpdateReceipt:
+        """Fetches, and updates a session's branch by a merge or a rebase. Uncommitted changes stay uncommitted. In development mode, it runs the
+        user's hooks and signs the commits. Fails with `INVALID_STATE` if the branch does not exist or has no commit in common with the
+        session. A detail for `/body/action` means that an operation is unfinished, or cannot be continued or aborted. Fails with `CONFLICT` if
+        files change meanwhile.
+
+        `POST /api/v1/sessions/{sessionId}/branch/updates`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - action: `continue` and `abort` end the unfinished operation. They fail with `INVALID_MESSAGE` together with `from` or `method`.
+        - from_: The comparison of the branch's state whose commits the session gets. By default `base`.
+        - method: By default that of the branch's state. For `pushed`, the gateway uses the other way if this one would duplicate commits.
+        - skip_hooks: If true, no hook runs.
+        - skip_signing: If true, the gateway creates no signature and accepts unsigned commits, although the user's git has `commit.gpgSign`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/branch/updates",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            is_slow=True,
+            body=gathered(
+                {},
+                {
+                    "action": action,
+                    "from": from_,
+                    "method": method,
+                    "skipHooks": skip_hooks,
+                    "skipSigning": skip_signing,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: BranchUpdateReceipt = answer.body
+        return body
+
+
 class SyncSessionPullRequestsOperations:
     def __init__(self, requester: SyncRequester) -> None:
         self._requester = requester
@@ -3609,6 +3709,8 @@ class SyncSessionPullRequestsOperations:
         """Pushes a commit to the session's branch at the repository's server. Fails with `CONFLICT` if the branch has commits that it does not
         contain. The detail for `replaces` then names the commit by which the caller can confirm that they are replaced. Fails with
         `NOT_FOUND` if the commit is not one of the session, and with `INVALID_STATE` if the server rejects it.
+
+        Commits that `commit` has rebased onto a newer base are replaced without confirmation.
 
         For a folder whose user signs commits, the session's unsigned commits are first replaced by signed copies. Then the hook `pre-push` runs
         in the session's sandbox. If either fails, so does the request, with `INVALID_STATE`.
@@ -12541,6 +12643,7 @@ class SyncGatewayOperations:
         self.session_changes = SyncSessionChangesOperations(requester)
         self.session_commits = SyncSessionCommitsOperations(requester)
         self.session_drafts = SyncSessionDraftsOperations(requester)
+        self.session_branch = SyncSessionBranchOperations(requester)
         self.session_pull_requests = SyncSessionPullRequestsOperations(requester)
         self.comparisons = SyncComparisonsOperations(requester)
         self.files = SyncFilesOperations(requester)

@@ -2462,6 +2462,112 @@ class AutomationRun(TypedDict):
     """End time. Absent until the run has ended."""
 
 
+class BranchComparison(TypedDict):
+    """HEAD of a session, compared with another branch."""
+
+    name: str
+    """Name of the other branch, or of a tag."""
+    remote: NotRequired[str]
+    """Remote of the folder that has it. Absent for a branch of the repository itself."""
+    commit: GitObjectId
+    """Its newest commit."""
+    ahead: Count
+    """Number of the session's commits that it lacks."""
+    behind: Count
+    """Number of its commits that the session lacks."""
+    conflicts: NotRequired[list[WorkspacePath]]
+    """Files that a merge would conflict in, committed or not, at most 100. Absent if git is too old to find that out: before 2.38."""
+
+
+class UnfinishedOperation(TypedDict):
+    """An operation of git that has stopped halfway in a workspace."""
+
+    kind: Literal["merge", "rebase", "cherry-pick", "revert", "uncommitted"]
+    """Name of the operation; `uncommitted` if only uncommitted changes have conflicts."""
+    conflicts: list[WorkspacePath]
+    """Files whose conflicts are not marked as resolved, at most 100."""
+    hasMarkers: bool
+    """Whether some of them contain conflict markers, so that the operation cannot continue."""
+    canAbort: bool
+    """Whether the state before the operation is known."""
+    prompt: str
+    """Text of a turn that asks the agent to complete the operation."""
+
+
+UpdateMethod: TypeAlias = Literal[
+    "merge",
+    "rebase",
+]
+"""Way in which a session gets the commits of another branch."""
+
+
+class BranchState(TypedDict):
+    """The state of a session's branch. A session that began without a repository has none of the comparisons."""
+
+    head: Optional[GitObjectId]
+    """Commit that is checked out; null if there is none yet."""
+    base: NotRequired[BranchComparison]
+    """The branch that the work goes to: the base of the open pull request, else the branch that the session began from. For a folder in
+    development mode, that of its remote if the remote has it.
+    """
+    missingBase: NotRequired[str]
+    """Name of a base that no longer exists. `base` is then the default branch."""
+    folder: NotRequired[BranchComparison]
+    """The branch that is checked out in the folder, which a delivery merges into. Absent if it is at the commit of `base`."""
+    pushed: NotRequired[BranchComparison]
+    """The session's branch at the server. Commits that the session has rebased do not count as `behind`."""
+    isPushed: bool
+    """Whether the session's branch at the server contains `head`."""
+    operation: NotRequired[UnfinishedOperation]
+    method: UpdateMethod
+    """Default of an update: `rebase` if the user's git has `pull.rebase` in the folder, in development mode; otherwise `merge`."""
+    isFetching: NotRequired[bool]
+    """True if a fetch is still running, so that a later request may have a newer state. Absent otherwise."""
+    warning: NotRequired[ErrorMessage]
+    """Reason why the state may be outdated, for example a server that cannot be reached."""
+
+
+class BranchUpdateReceipt(TypedDict):
+    """Result of updating a session's branch."""
+
+    outcome: Literal["updated", "unchanged", "conflicts", "needs_agent", "aborted"]
+    """State of the workspace.
+    - `updated`: it has the commits, and its uncommitted changes.
+    - `unchanged`: it already had them.
+    - `conflicts`: the update is unfinished, and files have conflicts.
+    - `needs_agent`: nothing has changed, because the gateway cannot do this update, for example a rebase whose commits conflict.
+    - `aborted`: the unfinished operation was undone.
+    """
+    head: GitObjectId
+    """Commit that is checked out now."""
+    conflicts: list[WorkspacePath]
+    """Files that conflict or are in the way, at most 100."""
+    prompt: NotRequired[str]
+    """Text of a turn that asks the agent to do the rest, such as resolving conflicts or updating submodules. Absent if nothing is left."""
+    warning: NotRequired[ErrorMessage]
+    """A step that has failed or is left, for example a fetch or the hook `post-merge`."""
+
+
+class BranchUpdated(TypedDict):
+    """A user has updated the session's branch from another one, or has continued or aborted an unfinished operation of git."""
+
+    type: Literal["branch.updated"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    commit: GitObjectId
+    """Commit that is checked out afterwards."""
+    how: Literal["merge", "rebase", "continue", "abort"]
+    """Step that was taken."""
+    branch: NotRequired[str]
+    """The other branch, with the name of its remote if it has one. Absent for `continue` and `abort`."""
+    hasConflicts: bool
+    """Whether files have conflicts afterwards."""
+    userId: UserId
+    """User who made the update."""
+
+
 class SpendingLimit(TypedDict):
     """Limits for the credits that turns spend or have reserved in a day or month (UTC). A turn belongs to the day on which it was accepted."""
 
@@ -4357,6 +4463,7 @@ DurableEvent: TypeAlias = Union[
     CheckpointFailed,
     CommitCreated,
     CommitDelivered,
+    BranchUpdated,
     PullRequestUpdated,
     ComparisonUpdated,
     ProcessStarted,
@@ -6059,6 +6166,19 @@ class NewAutomation(TypedDict):
     """Maximum cost of a run in credits, whether or not they are charged. By default there is no limit. Fails with `INVALID_MESSAGE` if
     an agent of the automation has no price.
     """
+
+
+NewBranchUpdate = TypedDict(
+    "NewBranchUpdate",
+    {
+        "action": NotRequired[Literal["start", "continue", "abort"]],
+        "from": NotRequired[Literal["base", "folder", "pushed"]],
+        "method": NotRequired[UpdateMethod],
+        "skipHooks": NotRequired[bool],
+        "skipSigning": NotRequired[bool],
+    },
+)
+"""Request body for updating a session's branch."""
 
 
 class NewCommit(TypedDict):

@@ -1,0 +1,96 @@
+import type { BranchState, BranchUpdateReceipt } from "#sdk";
+import { comparisonsOf, distanceText, operationText } from "../../../shared/branch-text.ts";
+import { command } from "../../command.ts";
+import { UsageError } from "../../errors.ts";
+import { EXIT } from "../../exit-codes.ts";
+import { formatPath } from "../../format/changed-files.ts";
+import { SKIP_OPTIONS, skippedSteps } from "../../options/commit-options.ts";
+import { COMMON, SESSION } from "../../options/shared-options.ts";
+import { harmless } from "../../style.ts";
+
+const OUTCOMES: Readonly<Record<BranchUpdateReceipt["outcome"], string>> = {
+  updated: "Updated the branch.",
+  unchanged: "The branch is up to date.",
+  conflicts: "The update has stopped at conflicts.",
+  needs_agent: "Nothing has changed: this update needs the agent.",
+  aborted: "Aborted.",
+};
+
+export const COMMANDS = [
+  command({
+    name: "sessions status",
+    about: "show how far a session's branch is ahead and behind, and which files would conflict",
+    example: "diminuendo sessions status $ID",
+    arguments: [SESSION],
+    options: COMMON,
+    async run({ args: [sessionId], rest }) {
+      const { body: state } = await rest.sessionBranch.read({ sessionId, fetch: true });
+      return { json: state, text: stateText(state), ...(state.warning !== undefined && { warning: harmless(state.warning) }) };
+    },
+  }),
+  command({
+    name: "sessions update",
+    about: "bring the new commits of the base into a session's branch",
+    example: "diminuendo sessions update $ID --resolve",
+    details: "Uncommitted changes stay uncommitted. It exits with 1 if conflicts are left, unless --resolve hands them to the agent.",
+    arguments: [SESSION],
+    options: {
+      from: {
+        type: "string",
+        value: "BRANCH",
+        about: "base, folder for the branch that you have checked out, or pushed for the session's branch at the server (default: base)",
+        choices: ["base", "folder", "pushed"],
+      },
+      method: { type: "string", value: "WAY", about: "merge or rebase (default: by your pull.rebase)", choices: ["merge", "rebase"] },
+      resolve: { type: "boolean", about: "start a turn in which the agent resolves conflicts, also those of an unfinished update" },
+      continue: { type: "boolean", about: "complete an unfinished merge or rebase whose conflicts are resolved" },
+      abort: { type: "boolean", about: "undo an unfinished merge or rebase" },
+      ...SKIP_OPTIONS,
+      ...COMMON,
+    },
+    async run({ args: [sessionId], options, rest }) {
+      const { from, method, resolve, abort } = options;
+      const chosen = { ...(from !== undefined && { from }), ...(method !== undefined && { method }) };
+      const isChosen = Object.keys(chosen).length > 0;
+      if ([options.continue, abort, isChosen].filter(Boolean).length > 1 || (abort && resolve)) {
+        throw new UsageError("Use --continue without --abort, --from and --method, and --abort also without --resolve.");
+      }
+      const handOver = async (text: string) => {
+        const { turnId } = (await rest.sessions.runTurn({ sessionId, body: { text, whenBusy: "queue" } })).body;
+        return { turnId, footer: `The agent does the rest. Follow it with: diminuendo chat --session ${sessionId}` };
+      };
+      const { operation } = resolve && !options.continue && !isChosen ? (await rest.sessionBranch.read({ sessionId })).body : {};
+      if (operation !== undefined) {
+        const { turnId, footer } = await handOver(operation.prompt);
+        return { json: { ...operation, turnId }, footer };
+      }
+      const action = abort ? "abort" : options.continue ? "continue" : "start";
+      const { body: receipt } = await rest.sessionBranch.update({ sessionId, body: { action, ...chosen, ...skippedSteps(options) } });
+      const { outcome, conflicts, prompt, warning } = receipt;
+      const note = [OUTCOMES[outcome], ...pathLines(conflicts)].join("\n");
+      const result = { json: receipt, note, ...(warning !== undefined && { warning: harmless(warning) }) };
+      if (resolve && prompt !== undefined) {
+        const { turnId, footer } = await handOver(prompt);
+        return { ...result, json: { ...receipt, turnId }, footer };
+      }
+      if (outcome !== "conflicts" && outcome !== "needs_agent") return result;
+      const other = outcome === "conflicts" ? "Or resolve them and use --continue, or use --abort." : "Or try --method merge.";
+      return { ...result, footer: `Hand it to the agent with --resolve. ${other}`, exitCode: EXIT.failed };
+    },
+  }),
+];
+
+function stateText(state: BranchState): string {
+  const { operation, missingBase } = state;
+  const lines = comparisonsOf(state).flatMap((other) => {
+    const { label, conflicts = [] } = other;
+    return [`${harmless(label)}: ${distanceText(other)}${conflicts.length > 0 ? ", would conflict in" : ""}`, ...pathLines(conflicts)];
+  });
+  if (missingBase !== undefined) lines.unshift(`The base ${harmless(missingBase)} no longer exists.`);
+  if (operation !== undefined) lines.push(`${operationText(operation)}:`, ...pathLines(operation.conflicts));
+  return lines.join("\n") || "The session has no base.";
+}
+
+function pathLines(paths: readonly string[]): string[] {
+  return paths.map((path) => `  ${formatPath(path)}`);
+}

@@ -1,0 +1,92 @@
+import { type Signal, signal } from "@preact/signals";
+import { useEffect, useRef } from "preact/hooks";
+import type { BranchState, NewBranchUpdate, Session, UpdateMethod } from "#sdk";
+import type { SessionView } from "#sdk/view";
+import type { BranchSide } from "../../../../shared/branch-text.ts";
+import { rest } from "../../gateway/rest.ts";
+import { runTurn } from "../../gateway/run-turn.ts";
+import { announce } from "../../page/announce.ts";
+import { showProblem } from "../../page/problems.ts";
+import { type Stored, stored } from "../../page/stored.ts";
+
+/** The branch of a session on this page. */
+interface Branch {
+  /** Null until it is loaded. */
+  readonly state: Signal<BranchState | null>;
+  /** Set while its dialog is open. */
+  readonly dialog: Signal<{ readonly from?: BranchSide | undefined; readonly error?: Error } | null>;
+  /** Number of the latest request for the state. */
+  requests: number;
+}
+
+/** Time between two requests for the state, and the same while the gateway is fetching, in ms. */
+const POLL_MS = 30_000;
+const FETCHING_MS = 3000;
+
+const branches = new Map<string, Branch>();
+
+export function branchOf(sessionId: string): Branch {
+  const branch = branches.get(sessionId) ?? { state: signal(null), dialog: signal(null), requests: 0 };
+  branches.set(sessionId, branch);
+  return branch;
+}
+
+/** Opens the dialog that updates a session's branch. */
+export function showBranch(sessionId: string, from?: BranchSide): void {
+  branchOf(sessionId).dialog.value = { from };
+}
+
+/** Loads the state of a branch. If that fails, the earlier one stays, with the reason. */
+export async function loadBranch(sessionId: string, query: { fetch?: boolean; takeCheckpoint?: boolean } = {}): Promise<void> {
+  const branch = branchOf(sessionId);
+  const request = ++branch.requests;
+  const state = await rest.sessionBranch.read({ sessionId, ...query }).then(
+    ({ body }) => body,
+    ({ message }: Error) => branch.state.value && { ...branch.state.value, isFetching: false, warning: message },
+  );
+  if (request === branch.requests) branch.state.value = state;
+}
+
+/** Returns the state of a branch, and keeps it fresh while the page is visible. */
+export function useBranchState({ id, archived, pullRequest }: Session, view: SessionView): BranchState | null {
+  const state = branchOf(id).state.value;
+  // Taking a checkpoint for each new one would keep two pages loading.
+  const renew = () => void loadBranch(id, { takeCheckpoint: false });
+  const lastEvent = view.workspaceEvents.findLast(({ type }) => !type.startsWith("process."));
+  useEffect(renew, [id, view.checkpoint?.checkpoint, view.rewoundTo, lastEvent, pullRequest?.base]);
+  const isFetching = useRef(false);
+  isFetching.current = state?.isFetching === true;
+  useEffect(() => {
+    if (archived) return undefined;
+    let ticks = 0;
+    const timer = setInterval(() => {
+      if (!document.hidden && (isFetching.current || ++ticks % (POLL_MS / FETCHING_MS) === 0)) renew();
+    }, FETCHING_MS);
+    // The person may return from an editor that has changed the files.
+    const reload = () => void loadBranch(id);
+    addEventListener("focus", reload);
+    return () => {
+      clearInterval(timer);
+      removeEventListener("focus", reload);
+    };
+  }, [id, archived]);
+  return state;
+}
+
+/** Returns the method that the person has last chosen for the repository of a session; null if none. */
+export function chosenMethod({ source, repository }: Session): Stored<UpdateMethod | null> {
+  const key = `console.update.${source?.repositoryId ?? `${repository?.owner}/${repository?.name}`}`;
+  return stored(key, (json) => (json === "merge" || json === "rebase" ? json : null));
+}
+
+/** Updates a branch, and hands to the agent what is left. @throws GatewayError */
+export async function updateBranch(sessionId: string, body: NewBranchUpdate): Promise<void> {
+  try {
+    const { outcome, prompt, warning } = (await rest.sessionBranch.update({ sessionId, body })).body;
+    if (prompt !== undefined) await runTurn(sessionId, prompt, []);
+    else if (outcome !== "aborted") announce("The branch is up to date.");
+    if (warning !== undefined) showProblem(warning);
+  } finally {
+    await loadBranch(sessionId, { takeCheckpoint: false });
+  }
+}

@@ -1,0 +1,36 @@
+import type { BranchComparison, BranchState, BranchUpdated, NewBranchUpdate, UnfinishedOperation } from "#sdk";
+
+/** A branch that a session can be updated from. */
+export type BranchSide = NonNullable<NewBranchUpdate["from"]>;
+
+/** Returns the comparisons of a state, the base first. Pure. */
+export function comparisonsOf(state: BranchState): (BranchComparison & { readonly side: BranchSide; readonly label: string })[] {
+  return (["base", "pushed", "folder"] as const).flatMap((side) => {
+    const other = state[side];
+    if (other === undefined) return [];
+    const { name, remote } = other;
+    const labels = { base: name, pushed: `${name} at the server`, folder: `${name} in your folder` };
+    return [{ ...other, side, label: remote === undefined ? labels[side] : `${remote}/${name}` }];
+  });
+}
+
+/** Returns the branch to update from next. Commits on the session's own branch come first, because they prevent a push. Pure. */
+export function nextSide({ pushed }: BranchState): BranchSide {
+  return pushed !== undefined && pushed.behind > 0 ? "pushed" : "base";
+}
+
+/** Returns words such as "2 ahead, 3 behind". Pure. */
+export function distanceText({ ahead, behind }: BranchComparison): string {
+  return [ahead > 0 && `${ahead} ahead`, behind > 0 && `${behind} behind`].filter(Boolean).join(", ") || "up to date";
+}
+
+/** Pure. */
+export function operationText({ kind }: UnfinishedOperation): string {
+  return kind === "uncommitted" ? "Unfinished update" : `Unfinished ${kind}`;
+}
+
+/** Returns what a user has done, as the words that follow their name. Pure. */
+export function updateText({ how, branch = "", hasConflicts }: BranchUpdated): string {
+  const done = { merge: `merged ${branch}`, rebase: `rebased on ${branch}`, continue: "continued the update", abort: "aborted the update" };
+  return hasConflicts ? `${done[how]}, with conflicts` : done[how];
+}

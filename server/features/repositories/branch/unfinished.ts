@@ -1,0 +1,88 @@
+import { join } from "node:path";
+import type { UnfinishedOperation } from "../../../../generated/gateway/types.ts";
+import { replaceFile } from "../../../core/util/durable-files.ts";
+import { readIfExists } from "../../../core/util/files.ts";
+import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
+import { MAX_NAMED_PATHS } from "../../../sessions/changes/store-queries.ts";
+import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
+import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
+import { splitRecords } from "../clones/git-data.ts";
+import { resolvePrompt } from "./prompts.ts";
+
+/** The last update that has left conflicts. */
+interface StoppedUpdate {
+  /** IDs of the checkpoints around it. */
+  readonly before: string;
+  readonly after: string;
+  /** Message of its merge commit. */
+  readonly message: string;
+}
+
+/** An operation that has stopped in a workspace. */
+export interface Unfinished {
+  readonly view: UnfinishedOperation;
+  /** All unmerged files. */
+  readonly conflicts: readonly string[];
+  /** Set if the gateway has begun it. */
+  readonly own: { readonly before: Checkpoint; readonly after: Checkpoint; readonly message: string } | null;
+}
+
+/** Entries of `.git` that show an operation which no checkpoint holds. */
+const OPERATIONS = { "rebase-merge": "rebase", "rebase-apply": "rebase", CHERRY_PICK_HEAD: "cherry-pick", REVERT_HEAD: "revert" } as const;
+/** File of a store with its `StoppedUpdate`. */
+const RECORD = "update.json";
+const MARKER = "^(<{7}|>{7}) ";
+
+/** Records an update that leaves conflicts, so that it can be continued and aborted. */
+export function recordStopped(store: CheckpointStore, update: StoppedUpdate): Promise<void> {
+  return replaceFile(join(store.path, RECORD), JSON.stringify(update));
+}
+
+/** Returns the operation that has stopped in a workspace; null if there is none. Runs no git in it. */
+export async function findUnfinished(store: CheckpointStore, workspace: string, checkpoint: Checkpoint): Promise<Unfinished | null> {
+  const kind = await kindOf(workspace, checkpoint);
+  if (kind === null) return null;
+  const conflicts = await unmergedPaths(store, checkpoint);
+  const own = kind === "merge" || kind === "uncommitted" ? await ownUpdate(store, checkpoint, conflicts) : null;
+  const view = {
+    kind,
+    conflicts: conflicts.slice(0, MAX_NAMED_PATHS),
+    hasMarkers: await hasMarkers(store, checkpoint.tree, conflicts),
+    canAbort: own !== null || kind !== "uncommitted",
+    prompt: resolvePrompt(kind, conflicts, own?.message),
+  };
+  return { view, conflicts, own };
+}
+
+async function kindOf(workspace: string, { merging, conflicts }: Checkpoint): Promise<UnfinishedOperation["kind"] | null> {
+  for (const [entry, kind] of Object.entries(OPERATIONS)) if ((await statWorkspaceEntry(workspace, `.git/${entry}`)) !== null) return kind;
+  if (merging !== undefined) return "merge";
+  return conflicts === undefined ? null : "uncommitted";
+}
+
+async function unmergedPaths({ git }: CheckpointStore, { conflicts }: Checkpoint): Promise<string[]> {
+  const entries = conflicts === undefined ? [] : splitRecords(await git.bytes(["ls-tree", "-r", "-z", "--name-only", conflicts]));
+  return [...new Set(entries.map((entry) => entry.slice("1/".length)))].sort();
+}
+
+async function hasMarkers({ git }: CheckpointStore, tree: string, paths: readonly string[]): Promise<boolean> {
+  for (let at = 0; at < paths.length; at += MAX_NAMED_PATHS) {
+    const some = paths.slice(at, at + MAX_NAMED_PATHS);
+    if ((await git.run(["--literal-pathspecs", "grep", "-q", "-E", MARKER, tree, "--", ...some])).exitCode === 0) return true;
+  }
+  return false;
+}
+
+async function ownUpdate(
+  store: CheckpointStore,
+  { head, branch, merging }: Checkpoint,
+  conflicts: readonly string[],
+): Promise<Unfinished["own"]> {
+  const text = await readIfExists(join(store.path, RECORD));
+  if (text === null) return null;
+  const stopped = JSON.parse(text) as StoppedUpdate;
+  const [before, after] = await Promise.all([store.read(stopped.before), store.read(stopped.after)]);
+  if (before === null || after?.head !== head || after.branch !== branch || String(after.merging) !== String(merging)) return null;
+  const left = new Set(await unmergedPaths(store, after));
+  return conflicts.every((path) => left.has(path)) ? { before, after, message: stopped.message } : null;
+}
