@@ -35,6 +35,8 @@ const pattern_2cc762e757a6 = new RegExp("^[a-z0-9][a-z0-9._-]*$");
 
 const pattern_2d869bb73753 = new RegExp("^https?://\\S+$");
 
+const pattern_33e7e49a4ba8 = new RegExp("^[0-9a-f]{12}$");
+
 const pattern_44b24c003954 = new RegExp("^[a-z][a-z0-9_.]{0,99}$");
 
 const pattern_4557c6f7301c = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*$");
@@ -99,8 +101,6 @@ const schema_187f84f70265 = {"type":"object","properties":{"type":{"type":"strin
 
 const schema_21b5d77dd9db = {"type":"object","required":["type"],"properties":{"type":{"enum":["text","diff","terminal"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/TextBlock"},{"$ref":"spec://protocol/#/$defs/DiffBlock"},{"$ref":"spec://protocol/#/$defs/TerminalBlock"}]};
 
-const schema_27ef8d75ebed = {"type":"object","properties":{"name":{"type":"string"},"state":{"type":"string","enum":["pending","passed","failed","skipped"]},"url":{"type":"string"}},"required":["name","state"]};
-
 const schema_2ce5f086ea78 = {"type":"object","properties":{"type":{"type":"string","const":"file_restored"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"},"mode":{"$ref":"spec://protocol/#/$defs/FileMode"},"change":{"type":"string","enum":["created","modified","deleted"]},"baseline":{"$ref":"spec://protocol/#/$defs/FileBaseline"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","path","iteration","size","hash","change","userId"]};
 
 const schema_2f1852c2d20f = {"type":"object","properties":{"permissions":{"type":"string","enum":["reject","allow","ask"]},"questions":{"type":"string","enum":["dismiss","ask"]},"git":{"type":"string","enum":["read","write"]},"hosts":{"$ref":"spec://protocol/#/$defs/PermittedHosts"}},"required":[]};
@@ -127,19 +127,25 @@ const schema_678cb4c3dae1 = {"type":"object","properties":{"owner":{"$ref":"spec
 
 const schema_7435901a9386 = {"type":"string","enum":["skip","queue","allow"]};
 
-const schema_7b16bea97796 = {"type":"object","properties":{"number":{"type":"integer","minimum":1},"url":{"type":"string"},"title":{"type":"string"},"state":{"type":"string","enum":["open","closed","merged"]},"draft":{"type":"boolean"},"head":{"type":"string"},"base":{"type":"string"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"checks":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/PullRequestCheck"}}},"required":["number","url","title","state","draft","head","base","commit","checks"]};
-
 const schema_7f0248ac586d = {"type":"object","properties":{"optionId":{"type":"string","minLength":1,"maxLength":256},"name":{"type":"string"},"description":{"type":"string"},"category":{"type":"string"},"kind":{"type":"string","enum":["select","boolean"]},"value":{"anyOf":[{"type":"string"},{"type":"boolean"}]},"choices":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/SessionOptionChoice"}}},"required":["optionId","name","kind","value"]};
 
 const schema_8aa546904c18 = {"type":"string","enum":["none","github","slack","stripe","standard"]};
 
 const schema_91a23733bfd9 = {"type":"object","properties":{"repositoryId":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"$ref":"spec://protocol/#/$defs/RepositoryKind"},"name":{"type":"string"},"ref":{"$ref":"spec://protocol/#/$defs/GitReference"},"remote":{"type":"string","maxLength":250,"pattern":"^\\w[\\w.-]*$"},"pullRequest":{"$ref":"spec://protocol/#/$defs/PullRequestNumber"},"pullRequestUrl":{"type":"string"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"branch":{"$ref":"spec://protocol/#/$defs/GitReference"},"includeUncommitted":{"type":"boolean"},"state":{"type":"string","enum":["cloning","ready","failed"]},"progress":{"type":"integer","minimum":0,"maximum":100},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["repositoryId","kind","name","ref","branch","includeUncommitted","state"]};
 
+const schema_97f617b54df6 = {"type":"object","properties":{"name":{"type":"string"},"state":{"type":"string","enum":["pending","passed","failed","skipped"]},"url":{"type":"string"},"optional":{"type":"boolean"}},"required":["name","state"]};
+
 const schema_9878f4c5e6fc = {"type":"string","enum":["running","testing","ready","stopped","kept"]};
 
 const schema_9a2c357fd8bb = {"type":"object","properties":{"type":{"type":"string","const":"file_changed"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"},"mode":{"$ref":"spec://protocol/#/$defs/FileMode"},"change":{"type":"string","enum":["created","modified","deleted"]},"baseline":{"$ref":"spec://protocol/#/$defs/FileBaseline"},"earlier":{"type":"string","enum":["absent","unknown"]}},"required":["type","sessionId","seq","ts","turnId","path","iteration","size","hash","change"]};
 
+const schema_9cb5c1cf8a27 = {"type":"object","properties":{"number":{"type":"integer","minimum":1},"url":{"type":"string"},"title":{"type":"string"},"state":{"type":"string","enum":["open","closed","merged"]},"draft":{"type":"boolean"},"head":{"type":"string"},"base":{"type":"string"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"checks":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/PullRequestCheck"}},"feedback":{"$ref":"spec://protocol/#/$defs/FeedbackSummary"},"merge":{"$ref":"spec://protocol/#/$defs/MergeStatus"}},"required":["number","url","title","state","draft","head","base","commit","checks"]};
+
+const schema_a1c15f938a10 = {"type":"string","enum":["merge","squash","rebase","fastForward"]};
+
 const schema_a5503637e5f9 = {"type":"string","enum":["MON","TUE","WED","THU","FRI","SAT","SUN"]};
+
+const schema_a5873c7a46a0 = {"type":"string","enum":["draft","conflict","behind","checks","review","permission","checking","queued","other"]};
 
 const schema_ae2666ce0fee = {"type":"string","enum":["comment","review","pullRequest"]};
 
@@ -6666,6 +6672,126 @@ validate_type_EventTrigger.errors = vErrors;
 return errors === 0;
 }
 
+function validate_type_FeedbackSummary(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((((data.comments === undefined) && (missing0 = "comments")) || ((data.checks === undefined) && (missing0 = "checks"))) || ((data.version === undefined) && (missing0 = "version"))) || ((data.sent === undefined) && (missing0 = "sent"))){
+validate_type_FeedbackSummary.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.comments !== undefined){
+let data0 = data.comments;
+const _errs1 = errors;
+const _errs2 = errors;
+if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
+validate_type_FeedbackSummary.errors = [{instancePath:instancePath+"/comments",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs2){
+if((typeof data0 == "number") && (isFinite(data0))){
+if(data0 < 0 || isNaN(data0)){
+validate_type_FeedbackSummary.errors = [{instancePath:instancePath+"/comments",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.checks !== undefined){
+let data1 = data.checks;
+const _errs4 = errors;
+const _errs5 = errors;
+if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
+validate_type_FeedbackSummary.errors = [{instancePath:instancePath+"/checks",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs5){
+if((typeof data1 == "number") && (isFinite(data1))){
+if(data1 < 0 || isNaN(data1)){
+validate_type_FeedbackSummary.errors = [{instancePath:instancePath+"/checks",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.version !== undefined){
+const _errs7 = errors;
+if(typeof data.version !== "string"){
+validate_type_FeedbackSummary.errors = [{instancePath:instancePath+"/version",schemaPath:"#/properties/version/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.sent !== undefined){
+let data3 = data.sent;
+const _errs9 = errors;
+if(errors === _errs9){
+if(Array.isArray(data3)){
+var valid3 = true;
+const len0 = data3.length;
+for(let i0=0; i0<len0; i0++){
+let data4 = data3[i0];
+const _errs11 = errors;
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof data4 === "string"){
+if(!pattern_33e7e49a4ba8.test(data4)){
+validate_type_FeedbackSummary.errors = [{instancePath:instancePath+"/sent/" + i0,schemaPath:"spec://protocol/#/$defs/FeedbackId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{12}$\""}];
+return false;
+}
+}
+else {
+validate_type_FeedbackSummary.errors = [{instancePath:instancePath+"/sent/" + i0,schemaPath:"spec://protocol/#/$defs/FeedbackId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid3 = _errs11 === errors;
+if(!valid3){
+break;
+}
+}
+}
+else {
+validate_type_FeedbackSummary.errors = [{instancePath:instancePath+"/sent",schemaPath:"#/properties/sent/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+else {
+validate_type_FeedbackSummary.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_FeedbackSummary.errors = vErrors;
+return errors === 0;
+}
+
 function validate_type_FileBaseline(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -8490,6 +8616,106 @@ return false;
 }
 }
 validate_type_Media.errors = vErrors;
+return errors === 0;
+}
+
+function validate_type_MergeStatus(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.methods === undefined) && (missing0 = "methods")){
+validate_type_MergeStatus.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.methods !== undefined){
+let data0 = data.methods;
+const _errs1 = errors;
+if(errors === _errs1){
+if(Array.isArray(data0)){
+var valid1 = true;
+const len0 = data0.length;
+for(let i0=0; i0<len0; i0++){
+let data1 = data0[i0];
+const _errs3 = errors;
+if(typeof data1 !== "string"){
+validate_type_MergeStatus.errors = [{instancePath:instancePath+"/methods/" + i0,schemaPath:"spec://protocol/#/$defs/MergeMethod/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((((data1 === "merge") || (data1 === "squash")) || (data1 === "rebase")) || (data1 === "fastForward"))){
+validate_type_MergeStatus.errors = [{instancePath:instancePath+"/methods/" + i0,schemaPath:"spec://protocol/#/$defs/MergeMethod/enum",keyword:"enum",params:{allowedValues: schema_a1c15f938a10.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid1 = _errs3 === errors;
+if(!valid1){
+break;
+}
+}
+}
+else {
+validate_type_MergeStatus.errors = [{instancePath:instancePath+"/methods",schemaPath:"#/properties/methods/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.usesQueue !== undefined){
+const _errs6 = errors;
+if(typeof data.usesQueue !== "boolean"){
+validate_type_MergeStatus.errors = [{instancePath:instancePath+"/usesQueue",schemaPath:"#/properties/usesQueue/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.blocker !== undefined){
+let data3 = data.blocker;
+const _errs8 = errors;
+if(typeof data3 !== "string"){
+validate_type_MergeStatus.errors = [{instancePath:instancePath+"/blocker",schemaPath:"spec://protocol/#/$defs/MergeBlocker/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((((((((data3 === "draft") || (data3 === "conflict")) || (data3 === "behind")) || (data3 === "checks")) || (data3 === "review")) || (data3 === "permission")) || (data3 === "checking")) || (data3 === "queued")) || (data3 === "other"))){
+validate_type_MergeStatus.errors = [{instancePath:instancePath+"/blocker",schemaPath:"spec://protocol/#/$defs/MergeBlocker/enum",keyword:"enum",params:{allowedValues: schema_a5873c7a46a0.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.message !== undefined){
+const _errs11 = errors;
+if(typeof data.message !== "string"){
+validate_type_MergeStatus.errors = [{instancePath:instancePath+"/message",schemaPath:"#/properties/message/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+else {
+validate_type_MergeStatus.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_MergeStatus.errors = vErrors;
 return errors === 0;
 }
 
@@ -13811,7 +14037,7 @@ validate_type_SessionPullRequest.errors = [{instancePath:instancePath+"/state",s
 return false;
 }
 if(!(((data3 === "open") || (data3 === "closed")) || (data3 === "merged"))){
-validate_type_SessionPullRequest.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema_7b16bea97796.properties.state.enum},message:"must be equal to one of the allowed values"}];
+validate_type_SessionPullRequest.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema_9cb5c1cf8a27.properties.state.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs7 === errors;
@@ -13917,7 +14143,7 @@ validate_type_SessionPullRequest.errors = [{instancePath:instancePath+"/checks/"
 return false;
 }
 if(!((((data11 === "pending") || (data11 === "passed")) || (data11 === "failed")) || (data11 === "skipped"))){
-validate_type_SessionPullRequest.errors = [{instancePath:instancePath+"/checks/" + i0+"/state",schemaPath:"spec://protocol/#/$defs/PullRequestCheck/properties/state/enum",keyword:"enum",params:{allowedValues: schema_27ef8d75ebed.properties.state.enum},message:"must be equal to one of the allowed values"}];
+validate_type_SessionPullRequest.errors = [{instancePath:instancePath+"/checks/" + i0+"/state",schemaPath:"spec://protocol/#/$defs/PullRequestCheck/properties/state/enum",keyword:"enum",params:{allowedValues: schema_97f617b54df6.properties.state.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid4 = _errs25 === errors;
@@ -13936,6 +14162,19 @@ var valid4 = _errs27 === errors;
 }
 else {
 var valid4 = true;
+}
+if(valid4){
+if(data9.optional !== undefined){
+const _errs29 = errors;
+if(typeof data9.optional !== "boolean"){
+validate_type_SessionPullRequest.errors = [{instancePath:instancePath+"/checks/" + i0+"/optional",schemaPath:"spec://protocol/#/$defs/PullRequestCheck/properties/optional/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid4 = _errs29 === errors;
+}
+else {
+var valid4 = true;
+}
 }
 }
 }
@@ -13961,6 +14200,32 @@ var valid0 = _errs18 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.feedback !== undefined){
+const _errs31 = errors;
+if(!(validate_type_FeedbackSummary(data.feedback, {instancePath:instancePath+"/feedback",parentData:data,parentDataProperty:"feedback",rootData}))){
+vErrors = vErrors === null ? validate_type_FeedbackSummary.errors : vErrors.concat(validate_type_FeedbackSummary.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs31 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.merge !== undefined){
+const _errs32 = errors;
+if(!(validate_type_MergeStatus(data.merge, {instancePath:instancePath+"/merge",parentData:data,parentDataProperty:"merge",rootData}))){
+vErrors = vErrors === null ? validate_type_MergeStatus.errors : vErrors.concat(validate_type_MergeStatus.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs32 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }

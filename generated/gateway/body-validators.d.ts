@@ -26,6 +26,8 @@ export declare const SessionDraftsCreate_body: Validator;
 export declare const SessionBranchUpdate_body: Validator;
 export declare const SessionPullRequestsPush_body: Validator;
 export declare const SessionPullRequestsPropose_body: Validator;
+export declare const SessionPullRequestsSendFeedback_body: Validator;
+export declare const SessionPullRequestsMerge_body: Validator;
 export declare const ComparisonsCreate_body: Validator;
 export declare const ComparisonsEstimate_body: Validator;
 export declare const ComparisonsFeedback_body: Validator;

@@ -25,6 +25,8 @@ export const SessionDraftsCreate_body = validate_whole_NewDraft;
 export const SessionBranchUpdate_body = validate_whole_NewBranchUpdate;
 export const SessionPullRequestsPush_body = validate_whole_NewPush;
 export const SessionPullRequestsPropose_body = validate_whole_PullRequestProposal;
+export const SessionPullRequestsSendFeedback_body = validate_whole_FeedbackSelection;
+export const SessionPullRequestsMerge_body = validate_whole_PullRequestMerge;
 export const ComparisonsCreate_body = validate_whole_NewComparison;
 export const ComparisonsEstimate_body = validate_whole_ComparisonEstimateRequest;
 export const ComparisonsFeedback_body = validate_whole_AttemptReference;
@@ -100,6 +102,8 @@ const pattern_0ced3a1b20e4 = new RegExp("^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-
 const pattern_104c4714be7b = new RegExp("^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$", "");
 
 const pattern_159b45b64a56 = new RegExp("^[^@\\s]+@[^@\\s]+$", "");
+
+const pattern_20e55bf89cec = new RegExp("^[0-9a-f]{12}$", "");
 
 const pattern_342b4fe6871c = new RegExp("^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$", "");
 
@@ -202,6 +206,8 @@ const schema_86af7e120e01 = {"type":"object","properties":{"api":{"type":"string
 const schema_8a67a9fc4e37 = {"type":"string","enum":["tenant","sessions","session"]};
 
 const schema_8aa546904c18 = {"type":"string","enum":["none","github","slack","stripe","standard"]};
+
+const schema_a1c15f938a10 = {"type":"string","enum":["merge","squash","rebase","fastForward"]};
 
 const schema_a5503637e5f9 = {"type":"string","enum":["MON","TUE","WED","THU","FRI","SAT","SUN"]};
 
@@ -7781,6 +7787,68 @@ validate_whole_DirectoryRules.errors = vErrors;
 return errors === 0;
 }
 
+function validate_whole_FeedbackSelection(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.ids !== undefined){
+let data0 = data.ids;
+const _errs1 = errors;
+if(errors === _errs1){
+if(Array.isArray(data0)){
+if(data0.length > 1000){
+validate_whole_FeedbackSelection.errors = [{instancePath:instancePath+"/ids",schemaPath:"#/properties/ids/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_whole_FeedbackSelection.errors = [{instancePath:instancePath+"/ids",schemaPath:"#/properties/ids/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+return false;
+}
+else {
+var valid1 = true;
+const len0 = data0.length;
+for(let i0=0; i0<len0; i0++){
+let data1 = data0[i0];
+const _errs3 = errors;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern_20e55bf89cec.test(data1)){
+validate_whole_FeedbackSelection.errors = [{instancePath:instancePath+"/ids/" + i0,schemaPath:"spec://protocol/#/$defs/FeedbackId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{12}$"},message:"must match pattern \""+"^[0-9a-f]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate_whole_FeedbackSelection.errors = [{instancePath:instancePath+"/ids/" + i0,schemaPath:"spec://protocol/#/$defs/FeedbackId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid1 = _errs3 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+}
+else {
+validate_whole_FeedbackSelection.errors = [{instancePath:instancePath+"/ids",schemaPath:"#/properties/ids/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+}
+}
+else {
+validate_whole_FeedbackSelection.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_FeedbackSelection.errors = vErrors;
+return errors === 0;
+}
+
 function validate_whole_FileVersion(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -14815,6 +14883,67 @@ return false;
 }
 }
 validate_whole_ProjectPatch.errors = vErrors;
+return errors === 0;
+}
+
+function validate_whole_PullRequestMerge(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.commit === undefined) && (missing0 = "commit")){
+validate_whole_PullRequestMerge.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.commit !== undefined){
+let data0 = data.commit;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_b58c01431745.test(data0)){
+validate_whole_PullRequestMerge.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+return false;
+}
+}
+else {
+validate_whole_PullRequestMerge.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.method !== undefined){
+let data1 = data.method;
+const _errs4 = errors;
+if(typeof data1 !== "string"){
+validate_whole_PullRequestMerge.errors = [{instancePath:instancePath+"/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((((data1 === "merge") || (data1 === "squash")) || (data1 === "rebase")) || (data1 === "fastForward"))){
+validate_whole_PullRequestMerge.errors = [{instancePath:instancePath+"/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/enum",keyword:"enum",params:{allowedValues: schema_a1c15f938a10.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+else {
+validate_whole_PullRequestMerge.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_PullRequestMerge.errors = vErrors;
 return errors === 0;
 }
 

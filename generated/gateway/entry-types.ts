@@ -77,6 +77,7 @@ export const ENTRY_TYPES: readonly (keyof JournalData)[] = [
   "permission_rule.applied",
   "permission_rule.deleted",
   "pull_request.proposed",
+  "pull_request.merged",
   "comparison.created",
   "comparison.ready",
   "comparison.feedback_sent",

@@ -68,6 +68,7 @@ import type {
   EventPage,
   Export,
   ExportPage,
+  FeedbackSelection,
   FileContents,
   FileDiff,
   FileId,
@@ -191,6 +192,8 @@ import type {
   ProjectPage,
   ProjectPatch,
   ProviderDirectory,
+  PullRequestFeedback,
+  PullRequestMerge,
   PullRequestProposal,
   PushReceipt,
   QueuedTurnPatch,
@@ -1110,6 +1113,48 @@ export interface SessionPullRequestsProposeInput {
 }
 
 export type SessionPullRequestsProposeResult = { status: 200; body: SessionPullRequest };
+
+export interface SessionPullRequestsFeedbackInput {
+  sessionId: SessionId;
+}
+
+export type SessionPullRequestsFeedbackResult = { status: 200; body: PullRequestFeedback };
+
+export interface SessionPullRequestsSendFeedbackInput {
+  sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
+  body: FeedbackSelection;
+}
+
+export type SessionPullRequestsSendFeedbackResult = { status: 200; body: TurnReceipt };
+
+export interface SessionPullRequestsMergeInput {
+  sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
+  body: PullRequestMerge;
+}
+
+export type SessionPullRequestsMergeResult = { status: 200; body: SessionPullRequest };
 
 export interface ComparisonsCreateInput {
   sessionId: SessionId;
@@ -3671,7 +3716,10 @@ export interface SessionPullRequestsOperations<Call> {
    */
   readonly push: (input: SessionPullRequestsPushInput, call: Call) => Promise<SessionPullRequestsPushResult>;
 
-  /** Returns the session's pull request with its current checks. Fails with `NOT_FOUND` if it has none. */
+  /**
+   * Returns the session's pull request with its current checks. That can also be one that was opened elsewhere for the session's branch, or
+   * the one that the session began from. Fails with `NOT_FOUND` if it has none.
+   */
   readonly read: (input: SessionPullRequestsReadInput, call: Call) => Promise<SessionPullRequestsReadResult>;
 
   /**
@@ -3680,6 +3728,25 @@ export interface SessionPullRequestsOperations<Call> {
    * remote of a folder, a detail for `/body/ownLogin` names the URL to set as `ownLogin` of the repository once the user has agreed.
    */
   readonly propose: (input: SessionPullRequestsProposeInput, call: Call) => Promise<SessionPullRequestsProposeResult>;
+
+  /** Returns the comments and failed checks of the session's pull request. Fails with `NOT_FOUND` if it has none. */
+  readonly feedback: (input: SessionPullRequestsFeedbackInput, call: Call) => Promise<SessionPullRequestsFeedbackResult>;
+
+  /**
+   * Runs a turn that quotes comments and failed checks as the text of other people. It is queued if a turn is running. Feedback that does not
+   * fit into one prompt stays `new`. Fails with `INVALID_STATE` if there is nothing to send, and with `CONFLICT` if an item of `ids` has
+   * changed: read the feedback again.
+   */
+  readonly sendFeedback: (input: SessionPullRequestsSendFeedbackInput, call: Call) => Promise<SessionPullRequestsSendFeedbackResult>;
+
+  /**
+   * Merges the session's pull request at its server, or adds it to the merge queue. Requires `credential:manage`, because the token then
+   * writes to a branch that sessions cannot push to. Succeeds without a change if the commit is merged or queued already.
+   *
+   * Fails with `CONFLICT` and a detail for `/body/commit` if the pull request has another commit, and with `INVALID_STATE` if it is closed or
+   * the server does not allow the merge; `merge.blocker` of the session's pull request then has the reason, if the server's API shows it.
+   */
+  readonly merge: (input: SessionPullRequestsMergeInput, call: Call) => Promise<SessionPullRequestsMergeResult>;
 }
 
 export interface ComparisonsOperations<Call> {

@@ -81,6 +81,8 @@ export const SCALARS = {
   Epoch: { minLength: 1, maxLength: 64 },
   /** Human-readable error message. Never contains a stack trace, a server path or a secret. */
   ErrorMessage: { maxLength: 500 },
+  /** ID of a thread or failed check of a pull request. It changes with the content, for example with a reply. */
+  FeedbackId: { pattern: "^[0-9a-f]{12}$" },
   /** ID of an uploaded file, assigned by the gateway. */
   FileId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** Name of a flag, for example `new-editor`. */

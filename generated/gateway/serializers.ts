@@ -107,7 +107,9 @@ import type {
   Export,
   ExportPage,
   FacetCount,
+  FailedCheck,
   FailedTurn,
+  FeedbackSummary,
   FileBaseline,
   FileChanged,
   FileContent,
@@ -189,6 +191,7 @@ import type {
   MemberList,
   MemberPage,
   MemberUpdated,
+  MergeStatus,
   MessagePage,
   ModelChoice,
   ModelList,
@@ -227,6 +230,9 @@ import type {
   ProjectPage,
   ProviderDirectory,
   PullRequestCheck,
+  PullRequestComment,
+  PullRequestFeedback,
+  PullRequestThread,
   PullRequestUpdated,
   PurgeProgress,
   PushReceipt,
@@ -890,7 +896,14 @@ export function serializePushReceipt(value: PushReceipt): string {
 }
 
 export function serializeSessionPullRequest(value: SessionPullRequest): string {
-  return "{\"number\":" + jsonNumber(value.number) + ",\"url\":" + JSON.stringify(value.url) + ",\"title\":" + JSON.stringify(value.title) + ",\"state\":\"" + value.state + "\",\"draft\":" + value.draft + ",\"head\":" + JSON.stringify(value.head) + ",\"base\":" + JSON.stringify(value.base) + ",\"commit\":" + JSON.stringify(value.commit) + ",\"checks\":" + `[${value.checks.map(serializePullRequestCheck).join(",")}]` + "}";
+  let json = "{\"number\":" + jsonNumber(value.number) + ",\"url\":" + JSON.stringify(value.url) + ",\"title\":" + JSON.stringify(value.title) + ",\"state\":\"" + value.state + "\",\"draft\":" + value.draft + ",\"head\":" + JSON.stringify(value.head) + ",\"base\":" + JSON.stringify(value.base) + ",\"commit\":" + JSON.stringify(value.commit) + ",\"checks\":" + `[${value.checks.map(serializePullRequestCheck).join(",")}]`;
+  if (value.feedback !== undefined) json += ",\"feedback\":" + serializeFeedbackSummary(value.feedback);
+  if (value.merge !== undefined) json += ",\"merge\":" + serializeMergeStatus(value.merge);
+  return json + "}";
+}
+
+export function serializePullRequestFeedback(value: PullRequestFeedback): string {
+  return "{\"threads\":" + `[${value.threads.map(serializePullRequestThread).join(",")}]` + ",\"checks\":" + `[${value.checks.map(serializeFailedCheck).join(",")}]` + "}";
 }
 
 export function serializeComparison(value: Comparison): string {
@@ -1928,6 +1941,39 @@ export function serializeUnfinishedOperation(value: UnfinishedOperation): string
 export function serializePullRequestCheck(value: PullRequestCheck): string {
   let json = "{\"name\":" + JSON.stringify(value.name) + ",\"state\":\"" + value.state + "\"";
   if (value.url !== undefined) json += ",\"url\":" + JSON.stringify(value.url);
+  if (value.optional !== undefined) json += ",\"optional\":" + value.optional;
+  return json + "}";
+}
+
+export function serializeFeedbackSummary(value: FeedbackSummary): string {
+  return "{\"comments\":" + jsonNumber(value.comments) + ",\"checks\":" + jsonNumber(value.checks) + ",\"version\":" + JSON.stringify(value.version) + ",\"sent\":" + (JSON.stringify(value.sent) ?? "null") + "}";
+}
+
+export function serializeMergeStatus(value: MergeStatus): string {
+  let json = "{\"methods\":" + (JSON.stringify(value.methods) ?? "null");
+  if (value.usesQueue !== undefined) json += ",\"usesQueue\":" + value.usesQueue;
+  if (value.blocker !== undefined) json += ",\"blocker\":\"" + value.blocker + "\"";
+  if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
+  return json + "}";
+}
+
+export function serializePullRequestThread(value: PullRequestThread): string {
+  let json = "{\"id\":" + JSON.stringify(value.id) + ",\"status\":\"" + value.status + "\",\"comments\":" + `[${value.comments.map(serializePullRequestComment).join(",")}]`;
+  if (value.review !== undefined) json += ",\"review\":\"" + value.review + "\"";
+  if (value.path !== undefined) json += ",\"path\":" + JSON.stringify(value.path);
+  if (value.line !== undefined) json += ",\"line\":" + jsonNumber(value.line);
+  if (value.startLine !== undefined) json += ",\"startLine\":" + jsonNumber(value.startLine);
+  if (value.side !== undefined) json += ",\"side\":\"" + value.side + "\"";
+  if (value.quote !== undefined) json += ",\"quote\":" + JSON.stringify(value.quote);
+  if (value.outdated !== undefined) json += ",\"outdated\":" + value.outdated;
+  if (value.url !== undefined) json += ",\"url\":" + JSON.stringify(value.url);
+  return json + "}";
+}
+
+export function serializeFailedCheck(value: FailedCheck): string {
+  let json = "{\"id\":" + JSON.stringify(value.id) + ",\"name\":" + JSON.stringify(value.name) + ",\"status\":\"" + value.status + "\"";
+  if (value.url !== undefined) json += ",\"url\":" + JSON.stringify(value.url);
+  if (value.log !== undefined) json += ",\"log\":" + JSON.stringify(value.log);
   return json + "}";
 }
 
@@ -2347,6 +2393,12 @@ export function serializeHistoryToolCall(value: HistoryToolCall): string {
 export function serializePatchOperation(value: PatchOperation): string {
   let json = "{\"op\":\"" + value.op + "\",\"path\":" + JSON.stringify(value.path);
   if (value.value !== undefined) json += ",\"value\":" + (JSON.stringify(value.value) ?? "null");
+  return json + "}";
+}
+
+export function serializePullRequestComment(value: PullRequestComment): string {
+  let json = "{\"author\":" + JSON.stringify(value.author) + ",\"body\":" + JSON.stringify(value.body);
+  if (value.isBot !== undefined) json += ",\"isBot\":" + value.isBot;
   return json + "}";
 }
 

@@ -2900,6 +2900,19 @@ export interface FacetCount {
   count: Count;
 }
 
+/** A failed check of a pull request. */
+export interface FailedCheck {
+  id: FeedbackId;
+  /** Name of the check. */
+  name: string;
+  /** Whether the agent has received it. */
+  status: "new" | "sent";
+  /** Page with the details. */
+  url?: string;
+  /** End of its log, or else its description, without colours and recognizable secrets. Absent if the gateway cannot read either. */
+  log?: string;
+}
+
 /** A turn that failed. */
 export interface FailedTurn {
   turnId: TurnId;
@@ -2910,6 +2923,27 @@ export interface FailedTurn {
 
 /** Number of runs that may fail in a row. The last one pauses the automation, and its creator receives one summary. */
 export type FailureCount = number;
+
+/** ID of a thread or failed check of a pull request. It changes with the content, for example with a reply. */
+export type FeedbackId = string;
+
+/** Request body for sending feedback to the agent. */
+export interface FeedbackSelection {
+  /** Threads and checks to send, whatever their status. By default those that are `new`. */
+  ids?: FeedbackId[];
+}
+
+/** Summary of the feedback on a pull request. */
+export interface FeedbackSummary {
+  /** Number of threads whose `status` is `new`. */
+  comments: Count;
+  /** Number of failed checks that the agent has not received. */
+  checks: Count;
+  /** Opaque value that changes whenever the feedback does. */
+  version: string;
+  /** Threads and checks that the agent has received. */
+  sent: FeedbackId[];
+}
 
 /**
  * A previously uploaded file sent with a prompt. The turn fails with `FILE_NOT_FOUND` if the file does not exist. The session keeps its
@@ -4609,6 +4643,17 @@ export interface JournalData {
     /** Whether the pull request was created, and not updated. */
     isNew: boolean;
   };
+  /** A member has merged the session's pull request, or added it to a merge queue. */
+  "pull_request.merged": {
+    /** Number of the pull request within its repository. */
+    number: number;
+    commit: GitObjectId;
+    /** Branch that the changes are for. */
+    base: string;
+    method: MergeMethod;
+    /** Whether the server merges it later. */
+    isQueued: boolean;
+  };
   /** A comparison was started. */
   "comparison.created": ComparisonEntry;
   /** The results of a round are complete. */
@@ -5197,6 +5242,41 @@ export interface MemberUpdated {
   role: Role | null;
   /** The new role if it is a custom role, as in `Member`. */
   customRole?: RoleName;
+}
+
+/**
+ * Reason why a server does not merge a pull request now.
+ * - `draft`: it is not ready for review.
+ * - `conflict`: it conflicts with the base.
+ * - `behind`: it must first be updated from the base.
+ * - `checks`: required checks are running or have failed.
+ * - `review`: it needs an approval, changes are requested, or threads are unresolved.
+ * - `permission`: the token may not merge into the base.
+ * - `checking`: the server has not decided yet.
+ * - `queued`: it is in a merge queue already.
+ * - `other`: another rule of the server.
+ */
+export type MergeBlocker = "draft" | "conflict" | "behind" | "checks" | "review" | "permission" | "checking" | "queued" | "other";
+
+/**
+ * Way in which a server merges a pull request.
+ * - `merge`: with a merge commit.
+ * - `squash`: as one commit.
+ * - `rebase`: with copies of its commits on top of the base.
+ * - `fastForward`: by moving the base to its newest commit.
+ */
+export type MergeMethod = "merge" | "squash" | "rebase" | "fastForward";
+
+/** The conditions on which a server merges a pull request. */
+export interface MergeStatus {
+  /** Methods that the repository permits, with the default first. */
+  methods: MergeMethod[];
+  /** True if merging adds it to a merge queue or merge train. Absent otherwise. */
+  usesQueue?: boolean;
+  /** Absent if the server allows the merge, as far as its API shows. */
+  blocker?: MergeBlocker;
+  /** Explanation of `blocker` for people. */
+  message?: string;
 }
 
 /** A page of a session's messages, in chronological order. The first page contains the newest messages. */
@@ -6425,6 +6505,34 @@ export interface PullRequestCheck {
   state: "pending" | "passed" | "failed" | "skipped";
   /** Page with the details. Absent if it has none. */
   url?: string;
+  /** True if it has failed but is allowed to, as by `allow_failure` at GitLab. `state` is then `skipped`. Absent otherwise. */
+  optional?: boolean;
+}
+
+/** A comment on a pull request. */
+export interface PullRequestComment {
+  /** Name of the account at the server. */
+  author: string;
+  /** True if the account is that of a program. Absent otherwise. */
+  isBot?: boolean;
+  /** Text in Markdown, without HTML comments. The middle of a very long one is omitted. */
+  body: string;
+}
+
+/** Reviewers' comments and failed checks of a pull request. Other people have written all their texts. */
+export interface PullRequestFeedback {
+  /** The threads, including resolved ones. */
+  threads: PullRequestThread[];
+  /** Failed checks of the newest commit. At most 10 have a `log`. */
+  checks: FailedCheck[];
+}
+
+/** Request body for merging the pull request of a session. */
+export interface PullRequestMerge {
+  /** The commit that the caller has reviewed, which must be the newest of the pull request. */
+  commit: GitObjectId;
+  /** One of `merge.methods` of the pull request; by default the first. */
+  method?: MergeMethod;
 }
 
 /** Number of a pull request within its repository. */
@@ -6452,7 +6560,37 @@ export interface PullRequestProposal {
   draft?: boolean;
 }
 
-/** The session's pull request was created, or its commit, title, state or checks have changed. */
+/** A comment on lines with its replies, the text of a review, or a comment on the whole pull request. */
+export interface PullRequestThread {
+  id: FeedbackId;
+  /**
+   * - `new`: it waits to be sent to the agent.
+   * - `sent`: the agent has received it.
+   * - `resolved`: somebody has resolved it, or dismissed the review.
+   * - `note`: an approval, or a general comment of a bot. It is sent only on request.
+   */
+  status: "new" | "sent" | "resolved" | "note";
+  /** Result of the review whose text this is. Absent for other threads. */
+  review?: "approved" | "changesRequested";
+  /** File that it is about. Absent if it is about the whole pull request. */
+  path?: string;
+  /** Last line that it is about: in the newest commit of the pull request if the gateway finds it there, else as the server reports it. */
+  line?: number;
+  /** First line of a range. */
+  startLine?: number;
+  /** Version of the file that the lines are counted in: `old` is that of the base. Present with `line`. */
+  side?: "old" | "new";
+  /** Start of the text that `line` had when the thread began. Absent if it is unknown. */
+  quote?: string;
+  /** True if the line has changed since. Absent otherwise. */
+  outdated?: boolean;
+  /** Page of the thread. */
+  url?: string;
+  /** The comments, oldest first. */
+  comments: PullRequestComment[];
+}
+
+/** The session's pull request was created or found, or one of its fields has changed. */
 export interface PullRequestUpdated {
   type: "pull_request.updated";
   sessionId: SessionId;
@@ -7933,6 +8071,10 @@ export interface SessionPullRequest {
   commit: GitObjectId;
   /** Checks of that commit. */
   checks: PullRequestCheck[];
+  /** Absent until it has had a comment or a failed check. */
+  feedback?: FeedbackSummary;
+  /** Absent unless it is open, and the gateway has read the conditions for `commit`. */
+  merge?: MergeStatus;
 }
 
 /** The repository that a session began with. */

@@ -125,6 +125,81 @@ model PullRequestCheck {
 
   /** Page with the details. Absent if it has none. */
   url?: string;
+
+  /** True if it has failed but is allowed to, as by `allow_failure` at GitLab. `state` is then `skipped`. Absent otherwise. */
+  optional?: boolean;
+}
+
+/** ID of a thread or failed check of a pull request. It changes with the content, for example with a reply. */
+@pattern("^[0-9a-f]{12}$")
+scalar FeedbackId extends string;
+
+/** Summary of the feedback on a pull request. */
+model FeedbackSummary {
+  /** Number of threads whose `status` is `new`. */
+  comments: Count;
+
+  /** Number of failed checks that the agent has not received. */
+  checks: Count;
+
+  /** Opaque value that changes whenever the feedback does. */
+  version: string;
+
+  /** Threads and checks that the agent has received. */
+  sent: FeedbackId[];
+}
+
+/**
+ * Way in which a server merges a pull request.
+ * - `merge`: with a merge commit.
+ * - `squash`: as one commit.
+ * - `rebase`: with copies of its commits on top of the base.
+ * - `fastForward`: by moving the base to its newest commit.
+ */
+union MergeMethod {
+  "merge",
+  "squash",
+  "rebase",
+  "fastForward",
+}
+
+/**
+ * Reason why a server does not merge a pull request now.
+ * - `draft`: it is not ready for review.
+ * - `conflict`: it conflicts with the base.
+ * - `behind`: it must first be updated from the base.
+ * - `checks`: required checks are running or have failed.
+ * - `review`: it needs an approval, changes are requested, or threads are unresolved.
+ * - `permission`: the token may not merge into the base.
+ * - `checking`: the server has not decided yet.
+ * - `queued`: it is in a merge queue already.
+ * - `other`: another rule of the server.
+ */
+union MergeBlocker {
+  "draft",
+  "conflict",
+  "behind",
+  "checks",
+  "review",
+  "permission",
+  "checking",
+  "queued",
+  "other",
+}
+
+/** The conditions on which a server merges a pull request. */
+model MergeStatus {
+  /** Methods that the repository permits, with the default first. */
+  methods: MergeMethod[];
+
+  /** True if merging adds it to a merge queue or merge train. Absent otherwise. */
+  usesQueue?: boolean;
+
+  /** Absent if the server allows the merge, as far as its API shows. */
+  blocker?: MergeBlocker;
+
+  /** Explanation of `blocker` for people. */
+  message?: string;
 }
 
 /** The pull request of a session. GitLab calls it a merge request. */
@@ -156,6 +231,12 @@ model SessionPullRequest {
 
   /** Checks of that commit. */
   checks: PullRequestCheck[];
+
+  /** Absent until it has had a comment or a failed check. */
+  feedback?: FeedbackSummary;
+
+  /** Absent unless it is open, and the gateway has read the conditions for `commit`. */
+  merge?: MergeStatus;
 }
 
 /**
@@ -288,7 +369,7 @@ model CommitDelivered {
   userId: UserId;
 }
 
-/** The session's pull request was created, or its commit, title, state or checks have changed. */
+/** The session's pull request was created or found, or one of its fields has changed. */
 @event
 @durable
 @chapter("Git")

@@ -47,6 +47,103 @@ model PullRequestProposal {
   draft?: boolean;
 }
 
+/** A comment on a pull request. */
+model PullRequestComment {
+  /** Name of the account at the server. */
+  author: string;
+
+  /** True if the account is that of a program. Absent otherwise. */
+  isBot?: boolean;
+
+  /** Text in Markdown, without HTML comments. The middle of a very long one is omitted. */
+  body: string;
+}
+
+/** A comment on lines with its replies, the text of a review, or a comment on the whole pull request. */
+model PullRequestThread {
+  id: FeedbackId;
+
+  /**
+   * - `new`: it waits to be sent to the agent.
+   * - `sent`: the agent has received it.
+   * - `resolved`: somebody has resolved it, or dismissed the review.
+   * - `note`: an approval, or a general comment of a bot. It is sent only on request.
+   */
+  status: "new" | "sent" | "resolved" | "note";
+
+  /** Result of the review whose text this is. Absent for other threads. */
+  review?: "approved" | "changesRequested";
+
+  /** File that it is about. Absent if it is about the whole pull request. */
+  path?: string;
+
+  /** Last line that it is about: in the newest commit of the pull request if the gateway finds it there, else as the server reports it. */
+  @minValue(1)
+  line?: safeint;
+
+  /** First line of a range. */
+  @minValue(1)
+  startLine?: safeint;
+
+  /** Version of the file that the lines are counted in: `old` is that of the base. Present with `line`. */
+  side?: "old" | "new";
+
+  /** Start of the text that `line` had when the thread began. Absent if it is unknown. */
+  quote?: string;
+
+  /** True if the line has changed since. Absent otherwise. */
+  outdated?: boolean;
+
+  /** Page of the thread. */
+  url?: string;
+
+  /** The comments, oldest first. */
+  comments: PullRequestComment[];
+}
+
+/** A failed check of a pull request. */
+model FailedCheck {
+  id: FeedbackId;
+
+  /** Name of the check. */
+  name: string;
+
+  /** Whether the agent has received it. */
+  status: "new" | "sent";
+
+  /** Page with the details. */
+  url?: string;
+
+  /** End of its log, or else its description, without colours and recognizable secrets. Absent if the gateway cannot read either. */
+  log?: string;
+}
+
+/** Reviewers' comments and failed checks of a pull request. Other people have written all their texts. */
+model PullRequestFeedback {
+  /** The threads, including resolved ones. */
+  threads: PullRequestThread[];
+
+  /** Failed checks of the newest commit. At most 10 have a `log`. */
+  checks: FailedCheck[];
+}
+
+/** Request body for sending feedback to the agent. */
+model FeedbackSelection {
+  /** Threads and checks to send, whatever their status. By default those that are `new`. */
+  @minItems(1)
+  @maxItems(1000)
+  ids?: FeedbackId[];
+}
+
+/** Request body for merging the pull request of a session. */
+model PullRequestMerge {
+  /** The commit that the caller has reviewed, which must be the newest of the pull request. */
+  commit: GitObjectId;
+
+  /** One of `merge.methods` of the pull request; by default the first. */
+  method?: MergeMethod;
+}
+
 @route("/api/v1/sessions/{sessionId}")
 @tag("Changes")
 interface SessionPullRequests {
@@ -74,7 +171,10 @@ interface SessionPullRequests {
     @body body: PushReceipt;
   } | InProgress | Problem;
 
-  /** Returns the session's pull request with its current checks. Fails with `NOT_FOUND` if it has none. */
+  /**
+   * Returns the session's pull request with its current checks. That can also be one that was opened elsewhere for the session's branch, or
+   * the one that the session began from. Fails with `NOT_FOUND` if it has none.
+   */
   @summary("Returns the pull request")
   @get
   @route("/pull-request")
@@ -102,6 +202,58 @@ interface SessionPullRequests {
     ErrorCode.INTEGRATION_UNAVAILABLE
   )
   propose(@path sessionId: SessionId, ...SlowRequest, @body body: PullRequestProposal): SessionPullRequest | InProgress | Problem;
+
+  /** Returns the comments and failed checks of the session's pull request. Fails with `NOT_FOUND` if it has none. */
+  @summary("Returns comments and failed checks")
+  @get
+  @route("/pull-request/feedback")
+  @permission(Permission.sessionRead)
+  @sessionScoped
+  @raises(
+    ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.INVALID_STATE,
+    ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE
+  )
+  feedback(@path sessionId: SessionId): PullRequestFeedback | Problem;
+
+  /**
+   * Runs a turn that quotes comments and failed checks as the text of other people. It is queued if a turn is running. Feedback that does not
+   * fit into one prompt stays `new`. Fails with `INVALID_STATE` if there is nothing to send, and with `CONFLICT` if an item of `ids` has
+   * changed: read the feedback again.
+   */
+  @summary("Sends feedback to the agent")
+  @post
+  @route("/pull-request/feedback")
+  @permission(Permission.sessionWrite)
+  @sessionScoped
+  @raises(
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED, ErrorCode.NOT_FOUND,
+    ErrorCode.INVALID_STATE, ErrorCode.CONFLICT, ErrorCode.QUEUE_FULL, ErrorCode.INSUFFICIENT_CREDITS,
+    ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE
+  )
+  sendFeedback(@path sessionId: SessionId, ...SlowRequest, @body body: FeedbackSelection): {
+    @body body: TurnReceipt;
+  } | InProgress | Problem;
+
+  /**
+   * Merges the session's pull request at its server, or adds it to the merge queue. Requires `credential:manage`, because the token then
+   * writes to a branch that sessions cannot push to. Succeeds without a change if the commit is merged or queued already.
+   *
+   * Fails with `CONFLICT` and a detail for `/body/commit` if the pull request has another commit, and with `INVALID_STATE` if it is closed or
+   * the server does not allow the merge; `merge.blocker` of the session's pull request then has the reason, if the server's API shows it.
+   */
+  @summary("Merges the pull request")
+  @post
+  @route("/pull-request/merge")
+  @permission(Permission.sessionWrite, Permission.credentialManage)
+  @sessionScoped
+  @raises(
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED, ErrorCode.NOT_FOUND,
+    ErrorCode.INVALID_STATE, ErrorCode.CONFLICT,
+    ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE
+  )
+  merge(@path sessionId: SessionId, ...SlowRequest, @body body: PullRequestMerge): {
+    @body body: SessionPullRequest;
+  } | InProgress | Problem;
 }
 
 /** Data of the journal's entries about the pull requests of sessions. Their subject is `sessions/{sessionId}`. */
@@ -124,6 +276,23 @@ model PullRequestEntries {
     /** Whether the pull request was created, and not updated. */
     isNew: boolean;
   };
+
+  /** A member has merged the session's pull request, or added it to a merge queue. */
+  `pull_request.merged`: {
+    /** Number of the pull request within its repository. */
+    @minValue(1)
+    number: safeint;
+
+    commit: GitObjectId;
+
+    /** Branch that the changes are for. */
+    base: string;
+
+    method: MergeMethod;
+
+    /** Whether the server merges it later. */
+    isQueued: boolean;
+  };
 }
 
 /** Rules for pushes and pull requests. */
@@ -131,4 +300,11 @@ model PullRequestEntries {
 enum PullRequestRules {
   /** A session that began without a repository has no pull request. Pushing or proposing a commit of it fails with `INVALID_STATE`. */
   `REST-PULL-1`,
+}
+
+/** Rules for the feedback on pull requests, and for their merge. */
+@requirements("rest-v3")
+enum PullRequestFeedbackRules {
+  /** For a session without a pull request, reading its feedback, sending it and merging fail with `NOT_FOUND`. */
+  `REST-PULL-2`,
 }

@@ -42,6 +42,12 @@ export const CHANGE_MUTANTS: readonly Mutant[] = [
   onHttp({ name: "draft-without-message", rule: "REST-DRAFT-1", about: "Omits the commit message of a draft." }, () => ({
     answer: (request, answer) => (request.path.endsWith("/drafts") ? withoutField(answer, "message") : answer),
   })),
+  onHttp({ name: "feedback-of-nothing", rule: "REST-PULL-2", about: "Returns feedback for a session without a pull request." }, () => ({
+    answer: (request, answer) =>
+      request.method === "GET" && request.path.endsWith("/pull-request/feedback")
+        ? { status: 200, headers: JSON_TYPE, body: { threads: [], checks: [] } }
+        : answer,
+  })),
   onHttp({ name: "settings-unmarked", rule: "REST-CHANGES-3", about: "Shows local settings as the work of the session." }, () => ({
     answer: (_request, answer) => withoutField(answer, "personal"),
   })),

@@ -89,7 +89,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
       sessionBranch: new BranchOperations({ ...context, ...parts, remotes, mirrors, conventions, diffs: changes.diffs }),
       ...pullRequests.operations,
     },
-    jobs: [pullRequests.job],
+    jobs: pullRequests.jobs,
     auditNames: [{ prefix: "repositories/", table: "repositories", id: "id", name: "name" }],
     onMemberRemoval: async (_tenantId, userId) => [deleteRulesOf(userId)],
     async sweep(tenantIds) {

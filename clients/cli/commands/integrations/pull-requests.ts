@@ -1,4 +1,4 @@
-import type { NewPush, RestClient, SessionPullRequest } from "#sdk";
+import type { NewPush, PullRequestFeedback, RestClient, SessionPullRequest } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
 import { requestedLogin } from "../../../shared/own-login.ts";
 import { command } from "../../command.ts";
@@ -9,6 +9,7 @@ import { COMMON, SESSION } from "../../options/shared-options.ts";
 import { harmless, oneLine } from "../../style.ts";
 
 const LINE_LENGTH = 300;
+const MERGE_METHODS = ["merge", "squash", "rebase", "fastForward"] as const;
 const PUSH_OPTIONS = {
   commit: { type: "string", value: "HASH", about: "commit to push (default: HEAD)" },
   ...REPLACES_OPTION,
@@ -74,6 +75,49 @@ export const COMMANDS = [
       return { ...proposed, text: summary(proposed.json) };
     },
   }),
+  command({
+    name: "sessions feedback",
+    about: "show the comments and failed checks of a session's pull request, or send them to the agent",
+    example: "diminuendo sessions feedback $ID --send",
+    arguments: [SESSION],
+    options: {
+      send: { type: "boolean", about: "run a turn with what is new, quoted as other people's text" },
+      only: { type: "string", value: "IDS", about: "with --send: these items instead, separated by commas" },
+      ...COMMON,
+    },
+    async run({ args: [sessionId], options: { send, only }, rest }) {
+      if (only !== undefined && !send) throw new UsageError("--only needs --send.");
+      if (!send) {
+        const { body: feedback } = await withLogin(rest, sessionId, () => rest.sessionPullRequests.feedback({ sessionId }));
+        return { json: feedback, text: feedbackText(feedback) };
+      }
+      const body = only === undefined ? {} : { ids: only.split(",") };
+      const { body: receipt } = await withLogin(rest, sessionId, () => rest.sessionPullRequests.sendFeedback({ sessionId, body }));
+      return { json: receipt, note: receipt.queued ? "The feedback is queued behind the running turn." : "The agent has the feedback." };
+    },
+  }),
+  command({
+    name: "sessions merge",
+    about: "merge the pull request of a session at its server",
+    example: "diminuendo sessions merge $ID --method squash --archive",
+    arguments: [SESSION],
+    options: {
+      method: { type: "string", value: "METHOD", about: `one of ${MERGE_METHODS.join(", ")} (default: that of the repository)` },
+      commit: { type: "string", value: "HASH", about: "full hash that the newest commit must have (default: the session's HEAD)" },
+      archive: { type: "boolean", about: "archive the session once it is merged" },
+      ...COMMON,
+    },
+    async run({ args: [sessionId], options, rest }) {
+      const method = MERGE_METHODS.find((each) => each === options.method);
+      if (method !== options.method) throw new UsageError(`--method must be one of ${MERGE_METHODS.join(", ")}.`);
+      const commit = options.commit ?? (await changesReader(rest, sessionId)()).head ?? "";
+      const body = { commit, ...(method && { method }) };
+      const { body: merged } = await withLogin(rest, sessionId, () => rest.sessionPullRequests.merge({ sessionId, body }));
+      if (merged.state !== "merged") return { json: merged, note: `#${merged.number} is in the merge queue. The session is not archived.` };
+      if (options.archive) await rest.sessions.archive({ sessionId });
+      return { json: merged, note: `Merged #${merged.number} into ${harmless(merged.base)}.` };
+    },
+  }),
 ];
 
 /** Sends the commit of `--commit`, by default HEAD. */
@@ -113,8 +157,28 @@ async function openPullRequest(rest: RestClient, sessionId: string): Promise<Ses
   return current;
 }
 
-function summary({ number, url, title, state, draft, head, base, checks }: SessionPullRequest): string {
+function summary({ number, url, title, state, draft, head, base, checks, feedback, merge }: SessionPullRequest): string {
   const lines = [url, `#${number} ${title}`, `${draft && state === "open" ? "draft" : state}: ${head} into ${base}`];
-  const rows = checks.map((check) => [check.state, oneLine(check.name, LINE_LENGTH), harmless(check.url ?? "")]);
+  if (merge !== undefined) lines.push(merge.message ?? `It can be merged by: ${merge.methods.join(", ")}`);
+  if (state === "open" && feedback?.comments) lines.push(`New comments: ${feedback.comments}. Read them with sessions feedback.`);
+  const rows = checks.map((check) => [
+    check.optional ? "allowed to fail" : check.state,
+    oneLine(check.name, LINE_LENGTH),
+    harmless(check.url ?? ""),
+  ]);
   return [...lines.map((line) => harmless(line)), ...(rows.length === 0 ? [] : ["", columns(rows)])].join("\n");
+}
+
+function feedbackText({ threads, checks }: PullRequestFeedback): string {
+  const block = (heading: string, text: string) => `${oneLine(heading, LINE_LENGTH)}\n${harmless(text).replace(/^/gm, "  ")}`;
+  const blocks = [
+    ...checks.map(({ id, status, name, log, url }) => block(`${id} ${status} ${name} failed`, log ?? url ?? "No log.")),
+    ...threads.map(({ id, status, review, path, line, outdated, comments }) =>
+      block(
+        [id, status, review, path && [path, line].filter(Boolean).join(":"), outdated && "outdated"].filter(Boolean).join(" "),
+        comments.map(({ author, body }) => `${author}: ${body}`).join("\n"),
+      ),
+    ),
+  ];
+  return blocks.join("\n\n") || "No comments, and no failed checks.";
 }

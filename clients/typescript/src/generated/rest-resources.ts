@@ -71,6 +71,7 @@ import type {
   EventPage,
   Export,
   ExportPage,
+  FeedbackSelection,
   FileContents,
   FileDiff,
   FileEntry,
@@ -207,6 +208,8 @@ import type {
   ProjectPage,
   ProjectPatch,
   ProviderDirectory,
+  PullRequestFeedback,
+  PullRequestMerge,
   PullRequestProposal,
   PushReceipt,
   QueuedTurnPatch,
@@ -951,6 +954,32 @@ export interface SessionPullRequestsProposeParams {
    */
   readonly idempotencyKey?: string;
   readonly body: PullRequestProposal;
+}
+
+export interface SessionPullRequestsFeedbackParams {
+  readonly sessionId: SessionId;
+}
+
+export interface SessionPullRequestsSendFeedbackParams {
+  readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: FeedbackSelection;
+}
+
+export interface SessionPullRequestsMergeParams {
+  readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: PullRequestMerge;
 }
 
 export interface ComparisonsCreateParams {
@@ -3536,7 +3565,8 @@ export class SessionPullRequestsRest {
   }
 
   /**
-   * Returns the session's pull request with its current checks. Fails with `NOT_FOUND` if it has none.
+   * Returns the session's pull request with its current checks. That can also be one that was opened elsewhere for the session's branch, or
+   * the one that the session began from. Fails with `NOT_FOUND` if it has none.
    *
    * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/pull-request`.
    */
@@ -3553,6 +3583,39 @@ export class SessionPullRequestsRest {
    */
   propose(input: SessionPullRequestsProposeParams, options?: RequestOptions): Promise<Answer<SessionPullRequest>> {
     return this.#rest.request<SessionPullRequest>({"method":"PUT","path":"/api/v1/sessions/{sessionId}/pull-request","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
+  }
+
+  /**
+   * Returns the comments and failed checks of the session's pull request. Fails with `NOT_FOUND` if it has none.
+   *
+   * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/pull-request/feedback`.
+   */
+  feedback(input: SessionPullRequestsFeedbackParams, options?: RequestOptions): Promise<Answer<PullRequestFeedback>> {
+    return this.#rest.request<PullRequestFeedback>({"method":"GET","path":"/api/v1/sessions/{sessionId}/pull-request/feedback","body":"json"}, input, options);
+  }
+
+  /**
+   * Runs a turn that quotes comments and failed checks as the text of other people. It is queued if a turn is running. Feedback that does not
+   * fit into one prompt stays `new`. Fails with `INVALID_STATE` if there is nothing to send, and with `CONFLICT` if an item of `ids` has
+   * changed: read the feedback again.
+   *
+   * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/pull-request/feedback`.
+   */
+  sendFeedback(input: SessionPullRequestsSendFeedbackParams, options?: RequestOptions): Promise<Answer<TurnReceipt>> {
+    return this.#rest.request<TurnReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pull-request/feedback","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
+  }
+
+  /**
+   * Merges the session's pull request at its server, or adds it to the merge queue. Requires `credential:manage`, because the token then
+   * writes to a branch that sessions cannot push to. Succeeds without a change if the commit is merged or queued already.
+   *
+   * Fails with `CONFLICT` and a detail for `/body/commit` if the pull request has another commit, and with `INVALID_STATE` if it is closed or
+   * the server does not allow the merge; `merge.blocker` of the session's pull request then has the reason, if the server's API shows it.
+   *
+   * Requires `session:write` and `credential:manage`. `POST /api/v1/sessions/{sessionId}/pull-request/merge`.
+   */
+  merge(input: SessionPullRequestsMergeParams, options?: RequestOptions): Promise<Answer<SessionPullRequest>> {
+    return this.#rest.request<SessionPullRequest>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pull-request/merge","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
   }
 }
 

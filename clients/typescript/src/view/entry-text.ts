@@ -107,6 +107,7 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "issue.created": "created an issue at",
   "comment.created": "wrote a comment at",
   "pull_request.created": "created a pull request at",
+  "pull_request.merged": "merged the pull request of the session",
   "pull_request.proposed": "proposed a commit of the session",
   "automation.paused": "paused the automation",
   "automation.resumed": "resumed the automation",

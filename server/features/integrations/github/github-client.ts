@@ -142,7 +142,8 @@ function secondsToWait(status: number, message: string, headers: Readonly<Record
   return status === 429 || /secondary rate|abuse detection/i.test(message) ? 60 : null;
 }
 
-function limited(retryAfterMs: number): GatewayError {
+/** Returns the error for a request that has to wait for a rate limit. */
+export function limited(retryAfterMs: number): GatewayError {
   const message = `GitHub limits the requests of this token. Retry in ${Math.ceil(retryAfterMs / 1000)} s.`;
   return new GatewayError("INTEGRATION_UNAVAILABLE", message, { retryAfterMs });
 }

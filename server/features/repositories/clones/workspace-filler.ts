@@ -17,6 +17,7 @@ import { type Author, folderAuthor } from "../folders/user-git.ts";
 import { limitedDownload } from "../remotes/download.ts";
 import type { GitAccess } from "../remotes/git-access.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
+import { searchPullRequest } from "../remotes/pull-request-search.ts";
 import type { Remote, RemoteAccess } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import type { RepositoryStore } from "../remotes/repository-store.ts";
@@ -90,6 +91,9 @@ export class WorkspaceFiller {
       await mirrors.refresh(remote, { signal, onProgress: (percent) => onProgress(Math.floor(percent * MIRROR_SHARE)) });
       start = await fetchStartPoint(this.#options, remote, session.source ?? { ref: base.ref }, signal);
       if (start.ref === UNKNOWN_REF) start = { ...start, ref: (await mirrors.defaultBranch(remote)) ?? "main" };
+    }
+    if (session.source?.pullRequest !== undefined) {
+      await storage.transact({ kind: "registry", tenantId }, searchPullRequest({ sessionId: session.id }, Date.now()));
     }
     const { ref, commit, notes: outdated, ...found } = start;
     notes.push(...outdated, ...(remote?.isOwn ? await omittedServers(remote.location) : []));

@@ -36,7 +36,7 @@ export class CheckoutsOperations implements rest.CheckoutsOperations<SessionCall
     const proposed = await this.#pullRequests.propose(proposal, call, { branch }).catch((error: unknown) => {
       throw error instanceof GatewayError ? withoutCommitFields(error) : error;
     });
-    const { commit: _, ...pullRequest } = proposed.hosted;
+    const { commit: _, revision: _revision, ...pullRequest } = proposed.hosted;
     const item = { owner, repository: name, number: pullRequest.number };
     if (proposed.isNew) await new GithubJournal(this.#storage).created(call, "pull_request.created", item);
     else await recordProposal(this.#storage, call, proposed);

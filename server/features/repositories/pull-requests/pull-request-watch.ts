@@ -8,6 +8,7 @@ import type { Statement } from "../../../core/storage/requests.ts";
 import type { SessionKey } from "../../../sessions/directory/owner-calls.ts";
 import type { SessionRecords } from "../../../sessions/directory/session-directory.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
+import { SEARCH_JOB, type Searched } from "../remotes/pull-request-search.ts";
 
 interface Watched {
   readonly sessionId: string;
@@ -20,14 +21,18 @@ const MIN_DELAY_MS = 10_000;
 const MAX_DELAY_MS = 600_000;
 /** Time without activity after which a pull request is only read on request, in ms. */
 const MAX_REST_MS = 7 * 86_400_000;
+/** Minimum time between two searches, in ms. Gitea sends all open pull requests for each. */
+const MIN_SEARCH_DELAY_MS = 30_000;
 const TIME_LIMIT_MS = 120_000;
 
 export interface WatchOptions extends Pick<ModuleContext, "now"> {
   readonly records: Pick<SessionRecords, "find">;
   /** Reads a pull request from its host, without loading the session. */
   readonly read: (tenantId: string, record: SessionRecord, known: SessionPullRequest) => Promise<SessionPullRequest>;
+  /** Whether the host has an open pull request for a session, without loading it. */
+  readonly hasOpen: (tenantId: string, record: SessionRecord, branch: string | undefined) => Promise<boolean>;
   /** Updates the pull request on the gateway that owns its session. */
-  readonly refresh: (session: SessionKey, signal: AbortSignal) => Promise<unknown>;
+  readonly refresh: (session: SessionKey & Searched, signal: AbortSignal) => Promise<unknown>;
 }
 
 /** Returns the time until the next read, which grows with the time since the last activity; null if there is none. Pure. */
@@ -65,6 +70,31 @@ export function watchJob({ records, read, refresh, now }: WatchOptions): JobDefi
         throw new LaterError(now() + Math.max(backoff, error.data.retryAfterMs ?? 0), error.message);
       }
       throw new LaterError(Math.round(now() + delay), "The pull request is open.");
+    },
+  };
+}
+
+/** Returns the job that waits for a pull request which somebody opens elsewhere. It ends if the gateway has no access to the host. */
+export function searchJob({ records, hasOpen, refresh, now }: WatchOptions): JobDefinition<Searched> {
+  return {
+    type: SEARCH_JOB,
+    timeLimit: TIME_LIMIT_MS,
+    waitsFor: "endpoints",
+    removeWhenDone: true,
+    async run(searched, { tenantId, job, signal }) {
+      let delay: number | null;
+      try {
+        const { record } = await records.find(tenantId, searched.sessionId);
+        delay = watchDelay(now() - Math.max(record.updatedAt, job.plannedAt));
+        if (delay === null || record.archived || record.pullRequest?.state === "open") return;
+        if (await hasOpen(tenantId, record, searched.branch)) return void (await refresh({ ...searched, tenantId }, signal));
+        if (searched.branch === undefined) return;
+      } catch (error) {
+        if (!(error instanceof GatewayError)) throw error;
+        if (error.code !== "INTEGRATION_UNAVAILABLE") return;
+        delay = Math.max(MAX_DELAY_MS, error.data.retryAfterMs ?? 0);
+      }
+      throw new LaterError(Math.round(now() + Math.max(delay, MIN_SEARCH_DELAY_MS)), "The branch has no pull request.");
     },
   };
 }

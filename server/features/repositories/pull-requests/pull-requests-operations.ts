@@ -4,7 +4,7 @@ import type { Storage } from "../../../core/storage/storage.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { Proposed, PullRequests } from "./pull-requests.ts";
 
-/** REST operations that push the work of a session, and propose it. */
+/** REST operations that push the work of a session, propose it, and merge it. */
 export class PullRequestsOperations implements rest.SessionPullRequestsOperations<SessionCall> {
   readonly #pullRequests: PullRequests;
   readonly #storage: Pick<Storage, "transact">;
@@ -26,6 +26,18 @@ export class PullRequestsOperations implements rest.SessionPullRequestsOperation
     const proposed = await this.#pullRequests.propose(body, call);
     await recordProposal(this.#storage, call, proposed);
     return { status: 200, body: proposed.pullRequest } as const;
+  }
+
+  async feedback(_input: rest.SessionPullRequestsFeedbackInput, { membership, session }: SessionCall) {
+    return { status: 200, body: await this.#pullRequests.feedback(membership.tenantId, session) } as const;
+  }
+
+  async sendFeedback({ body }: rest.SessionPullRequestsSendFeedbackInput, call: SessionCall) {
+    return { status: 200, body: await this.#pullRequests.sendFeedback(body.ids, call) } as const;
+  }
+
+  async merge({ body: { commit, method } }: rest.SessionPullRequestsMergeInput, call: SessionCall) {
+    return { status: 200, body: await this.#pullRequests.merge(commit, method, call) } as const;
   }
 }
 

@@ -3,11 +3,13 @@ import type { SessionParts } from "../../../sessions/session-parts.ts";
 import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
 import type { GitConventions } from "../deliveries/git-conventions.ts";
 import type { GitAccess } from "../remotes/git-access.ts";
+import type { Searched } from "../remotes/pull-request-search.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import type { SessionBranches } from "../remotes/session-branches.ts";
 import { CheckoutsOperations } from "./checkouts-operations.ts";
+import { FeedbackReader } from "./feedback/feedback-reader.ts";
 import { CodeHosts } from "./hosts/code-hosts.ts";
-import { watchJob } from "./pull-request-watch.ts";
+import { searchJob, type WatchOptions, watchJob } from "./pull-request-watch.ts";
 import { PullRequests } from "./pull-requests.ts";
 import { PullRequestsOperations } from "./pull-requests-operations.ts";
 import { Pusher } from "./push/pusher.ts";
@@ -20,7 +22,7 @@ interface Needs {
   readonly conventions: GitConventions;
 }
 
-/** Creates the operations and the job for pushes and pull requests. */
+/** Creates the operations and the jobs for pushes and pull requests. */
 export function pullRequestParts(
   { storage, config, now, logger }: ModuleContext,
   { git, directory, owners, records }: SessionParts,
@@ -37,15 +39,24 @@ export function pullRequestParts(
     conventions,
     logger,
   });
-  const pullRequests = new PullRequests({ storage, git, remotes, hosts, pusher, devMode: config.devMode, now });
+  const reader = new FeedbackReader(git.checkpoints);
+  const pullRequests = new PullRequests({ storage, git, remotes, hosts, pusher, reader, devMode: config.devMode, now });
   directory.keepWhile((sessionId) => pullRequests.isBusy(sessionId));
-  const refresh = owners.define("session.pull_request", (session, { tenantId }) => pullRequests.refresh(tenantId, session));
+  const watching: WatchOptions = {
+    records,
+    now,
+    read: (...args) => pullRequests.read(...args),
+    hasOpen: async (...args) => (await pullRequests.findOpen(...args)) !== null,
+    refresh: owners.define<Searched, unknown>("session.pull_request", (session, { tenantId, branch }) =>
+      pullRequests.refresh(tenantId, session, branch),
+    ),
+  };
   return {
     service: pullRequests,
     operations: {
       sessionPullRequests: new PullRequestsOperations(pullRequests, storage),
       checkouts: new CheckoutsOperations(pullRequests, storage),
     },
-    job: watchJob({ records, read: (...args) => pullRequests.read(...args), refresh, now }),
+    jobs: [watchJob(watching), searchJob(watching)],
   };
 }

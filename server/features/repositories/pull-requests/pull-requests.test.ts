@@ -9,9 +9,11 @@ import type { Statement } from "../../../core/storage/requests.ts";
 import { writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { CheckoutsOperations } from "./checkouts-operations.ts";
+import { FeedbackReader } from "./feedback/feedback-reader.ts";
 import type { CodeHost, HostedPullRequest } from "./hosts/code-host.ts";
-import { watch, watchJob } from "./pull-request-watch.ts";
-import { PullRequests, readCurrentState, withChecks } from "./pull-requests.ts";
+import { readCurrentState, withChecks } from "./pull-request-state.ts";
+import { searchJob, watch, watchJob } from "./pull-request-watch.ts";
+import { PullRequests } from "./pull-requests.ts";
 import { PullRequestsOperations } from "./pull-requests-operations.ts";
 import type { Pushed, PushRequest } from "./push/pusher.ts";
 import { unattendedProposals } from "./unattended-proposals.ts";
@@ -41,13 +43,24 @@ function prepared(fields: object = {}, open: HostedPullRequest[] = [], root = "/
   };
   const [events, statements]: [{ type: string }[], Statement[]] = [[], []];
   const log = { whenPersisted: async () => undefined, assertNotStalled: vi.fn() };
-  const session = { record, log, deletion: null as object | null, append: (added: { type: string }[]) => events.push(...added) };
+  const accept = vi.fn(async (_message: { text: string }) => ({ turnId: "turn", begin: () => undefined }));
+  const session = {
+    record,
+    log,
+    accept,
+    scope: { admit: vi.fn() },
+    deletion: null as object | null,
+    append: (added: { type: string }[]) => events.push(...added),
+  };
   const host = {
     openFor: async (head) => open.filter((each) => each.head === head),
     read: async () => open[0] ?? hosted(),
     create: async (head, given) => hosted({ number: 9, head, ...given }),
     update: vi.fn<CodeHost["update"]>(async (current, given) => ({ ...current, ...given })),
     checks: async () => [],
+    threads: vi.fn<CodeHost["threads"]>(async () => []),
+    mergeStatus: vi.fn<CodeHost["mergeStatus"]>(async () => ({ methods: ["squash"] })),
+    merge: vi.fn<CodeHost["merge"]>(async () => undefined),
   } satisfies CodeHost;
   const push = vi.fn(async ({ commit }: PushRequest): Promise<Pushed> => ({ commit, branch: "own", previous: OLD }));
   const world = { now: 0, remote: { tenantId: "acme", kind: "gitea" } as object | null };
@@ -58,10 +71,16 @@ function prepared(fields: object = {}, open: HostedPullRequest[] = [], root = "/
     remotes: stub({ ofSession: async () => world.remote }),
     hosts: stub({ of: async () => host }),
     pusher: stub({ push }),
+    reader: new FeedbackReader(stub({})),
     devMode: false,
     now: () => world.now,
   });
-  const call = { session, membership: { tenantId: "acme", userId: "ada" }, actor: BY_GATEWAY, http: { closed: AbortSignal.abort() } };
+  const call = {
+    session,
+    membership: { tenantId: "acme", userId: "ada" },
+    actor: BY_GATEWAY,
+    http: { closed: AbortSignal.abort() },
+  };
   /** Returns the types of the events, jobs and journal entries since the last call. */
   const effects = () => [...events.splice(0), ...statements.splice(0).map(({ notification }) => notification)].map((each) => each?.type);
   return { service, storage, session, host, push, world, call, events, statements, effects };
@@ -100,7 +119,8 @@ test("a push is reported, and gives its commit only to the open pull request of 
   ] as const) {
     const other = prepared({ pullRequest: { ...KNOWN, ...change } });
     await other.service.push({ commit }, stub({ ...call, session: other.session, isAutomatic: true }));
-    expect([other.effects(), other.push.mock.lastCall?.[0].signal.aborted]).toEqual([["commit.delivered"], false]);
+    const search = "state" in change ? ["job.due", "job.added"] : [];
+    expect([other.effects(), other.push.mock.lastCall?.[0].signal.aborted]).toEqual([["commit.delivered", ...search], false]);
   }
 });
 
@@ -125,7 +145,9 @@ test("for a minute after a push, the replaced commit that a host reports does no
 
 test("reading a pull request stores only a change, and watches it only while it is open and its session is not archived", async () => {
   const effectsOf = async (fields: object, change: Partial<HostedPullRequest> = {}) => {
-    const { service, session, effects } = prepared({ pullRequest: { ...KNOWN, checks: [] }, ...fields }, [hosted(change)]);
+    const { service, session, effects } = prepared({ pullRequest: { ...KNOWN, checks: [], merge: { methods: ["squash"] } }, ...fields }, [
+      hosted(change),
+    ]);
     await service.refresh("acme", stub(session));
     return effects();
   };
@@ -311,4 +333,85 @@ test("an automation commits only uncommitted work, publishes none of a user, and
   expect(statements.at(-1)?.notification).toMatchObject({ entryType: "pull_request.proposed" });
   await propose(stub({ ...work, commit: OLD }));
   expect(push).toHaveBeenCalledTimes(2);
+});
+
+test("a session gets the open pull request of its branch, or the one that it began from", async () => {
+  const found = async (source: object, open: HostedPullRequest) => {
+    const { service, session } = prepared({ source: { branch: "own", ...source } }, [open]);
+    return outcomeOf(() => service.refresh("acme", stub(session)));
+  };
+  expect([await found({}, hosted()), await found({ pullRequest: 1 }, hosted({ head: "theirs" }))]).toEqual(["passed", "passed"]);
+  expect(await found({}, hosted({ head: "theirs" }))).toMatch(/^NOT_FOUND/);
+  const run = async (hasOpen: () => Promise<boolean>) => {
+    const refresh = vi.fn();
+    const job = searchJob(stub({ records: { find: async () => ({ record: { updatedAt: 0 } }) }, hasOpen, refresh, now: () => 0 }));
+    const delay = await job.run({ sessionId: "id", branch: "own" }, stub({ job: { plannedAt: 0 } })).catch((error: LaterError) => error.at);
+    return [delay, refresh.mock.calls.length];
+  };
+  expect([await run(async () => true), await run(async () => false)]).toEqual([
+    [undefined, 1],
+    [30_000, 0],
+  ]);
+  expect(await run(() => Promise.reject(new GatewayError("INTEGRATION_NOT_CONNECTED", "")))).toEqual([undefined, 0]);
+});
+
+test("polls read comments again only after a change or two minutes, and keep what they cannot read", async () => {
+  const open = [hosted({ revision: "one" })];
+  const { service, session, host, world } = prepared({ pullRequest: KNOWN }, open);
+  const feedback = { comments: 1, checks: 0, version: "known", sent: [] };
+  const read = () => service.read("acme", stub(session.record), { ...KNOWN, feedback });
+  await read();
+  await read();
+  open[0] = hosted({ revision: "two" });
+  await read();
+  expect(host.threads).toHaveBeenCalledTimes(2);
+  world.now = 120_000;
+  host.threads.mockRejectedValue(new GatewayError("INTEGRATION_UNAVAILABLE", ""));
+  expect([(await read()).feedback, host.threads.mock.calls.length]).toEqual([feedback, 3]);
+});
+
+test("feedback is sent once, again after a reply or on request, and not if the turn is rejected", async () => {
+  const { service, session, host, call } = prepared({ pullRequest: KNOWN });
+  const comments = [{ author: "grace", body: "Why?" }];
+  host.threads.mockImplementation(async () => [{ key: "1", isResolved: false, comments }]);
+  const send = (ids?: string[]) => outcomeOf(() => service.sendFeedback(ids, stub(call)));
+  session.accept.mockRejectedValueOnce(new GatewayError("QUEUE_FULL", ""));
+  expect(await send()).toMatch(/^QUEUE_FULL/);
+  expect((await Promise.all([send(), send()])).map((outcome) => outcome.split(":")[0])).toEqual(["passed", "INVALID_STATE"]);
+  const ids = (await service.feedback("acme", stub(session))).threads.map(({ id }) => id);
+  expect([session.record.pullRequest, await send(ids)]).toMatchObject([{ feedback: { comments: 0, sent: ids } }, "passed"]);
+  comments.push({ author: "grace", body: "Still." });
+  expect([await send(ids), await send()]).toEqual([expect.stringMatching(/^CONFLICT/), "passed"]);
+  session.record.archived = true;
+  expect(await send(ids)).toMatch(/^SESSION_ARCHIVED/);
+});
+
+test("a merge needs the newest commit, a permitted method and no blocker, and is recorded", async () => {
+  const open = [hosted()];
+  const { service, session, host, call, effects } = prepared({ pullRequest: KNOWN }, open);
+  const merge = (commit = OLD, method?: "rebase") => outcomeOf(() => service.merge(commit, method, stub(call)));
+  expect([await merge(NEW), await merge(OLD, "rebase")]).toEqual([
+    expect.stringMatching(/^CONFLICT/),
+    expect.stringMatching(/^INVALID_MESSAGE/),
+  ]);
+  host.mergeStatus.mockResolvedValueOnce({ methods: ["squash"], blocker: "review", message: "Ask." });
+  expect([await merge(), session.record.pullRequest]).toMatchObject([
+    expect.stringMatching(/^INVALID_STATE.*Ask/),
+    { merge: { blocker: "review" } },
+  ]);
+  expect(host.merge).not.toHaveBeenCalled();
+  host.merge.mockRejectedValueOnce(invalidField("", "", "Protected."));
+  expect([await merge(), effects().includes("pull_request.merged")]).toEqual(["INVALID_STATE: Protected.", false]);
+  host.mergeStatus.mockResolvedValueOnce({ methods: ["squash"], usesQueue: true });
+  expect(await service.merge(OLD, undefined, stub(call))).toMatchObject({ state: "open", merge: { blocker: "queued" } });
+  host.merge.mockImplementationOnce(async () => {
+    open[0] = hosted({ state: "merged" });
+    throw new GatewayError("INTEGRATION_UNAVAILABLE", "Timed out.");
+  });
+  expect([await merge(), await merge(), host.merge.mock.calls.length]).toEqual(["passed", "passed", 3]);
+  expect(session.record.pullRequest).toMatchObject({ state: "merged" });
+  open[0] = hosted({ state: "closed" });
+  expect(await merge()).toMatch(/^INVALID_STATE.*closed/);
+  session.record.archived = true;
+  expect(await merge()).toMatch(/^SESSION_ARCHIVED/);
 });

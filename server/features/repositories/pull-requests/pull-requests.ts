@@ -1,9 +1,19 @@
 import { isDeepStrictEqual } from "node:util";
-import type { NewPush, PullRequestProposal, PushReceipt, SessionPullRequest } from "../../../../generated/gateway/types.ts";
+import type {
+  MergeMethod,
+  NewPush,
+  PullRequestFeedback,
+  PullRequestProposal,
+  PushReceipt,
+  SessionPullRequest,
+  TurnReceipt,
+} from "../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { reportStep } from "../../../core/request/progress.ts";
+import { eventEntry } from "../../../core/storage/journal-entry.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
 import { expectCloned, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import { sessionArchived, sessionNotFound } from "../../../sessions/errors.ts";
@@ -15,12 +25,17 @@ import type { SessionGit } from "../../../sessions/session-git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { type FolderServer, folderServers } from "../folders/folder-servers.ts";
 import type { ProgramPush } from "../remotes/proxy/folder-relay.ts";
+import { searchPullRequest } from "../remotes/pull-request-search.ts";
 import type { Remote } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import { ownBranchOf } from "../remotes/session-branches.ts";
-import type { CodeHost, HostedPullRequest, PullRequestFields } from "./hosts/code-host.ts";
+import { digest, selected } from "./feedback/feedback.ts";
+import { feedbackPrompt } from "./feedback/feedback-prompt.ts";
+import type { FeedbackReader } from "./feedback/feedback-reader.ts";
+import { blockedBy, type CodeHost, type HostedPullRequest, orElse, type PullRequestFields } from "./hosts/code-host.ts";
 import type { CodeHosts } from "./hosts/code-hosts.ts";
 import { agreementNeeded, webAddress } from "./hosts/own-login.ts";
+import { type Details, keptFor, permittedMethod, readCurrentState, readDetails, withChecks, withDetails } from "./pull-request-state.ts";
 import { watch } from "./pull-request-watch.ts";
 import { folderRemoteUrl } from "./push/folder-remote.ts";
 import type { Pusher, PushRequest } from "./push/pusher.ts";
@@ -28,12 +43,16 @@ import type { Pusher, PushRequest } from "./push/pusher.ts";
 /** Time after a push in which a host may still report the previous commit, in ms. */
 const LAG_MS = 60_000;
 const MAX_RECENT_PUSHES = 1000;
+/** Time for which polls use the same details of an unchanged pull request, in ms. Resolving a thread or changing a rule leaves no trace. */
+const DETAILS_MS = 120_000;
+const MAX_CACHED_DETAILS = 200;
 
 export interface PullRequestsOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly git: Pick<SessionGit, "setFields">;
   readonly remotes: Pick<Remotes, "ofSession">;
   readonly hosts: CodeHosts;
   readonly pusher: Pusher;
+  readonly reader: FeedbackReader;
   readonly devMode: boolean;
 }
 
@@ -50,6 +69,7 @@ export class PullRequests {
   readonly #busy = new Set<string>();
   /** The commit that the last push of each session has replaced. */
   readonly #replaced = new BoundedMap<string, { readonly commit: string; readonly until: number }>(MAX_RECENT_PUSHES);
+  readonly #details = new BoundedMap<string, Details & { readonly key: string; readonly until: number }>(MAX_CACHED_DETAILS);
 
   constructor(options: PullRequestsOptions) {
     this.#options = options;
@@ -79,6 +99,7 @@ export class PullRequests {
           throw isUnknown ? new GatewayError("NOT_FOUND", "Only HEAD and its ancestors can be pushed. Check the commit out first.") : error;
         });
       await this.#watch(remote.tenantId, session.record, true);
+      await this.#search(remote, session.record, to.branch);
     });
   }
 
@@ -135,12 +156,19 @@ export class PullRequests {
     }).finally(() => session.log.whenPersisted());
   }
 
-  /** Reads the session's pull request from its host, and stores it. @throws GatewayError NOT_FOUND if it has none */
-  async refresh(tenantId: string, session: SessionRuntime): Promise<SessionPullRequest> {
+  /**
+   * Reads the session's pull request from its host, and stores it. Without an open one, it first searches for one.
+   *
+   * @param branch see `findOpen`
+   * @throws GatewayError NOT_FOUND if it has none
+   */
+  async refresh(tenantId: string, session: SessionRuntime, branch?: string): Promise<SessionPullRequest> {
     const { record } = session;
     const pullRequest = await this.#alone(session, async () => {
-      if (record.pullRequest === null) throw new GatewayError("NOT_FOUND", "The session has no pull request.");
-      const current = await this.read(tenantId, record, record.pullRequest);
+      const isSearched = record.pullRequest?.state !== "open" && !record.archived;
+      const found = isSearched ? await this.findOpen(tenantId, record, branch ?? ownBranchOf(record)).catch(orElse(null)) : null;
+      this.#details.delete(record.id);
+      const current = await this.read(tenantId, record, found ?? knownOf(record));
       await this.#store(tenantId, session, current);
       // The watch may have ended, after a long rest or while the pull request was closed.
       await this.#watch(tenantId, record, false);
@@ -150,11 +178,113 @@ export class PullRequests {
     return pullRequest;
   }
 
-  /** Reads a pull request from its host, on any gateway. */
+  /** Reads a pull request from its host, on any gateway. Its details are read again only after a change, or after a while. */
   async read(tenantId: string, record: SessionRecord, known: SessionPullRequest): Promise<SessionPullRequest> {
+    const { host, current, revision } = await this.#current(tenantId, record, known);
+    if (current.state !== "open") return current;
+    const [key, now] = [digest(revision, current.number, current.commit, current.checks), this.#options.now()];
+    let cached = this.#details.use(record.id);
+    if (cached?.key !== key || cached.until <= now) {
+      cached = { ...(await readDetails(host, current)), key, until: now + DETAILS_MS };
+      this.#details.set(record.id, cached);
+    }
+    return withDetails(current, cached);
+  }
+
+  /**
+   * Returns the open pull request of a branch, or else the one that the session began from; null if there is none. Works on any gateway.
+   *
+   * @param branch that the session has pushed
+   */
+  async findOpen(tenantId: string, record: SessionRecord, branch: string | undefined): Promise<SessionPullRequest | null> {
+    const host = await this.#hostOf(await this.#remoteOf(tenantId, record), record);
+    const began = record.pullRequest === null ? record.source?.pullRequest : undefined;
+    const [ofBranch] = branch === undefined ? [] : await host.openFor(branch);
+    const found = ofBranch ?? (began === undefined ? undefined : await host.read(began));
+    if (found?.state !== "open" || found.commit === null || !OBJECT_ID.test(found.commit)) return null;
+    return withChecks(host, found, found.commit, record.pullRequest);
+  }
+
+  /** Reads the comments and failed checks of the session's pull request. */
+  async feedback(tenantId: string, { record }: SessionRuntime): Promise<PullRequestFeedback> {
+    const { host, current } = await this.#current(tenantId, record, knownOf(record));
+    return (await this.#options.reader.read(tenantId, record, host, current)).feedback;
+  }
+
+  /** Runs a turn with feedback, and records that the agent has it. @param ids by default all that is new */
+  async sendFeedback(ids: readonly string[] | undefined, call: SessionCall): Promise<TurnReceipt> {
+    const { session, membership } = call;
+    const [{ record }, { tenantId, userId }] = [session, membership];
+    if (record.archived) throw sessionArchived();
+    await session.scope.admit(call);
+    reportStep("Reading the feedback");
+    return this.#alone(session, async () => {
+      const { host, current } = await this.#current(tenantId, record, knownOf(record));
+      const { feedback, threads } = await this.#options.reader.read(tenantId, record, host, current);
+      const store = (sent?: string[]) => this.#store(tenantId, session, withDetails(current, { threads, merge: undefined }, sent));
+      this.#details.delete(record.id);
+      await store();
+      const prompt = feedbackPrompt(current.number, selected(feedback, ids));
+      const message = { type: "run_turn", sessionId: record.id, text: prompt.text, whenBusy: "queue" } as const;
+      const { turnId, queued, position, begin } = await session.accept(message, userId, null, {});
+      begin();
+      const existing = [...feedback.threads, ...feedback.checks].map(({ id }) => id);
+      await store(existing.filter((id) => prompt.ids.includes(id) || current.feedback?.sent.includes(id)));
+      return { turnId, ...omitUndefined({ queued, position }) };
+    });
+  }
+
+  /** Merges the session's pull request if its host allows that now, and records who has asked. At the host, that is the token's account. */
+  merge(commit: string, wanted: MergeMethod | undefined, call: SessionCall): Promise<SessionPullRequest> {
+    const { session, membership } = call;
+    const [{ record }, { tenantId }] = [session, membership];
+    return this.#alone(session, async () => {
+      if (record.archived) throw sessionArchived();
+      const { host, current } = await this.#current(tenantId, record, knownOf(record));
+      const { number, base } = current;
+      const before = current.state === "open" ? { ...current, merge: await host.mergeStatus(current) } : current;
+      this.#details.delete(record.id);
+      await this.#store(tenantId, session, before);
+      if (before.commit !== commit) throw otherCommit(before.commit);
+      if (before.state === "merged" || before.merge?.blocker === "queued") return before;
+      if (before.merge === undefined) throw new GatewayError("INVALID_STATE", "The pull request is closed. Open a new one.");
+      const [method, isQueued] = [permittedMethod(before.merge, wanted), before.merge.usesQueue === true];
+      const reread = () => this.read(tenantId, record, before).catch(orElse(null));
+      reportStep("Merging the pull request");
+      await host.merge({ number, commit, method, usesQueue: isQueued }).catch(async (error: unknown) => {
+        if (!(error instanceof GatewayError)) throw error;
+        // The merge may have outlasted the request.
+        const after = await reread();
+        if (after?.state === "merged" && error.code === "INTEGRATION_UNAVAILABLE") return;
+        await this.#store(tenantId, session, after ?? before);
+        if (after !== null && after.commit !== commit) throw otherCommit(after.commit);
+        throw error.code === "INVALID_MESSAGE" ? new GatewayError("INVALID_STATE", error.message) : error;
+      });
+      const data = { number, commit, base, method, isQueued };
+      const entry = eventEntry(call.actor, {
+        type: "pull_request.merged",
+        subject: `sessions/${record.id}`,
+        data,
+        before: null,
+        after: { ...data },
+      });
+      await this.#options.storage.transact({ kind: "registry", tenantId }, [entry]);
+      const { merge, ...fields } = before;
+      const after: SessionPullRequest = isQueued
+        ? { ...fields, merge: { ...merge, ...blockedBy("queued") } }
+        : { ...fields, state: "merged" };
+      await this.#store(tenantId, session, after);
+      await this.#watch(tenantId, record, true);
+      return after;
+    }).finally(() => session.log.whenPersisted());
+  }
+
+  async #current(tenantId: string, record: SessionRecord, known: SessionPullRequest) {
     const host = await this.#hostOf(await this.#remoteOf(tenantId, record), record);
     const replaced = this.#replaced.use(record.id);
-    return readCurrentState(host, known, replaced !== undefined && replaced.until > this.#options.now() ? replaced.commit : undefined);
+    const outdated = replaced !== undefined && replaced.until > this.#options.now() ? replaced.commit : undefined;
+    const { revision, ...current } = await readCurrentState(host, known, outdated);
+    return { host, current, revision };
   }
 
   #alone<Result>({ record: { id } }: SessionRuntime, work: () => Promise<Result>): Promise<Result> {
@@ -180,10 +310,12 @@ export class PullRequests {
     if (previous !== commit || !isProposal) {
       session.append([{ type: "commit.delivered", commit, how: "push", branch, userId: membership.userId }]);
     }
+    if (!isProposal) await this.#search(remote, session.record, branch);
     const known = session.record.pullRequest;
     if (known?.state !== "open" || known.head !== branch || previous === commit) return { commit, branch };
     if (previous !== undefined) this.#replaced.set(session.record.id, { commit: previous, until: now() + LAG_MS });
-    if (!isProposal) await this.#store(remote.tenantId, session, { ...known, commit, checks: [] });
+    const { merge: _outdated, ...pushed } = { ...known, commit, checks: [] };
+    if (!isProposal) await this.#store(remote.tenantId, session, { ...pushed, ...keptFor(pushed, known) });
     await this.#watch(remote.tenantId, session.record, true);
     return { commit, branch };
   }
@@ -205,6 +337,13 @@ export class PullRequests {
     if (pullRequest?.state !== "open" || archived) return;
     const { storage, now } = this.#options;
     await storage.transact({ kind: "registry", tenantId }, watch({ sessionId, number: pullRequest.number }, isPushed, now()));
+  }
+
+  /** Searches for a pull request that somebody opens elsewhere for a pushed branch. */
+  async #search({ tenantId, kind }: Remote, { id: sessionId, pullRequest }: SessionRecord, branch: string): Promise<void> {
+    if (kind === "git" || pullRequest?.state === "open") return;
+    const { storage, now } = this.#options;
+    await storage.transact({ kind: "registry", tenantId }, searchPullRequest({ sessionId, branch }, now()));
   }
 
   #writableRemote({ session, membership }: SessionCall): Promise<Remote> {
@@ -245,6 +384,17 @@ export class PullRequests {
   }
 }
 
+/** @throws GatewayError NOT_FOUND */
+function knownOf({ pullRequest }: SessionRecord): SessionPullRequest {
+  if (pullRequest === null) throw new GatewayError("NOT_FOUND", "The session has no pull request.");
+  return pullRequest;
+}
+
+function otherCommit(commit: string): GatewayError {
+  const details = [{ path: "/commit", message: `must be ${commit}` }];
+  return new GatewayError("CONFLICT", `The newest commit of the pull request is ${commit}. Review it, and merge that one.`, { details });
+}
+
 /** Returns the branch of a folder's remote that a session began from. @throws GatewayError INVALID_MESSAGE if there is none */
 async function sourceBranch(remote: Remote, { source }: SessionRecord): Promise<{ url: string; branch: string }> {
   const server = (await reportingGitErrors(() => folderServers(remote))).find(({ name }) => name === source?.remote);
@@ -257,37 +407,4 @@ async function sourceBranch(remote: Remote, { source }: SessionRecord): Promise<
 /** Changes a pull request, unless it has these fields. */
 async function updated(host: CodeHost, current: HostedPullRequest, fields: PullRequestFields): Promise<HostedPullRequest> {
   return isDeepStrictEqual({ ...current, ...fields }, current) ? current : host.update(current, fields);
-}
-
-/**
- * Returns a pull request with the checks of a commit, in a stable order. If they cannot be read, the known ones stay: a token need not
- * have access to checks.
- */
-export async function withChecks(
-  host: CodeHost,
-  { number, url, title, state, draft, head, base }: HostedPullRequest,
-  commit: string,
-  known: SessionPullRequest | null,
-): Promise<SessionPullRequest> {
-  const checks = await host.checks({ number, commit }).catch((error: unknown) => {
-    if (!(error instanceof GatewayError)) throw error;
-    return known?.commit === commit ? known.checks : [];
-  });
-  const keyOf = (check: (typeof checks)[number]) => `${check.name}\0${check.url ?? ""}`;
-  return { number, url, title, state, draft, head, base, commit, checks: checks.toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1)) };
-}
-
-/**
- * Reads the current state of a pull request.
- *
- * @param outdated a commit that has just been replaced. Hosts report it for some seconds after a push
- * @throws GatewayError NOT_FOUND if the repository has moved, and the number is that of another pull request there
- */
-export async function readCurrentState(host: CodeHost, known: SessionPullRequest, outdated?: string): Promise<SessionPullRequest> {
-  const found = await host.read(known.number);
-  if (found.url !== known.url && found.head !== known.head) {
-    throw new GatewayError("NOT_FOUND", "The pull request is at a former location of the repository. Open a new one.");
-  }
-  const isCurrent = found.commit !== null && OBJECT_ID.test(found.commit) && (found.commit !== outdated || found.state !== "open");
-  return withChecks(host, found, isCurrent ? found.commit : known.commit, known);
 }

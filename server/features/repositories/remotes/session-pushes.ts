@@ -7,6 +7,7 @@ import { parsedJson } from "../../../core/util/json.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
 import { readHead } from "../../../sessions/git/read-head.ts";
 import type { RefUpdate } from "./proxy/ref-updates.ts";
+import { searchPullRequest } from "./pull-request-search.ts";
 
 /** Time for which a push is kept, in ms. GitHub can deliver its webhook again for 3 days. */
 const PUSH_KEPT_MS = 4 * 86_400_000;
@@ -19,11 +20,15 @@ const INSERT_PUSHES = `
 
 const NOT_SENT = "Git did not send the commits, for example because the branch has other commits at the server, or a hook failed.";
 
-/** Returns the statements that record a push of a session, so that automations recognize the webhooks about it. */
+/** Returns the statements that record a push of a session, so that automations recognize the webhooks about it, and its pull request is found. */
 export function recordPush(sessionId: string, updates: readonly RefUpdate[], now: number): Statement[] {
   return [
     { sql: "DELETE FROM session_pushes WHERE pushed_at < ?", params: [now - PUSH_KEPT_MS] },
     { sql: INSERT_PUSHES, params: [sessionId, now, JSON.stringify(updates)] },
+    ...updates
+      .filter(({ ref }) => ref.startsWith("refs/heads/"))
+      .slice(0, 1)
+      .flatMap(({ ref }) => searchPullRequest({ sessionId, branch: ref.slice("refs/heads/".length) }, now)),
   ];
 }
 

@@ -1,16 +1,62 @@
-import type { PullRequestCheck, SessionPullRequest } from "../../../../../generated/gateway/types.ts";
+import type {
+  ErrorCode,
+  MergeBlocker,
+  MergeMethod,
+  MergeStatus,
+  PullRequestCheck,
+  PullRequestThread,
+  SessionPullRequest,
+} from "../../../../../generated/gateway/types.ts";
+import { GatewayError } from "../../../../core/request/gateway-error.ts";
 
 export const GITLAB_DRAFT: DraftMarker = { prefix: "Draft: ", pattern: /^(?:(?:\[draft\]|\(draft\)|draft:)\s*)+/i };
 /** The defaults of `WORK_IN_PROGRESS_PREFIXES`. */
 export const GITEA_DRAFT: DraftMarker = { prefix: "WIP: ", pattern: /^(?:(?:\[wip\]|wip:)\s*)+/i };
 
 /** A pull request as its host reports it. */
-export interface HostedPullRequest extends Omit<SessionPullRequest, "checks" | "commit"> {
+export interface HostedPullRequest extends Omit<SessionPullRequest, "checks" | "commit" | "feedback" | "merge"> {
   /** Null while the host has not determined it. */
   readonly commit: string | null;
   readonly body: string;
   readonly author: string;
   readonly createdAt: string;
+  /** Changes with most activity, such as a comment, but not with all. */
+  readonly revision?: string | undefined;
+}
+
+/** A check as its host reports it. */
+export interface HostedCheck extends PullRequestCheck {
+  /** Reads the end of its log; null if it has none. Throws like a `CodeHost`. */
+  readonly readLog?: () => Promise<string | null>;
+  readonly description?: string | null | undefined;
+}
+
+/** A thread as its host reports it. */
+export interface HostedThread extends Pick<PullRequestThread, "comments"> {
+  /** Unique within the pull request. */
+  readonly key: string;
+  readonly isResolved: boolean;
+  readonly review?: PullRequestThread["review"];
+  readonly url?: string | undefined;
+  readonly path?: string | undefined;
+  readonly lines?: CommentedLines | undefined;
+}
+
+/** The lines that a thread is about. */
+export interface CommentedLines {
+  readonly side: "old" | "new";
+  readonly line: number;
+  readonly startLine?: number | null | undefined;
+  /** Text of `line`. */
+  readonly quote?: string | undefined;
+  /** Commit in which the lines are counted, if the host sends no quote. */
+  readonly commit?: string | null | undefined;
+  readonly isOutdated?: boolean;
+}
+
+/** A merge that the host's status permits. */
+export interface MergeRequest extends Pick<MergeStatus, "usesQueue">, Pick<SessionPullRequest, "number" | "commit"> {
+  readonly method: MergeMethod;
 }
 
 /** Properties of a pull request that its author chooses. */
@@ -26,7 +72,45 @@ export interface CodeHost {
   read(number: number): Promise<HostedPullRequest>;
   create(head: string, fields: PullRequestFields): Promise<HostedPullRequest>;
   update(current: HostedPullRequest, fields: PullRequestFields): Promise<HostedPullRequest>;
-  checks(pullRequest: Pick<SessionPullRequest, "number" | "commit">): Promise<PullRequestCheck[]>;
+  checks(pullRequest: Pick<SessionPullRequest, "number" | "commit">): Promise<HostedCheck[]>;
+  /** Lists the published threads, without the notes that the host writes itself. */
+  threads(pullRequest: Pick<SessionPullRequest, "number" | "url">): Promise<HostedThread[]>;
+  mergeStatus(pullRequest: Pick<SessionPullRequest, "number" | "checks">): Promise<MergeStatus>;
+  /** Merges only if the commit is still the newest one. */
+  merge(request: MergeRequest): Promise<void>;
+}
+
+const BLOCKERS: Readonly<Record<MergeBlocker, string>> = {
+  draft: "It is a draft.",
+  conflict: "It conflicts with its base.",
+  behind: "It must be updated from its base.",
+  checks: "Required checks have not passed.",
+  review: "It needs an approval.",
+  permission: "The token may not merge into this branch.",
+  checking: "The server is still checking whether it can be merged.",
+  queued: "It is in the merge queue.",
+  other: "A rule of the repository prevents the merge.",
+};
+
+/** Returns the fields of a `MergeStatus` for a blocker, or for none. */
+export function blockedBy(blocker: MergeBlocker | undefined, message?: string): Pick<MergeStatus, "blocker" | "message"> {
+  return blocker === undefined ? {} : { blocker, message: message ?? BLOCKERS[blocker] };
+}
+
+/** Returns a handler of rejections that gives a value for errors with these codes, by default for every `GatewayError`. */
+export function orElse<Value>(value: Value, ...codes: ErrorCode[]): (error: unknown) => Value {
+  return (error) => {
+    if (error instanceof GatewayError && (codes.length === 0 || codes.includes(error.code))) return value;
+    throw error;
+  };
+}
+
+/** Returns the text of the commented line, with which the hunk of a comment ends. */
+export function lastLineOf(hunk: string): string | undefined {
+  return hunk
+    .split(/\r?\n/)
+    .findLast((line) => /^[ +-]/.test(line))
+    ?.slice(1);
 }
 
 /** Maximum number of pages that are read of a list. */

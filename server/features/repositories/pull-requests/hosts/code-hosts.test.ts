@@ -109,6 +109,24 @@ test.each([
   }
 });
 
+test("a huge log is cut while it is read, and the host to which it redirects gets no token", async () => {
+  const store = await answering(() => [200, `${"x".repeat(2_000_000)} token end`]);
+  const host = await answering(() => [302, "", { location: `${store.url}/log` }]);
+  const log = await apiIn().log(host.url);
+  expect([log.slice(-16), log.length < 700_000]).toEqual([' [redacted] end"', true]);
+  expect([host, store].map(({ arrived }) => arrived[0]?.authorization || null)).toEqual(["token", null]);
+});
+
+test("the repositories of a token share its rate limit", async () => {
+  const { url, arrived } = await answering(() => [429, {}, { "retry-after": new Date(Date.now() + 600_000).toUTCString() }]);
+  const hosts = new CodeHosts(stub({ gitAccess: { token: async () => "one" }, networks: ["127.0.0.1"] }));
+  for (const name of ["shop", "site"]) {
+    const host = await hosts.of(stub({ tenantId: "acme", kind: "gitea", location: `${url}/acme/${name}`, credential: "one" }));
+    await expect(host.read(1)).rejects.toThrow(/Retry in (59\d|600) s/);
+  }
+  expect(arrived).toHaveLength(1);
+});
+
 test("a list ends with its last, an empty or its twentieth page", async () => {
   const { url } = await answering(({ searchParams: query }) => {
     const page = query.get("page");
@@ -259,7 +277,7 @@ test("GitLab's merge requests leave out forks, and their checks are the jobs of 
     "skipped skipped",
     "manual pending",
     "optional skipped",
-    "flaky failed",
+    "flaky skipped",
   ];
   expect(await checksWith({})).toEqual(states);
   for (const end of ["merge", "train"]) expect(await checksWith({ sha: "other", ref: `refs/merge-requests/1/${end}` })).toEqual(states);
@@ -273,7 +291,7 @@ function githubWith(answer: (route: string, fields: { page?: number }) => unknow
     graphql: async (query: string) => answer(query, {}),
   };
   const ask: AskGithub = async (request) => (await request(stub(octokit))).data;
-  return new GithubHost(ask, ask, "acme/shop");
+  return new GithubHost(ask, ask, "acme/shop", []);
 }
 
 test("GitHub's checks are all pages of its runs and statuses, or the one list that the token may read", async () => {
@@ -319,4 +337,57 @@ test("GitHub is sent the base and the state of a draft only if they change", asy
   await host.update(current, { ...FIELDS, draft: false });
   await host.update(current, { ...FIELDS, base: "next" });
   expect(sent).toEqual([false, "convertPullRequestToDraft", "next"]);
+});
+
+test("GitHub's methods obey the rules of the base, and its status names the blocker or uses the queue", async () => {
+  const rules = [{ type: "required_linear_history" }, { type: "pull_request", parameters: { allowed_merge_methods: ["merge", "squash"] } }];
+  const sent: string[] = [];
+  const hostWith = (state: string, pullRequest: object = {}) =>
+    githubWith((route) => {
+      sent.push(route);
+      if (pullRequest instanceof Error && route.startsWith("query")) throw pullRequest;
+      return route.includes("/rules/") ? rules : { mergeable_state: state, base: { ref: "main" }, repository: { pullRequest } };
+    });
+  const status = (host: GithubHost) => host.mergeStatus({ number: 1, checks: [{ name: "test", state: "pending" }] });
+  expect(await status(hostWith("unstable"))).toEqual({ methods: ["squash"] });
+  const blocked = [
+    ...["dirty", "behind", "unknown", "blocked"].map((state) => hostWith(state)),
+    hostWith("blocked", { reviewDecision: "REVIEW_REQUIRED" }),
+    hostWith("clean", { isMergeQueueEnabled: true, isInMergeQueue: true }),
+  ];
+  const blockers = (await Promise.all(blocked.map(status))).map(({ blocker }) => blocker);
+  expect(blockers).toEqual(["conflict", "behind", "checking", "checks", "review", "queued"]);
+  await hostWith("clean").merge({ number: 1, commit: "tip", method: "squash", usesQueue: true });
+  expect(sent.at(-1)).toMatch(/enqueuePullRequest.*expectedHeadOid/);
+  const limited = hostWith("clean", Object.assign(new Error(""), { errors: [{ type: "RATE_LIMITED" }] }));
+  sent.length = 0;
+  for (const _attempt of [1, 2]) await expect(status(limited)).rejects.toThrow("Retry in 60 s");
+  expect(sent.filter((route) => route.startsWith("query"))).toHaveLength(1);
+});
+
+test("GitLab's threads leave out its own and internal notes, and a project with merge trains uses them", async () => {
+  const note = (fields: object) => ({ id: 1, body: "Why?", system: false, author: { username: "project_7_bot_a" }, ...fields });
+  const position = { new_path: "a.ts", old_line: 5, line_range: { start: { old_line: 3 } } };
+  const discussions = [{ system: true }, { internal: true }, { position, resolved: true }].map((each) => ({ id: "", notes: [note(each)] }));
+  const { api, requests } = apiWith((url) => {
+    if (url.includes("/discussions")) return discussions;
+    const request = {
+      iid: 1,
+      web_url: PAGE,
+      title: "",
+      state: "opened",
+      source_branch: "",
+      target_branch: "",
+      target_project_id: 7,
+      created_at: "",
+    };
+    return { ...request, path_with_namespace: "", merge_method: "ff", squash_option: "default_on", merge_trains_enabled: true };
+  });
+  const host = await GitlabHost.find(api, "", "acme/shop");
+  expect(await host.threads({ number: 1, url: PAGE })).toMatchObject([
+    { isResolved: true, path: "a.ts", lines: { side: "old", line: 5, startLine: 3 }, comments: [{ isBot: true }] },
+  ]);
+  expect(await host.mergeStatus({ number: 1 })).toMatchObject({ methods: ["squash", "fastForward"], usesQueue: true, blocker: "queued" });
+  await host.merge({ number: 1, commit: "tip", method: "squash", usesQueue: true });
+  expect(requests.at(-1)).toEqual(["POST", expect.stringMatching(/merge_trains\/merge_requests\/1$/), { sha: "tip", squash: true }]);
 });

@@ -59,6 +59,9 @@ interface Login extends Pick<Remote, "kind"> {
 export class CodeHosts {
   readonly #options: CodeHostsOptions;
   readonly #hosts = new BoundedMap<string, CodeHost>(MAX_CACHED);
+  /** Shared by the repositories of a token, because rate limits are. */
+  readonly #githubClients = new BoundedMap<string, GithubClient>(MAX_CACHED);
+  readonly #apis = new BoundedMap<string, HostApi>(MAX_CACHED);
   /** The login that each repository has last accepted. */
   readonly #accepted = new BoundedMap<string, Login>(MAX_CACHED);
 
@@ -148,9 +151,7 @@ export class CodeHosts {
 
   async #open(access: Access): Promise<CodeHost> {
     const { tenantId, kind, location, secret, isOwnLogin } = access;
-    const key = createHash("sha256")
-      .update(JSON.stringify([tenantId, kind, location, secret, isOwnLogin]))
-      .digest("hex");
+    const key = cacheKey(tenantId, kind, location, secret, isOwnLogin);
     const host = this.#hosts.use(key) ?? (await this.#create(access));
     this.#hosts.set(key, host);
     return host;
@@ -163,28 +164,37 @@ export class CodeHosts {
     if (secret === null) {
       const repository = repositoryAt(location);
       const ask: AskGithub = (request) => github.ask(tenantId, repository, request);
-      return new GithubHost(ask, (request) => github.askQuietly(tenantId, repository, request), path);
+      return new GithubHost(ask, (request) => github.askQuietly(tenantId, repository, request), path, networks);
     }
     const token = secret.slice(secret.indexOf(":") + 1);
+    const key = cacheKey(tenantId, kind, kind === "gitlab" ? new URL(location).origin : root, secret, isOwnLogin);
+    const api = (service: string, authorization: string) =>
+      cached(this.#apis, key, () => new HostApi({ service, authorization, networks }));
     if (kind === "github") {
-      const client = new GithubClient({ token, apiUrl: githubApiOf(root) }, networks);
+      const client = cached(this.#githubClients, key, () => new GithubClient({ token, apiUrl: githubApiOf(root) }, networks));
       const ask: AskGithub = (request) => client.ask(request);
-      return new GithubHost(ask, ask, path);
+      return new GithubHost(ask, ask, path, networks);
     }
     // Loaded when first needed, with their schemas.
     if (kind === "gitlab") {
       const { GitlabHost } = await import("./gitlab-host.ts");
       const url = new URL(location);
-      return GitlabHost.find(
-        new HostApi({ service: "GitLab", authorization: `Bearer ${token}`, networks }),
-        url.origin,
-        repositoryPath(url),
-      );
+      return GitlabHost.find(api("GitLab", `Bearer ${token}`), url.origin, repositoryPath(url));
     }
     const { GiteaHost } = await import("./gitea-host.ts");
     const authorization = token === secret ? `token ${token}` : `Basic ${Buffer.from(secret).toString("base64")}`;
-    return new GiteaHost(new HostApi({ service: "Gitea", authorization, networks }), root, path);
+    return new GiteaHost(api("Gitea", authorization), root, path);
   }
+}
+
+function cacheKey(...parts: unknown[]): string {
+  return createHash("sha256").update(JSON.stringify(parts)).digest("hex");
+}
+
+function cached<Value>(cache: BoundedMap<string, Value>, key: string, create: () => Value): Value {
+  const value = cache.use(key) ?? create();
+  cache.set(key, value);
+  return value;
 }
 
 /** Whether a server has the API of GitLab. Sends no token. */

@@ -1,11 +1,17 @@
 import { z } from "zod";
-import type { PullRequestCheck } from "../../../../../generated/gateway/types.ts";
+import type { MergeBlocker, MergeMethod, MergeStatus, PullRequestCheck } from "../../../../../generated/gateway/types.ts";
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
+import { safeMessage } from "../../../../core/security/error-message.ts";
 import {
+  blockedBy,
   type CodeHost,
   GITLAB_DRAFT,
+  type HostedCheck,
   type HostedPullRequest,
+  type HostedThread,
   joinTitle,
+  type MergeRequest,
+  orElse,
   type PullRequestFields,
   splitTitle,
   toCheck,
@@ -27,9 +33,57 @@ const MERGE_REQUEST = z.object({
   author: z.object({ username: z.string() }).nullish(),
   created_at: z.string(),
   head_pipeline: PIPELINE.nullish(),
+  updated_at: z.string().nullish(),
+  detailed_merge_status: z.string().nullish(),
+  user: z.object({ can_merge: z.boolean() }).nullish(),
 });
+const PROJECT = z.object({
+  merge_method: z.string().nullish(),
+  squash_option: z.string().nullish(),
+  merge_trains_enabled: z.boolean().nullish(),
+});
+const LINE = z.object({ new_line: z.int().nullish(), old_line: z.int().nullish() });
+const NOTE = z.object({
+  id: z.int(),
+  body: z.string(),
+  author: z.object({ username: z.string(), bot: z.boolean().nullish() }).nullish(),
+  system: z.boolean(),
+  internal: z.boolean().nullish(),
+  resolved: z.boolean().nullish(),
+  position: LINE.extend({
+    head_sha: z.string().nullish(),
+    new_path: z.string().nullish(),
+    line_range: z.object({ start: LINE }).nullish(),
+  }).nullish(),
+});
+const DISCUSSIONS = z.array(z.object({ id: z.string(), notes: z.array(NOTE) }));
+/** Accounts of access tokens and services. */
+const BOT = /^(?:(?:project|group)_\d+_bot|service_account_)/;
+/** By `detailed_merge_status`. */
+const BLOCKERS: Readonly<Record<string, readonly [blocker: MergeBlocker | undefined, message?: string]>> = {
+  mergeable: [undefined],
+  draft_status: ["draft"],
+  conflict: ["conflict"],
+  need_rebase: ["behind", "It must be rebased on its base."],
+  ci_must_pass: ["checks"],
+  ci_still_running: ["checks"],
+  status_checks_must_pass: ["checks"],
+  not_approved: ["review"],
+  requested_changes: ["review", "A reviewer has requested changes."],
+  discussions_not_resolved: ["review", "All threads must be resolved."],
+  unchecked: ["checking"],
+  checking: ["checking"],
+  preparing: ["checking"],
+  approvals_syncing: ["checking"],
+};
 const JOBS = z.array(
-  z.object({ name: z.string(), status: z.string(), allow_failure: z.boolean().nullish(), web_url: z.string().nullish() }),
+  z.object({
+    id: z.int().optional(),
+    name: z.string(),
+    status: z.string(),
+    allow_failure: z.boolean().nullish(),
+    web_url: z.string().nullish(),
+  }),
 );
 const CHECK_STATES: Readonly<Record<string, PullRequestCheck["state"]>> = {
   success: "passed",
@@ -92,24 +146,87 @@ export class GitlabHost implements CodeHost {
     return toHostedPullRequest(await this.#api.request(MERGE_REQUEST, "PUT", `${this.#url}/merge_requests/${number}`, requestBody(fields)));
   }
 
-  async checks({ number, commit }: { number: number; commit: string }): Promise<PullRequestCheck[]> {
+  async checks({ number, commit }: { number: number; commit: string }): Promise<HostedCheck[]> {
     const { sha, head_pipeline: pipeline } = await this.#read(number);
     // A pipeline for the merged result runs on a commit of its own.
     if (!pipeline || sha !== commit || (pipeline.sha !== commit && !/^refs\/merge-requests\/\d+\/(merge|train)$/.test(pipeline.ref)))
       return [];
-    const url = `${this.#projects}/${pipeline.project_id}/pipelines/${pipeline.id}`;
-    const jobs = [...(await this.#api.list(JOBS, `${url}/jobs?${PAGE}`)), ...(await this.#api.list(JOBS, `${url}/bridges?${PAGE}`))];
-    const checks = jobs.map(({ name, status, allow_failure: isOptional, web_url: page }) =>
-      toCheck(name, status === "manual" && isOptional ? "skipped" : (CHECK_STATES[status] ?? "pending"), page),
-    );
+    const project = `${this.#projects}/${pipeline.project_id}`;
+    const list = (kind: string) => this.#api.list(JOBS, `${project}/pipelines/${pipeline.id}/${kind}?${PAGE}`);
+    const checks = [
+      ...(await list("jobs")).map((job) => ({ ...jobCheck(job), readLog: () => this.#api.log(`${project}/jobs/${job.id}/trace`) })),
+      ...(await list("bridges")).map(jobCheck),
+    ];
     // No job explains the state of a pipeline whose configuration is invalid, or to which another service reports.
     const whole = toCheck("pipeline", CHECK_STATES[pipeline.status] ?? "pending", pipeline.web_url);
     return checks.some(({ state }) => state === whole.state) ? checks : [...checks, whole];
   }
 
+  async threads({ number, url }: { number: number; url: string }): Promise<HostedThread[]> {
+    const discussions = await this.#api.list(DISCUSSIONS, `${this.#url}/merge_requests/${number}/discussions?${PAGE}`);
+    return discussions.flatMap(({ id, notes }) => {
+      // Readers of the session may not be allowed to see internal notes.
+      const written = notes.filter(({ system, internal }) => !system && !internal);
+      return written.slice(0, 1).map((first) => ({
+        key: id,
+        isResolved: first.resolved === true,
+        url: `${url}#note_${first.id}`,
+        ...placeOf(first),
+        comments: written.map(toComment),
+      }));
+    });
+  }
+
+  async mergeStatus({ number }: { number: number }): Promise<MergeStatus> {
+    const [found, project] = [await this.#read(number), await this.#api.request(PROJECT, "GET", this.#url)];
+    const status = { methods: methodsOf(project), ...(project.merge_trains_enabled && { usesQueue: true }) };
+    if (found.user?.can_merge === false) return { ...status, ...blockedBy("permission") };
+    if (status.usesQueue && (await this.#isOnTrain(number))) return { ...status, ...blockedBy("queued") };
+    // Versions before 15.6 lack the field, and decide at the merge.
+    const reason = found.detailed_merge_status ?? "mergeable";
+    return { ...status, ...blockedBy(...(BLOCKERS[reason] ?? ["other", safeMessage(`GitLab reports: ${reason.replaceAll("_", " ")}.`)])) };
+  }
+
+  async merge({ number, commit, method, usesQueue }: MergeRequest): Promise<void> {
+    const body = { sha: commit, squash: method === "squash" };
+    if (usesQueue) await this.#api.request(z.unknown(), "POST", `${this.#url}/merge_trains/merge_requests/${number}`, body);
+    else await this.#api.request(z.unknown(), "PUT", `${this.#url}/merge_requests/${number}/merge`, body);
+  }
+
+  #isOnTrain(number: number): Promise<boolean> {
+    const url = `${this.#url}/merge_trains/merge_requests/${number}`;
+    return this.#api.request(z.unknown(), "GET", url).then(() => true, orElse(false, "NOT_FOUND"));
+  }
+
   #read(number: number) {
     return this.#api.request(MERGE_REQUEST, "GET", `${this.#url}/merge_requests/${number}`);
   }
+}
+
+function jobCheck({ name, status, allow_failure: isOptional, web_url: page }: z.infer<typeof JOBS>[number]): PullRequestCheck {
+  const state = CHECK_STATES[status] ?? "pending";
+  if (isOptional && state === "failed") return { ...toCheck(name, "skipped", page), optional: true };
+  return toCheck(name, isOptional && status === "manual" ? "skipped" : state, page);
+}
+
+function toComment({ author, body }: z.infer<typeof NOTE>): HostedThread["comments"][number] {
+  const name = author?.username ?? "ghost";
+  return { author: name, body, ...((author?.bot || BOT.test(name)) && { isBot: true }) };
+}
+
+function placeOf({ position }: z.infer<typeof NOTE>): Pick<HostedThread, "path" | "lines"> {
+  if (!position?.new_path) return {};
+  const side = position.new_line ? "new" : "old";
+  const [line, startLine] = [position[`${side}_line`], position.line_range?.start[`${side}_line`]];
+  return { path: position.new_path, lines: line ? { side, line, startLine, commit: position.head_sha } : undefined };
+}
+
+/** A project has one method, and squashing is an option of it. */
+function methodsOf({ merge_method: method, squash_option: squash }: z.infer<typeof PROJECT>): MergeMethod[] {
+  const plain = method === "ff" ? "fastForward" : "merge";
+  if (squash === "never") return [plain];
+  if (squash === "always") return ["squash"];
+  return squash === "default_on" ? ["squash", plain] : [plain, "squash"];
 }
 
 function requestBody(fields: PullRequestFields) {
@@ -137,5 +254,6 @@ function toHostedPullRequest(found: z.infer<typeof MERGE_REQUEST>): HostedPullRe
     body: found.description ?? "",
     author: found.author?.username ?? "ghost",
     createdAt: found.created_at,
+    revision: `${found.updated_at} ${found.detailed_merge_status}`,
   };
 }

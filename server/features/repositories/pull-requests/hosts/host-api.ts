@@ -6,6 +6,7 @@ import { parsedJson } from "../../../../core/util/json.ts";
 import { isRecord } from "../../../../core/util/objects.ts";
 import { conditionalFetch } from "../../../integrations/github/conditional-fetch.ts";
 import { MAX_PAGES } from "./code-host.ts";
+import { downloadEnd } from "./job-log.ts";
 
 /** Time for an answer in ms, and its maximum size in bytes. */
 const BOUNDS = { timeoutMs: 15_000, maxBytes: 8 * 1024 * 1024 };
@@ -44,10 +45,22 @@ export class HostApi {
     for (let page = 1; page <= MAX_PAGES; page++) {
       const { answer, headers } = await this.#send(schema, "GET", `${url}&page=${page}`);
       items.push(...answer);
-      // The link itself is not followed: it names the host's public address, which may be another one.
-      if (answer.length === 0 || !/rel="next"/.test(headers.get("link") ?? "")) break;
+      // The link itself is not followed: it names the host's public address, which may be another one. Some lists of Gitea have only a count.
+      const hasMore = /rel="next"/.test(headers.get("link") ?? "") || items.length < Number(headers.get("x-total-count"));
+      if (answer.length === 0 || !hasMore) break;
     }
     return items;
+  }
+
+  /** Reads the end of a log, without the token. */
+  async log(url: string): Promise<string> {
+    const { service, authorization, networks } = this.#options;
+    if (this.#blockedUntil > Date.now()) throw this.#limited();
+    const response = await downloadEnd(networks, url, authorization).catch((error: unknown) => {
+      throw unavailable(unreachable(service, error));
+    });
+    if (!response.ok) throw this.#failure(response, null);
+    return (await response.text()).replaceAll(authorization.replace(/^\w+ /, ""), "[redacted]");
   }
 
   async #send<Answer>(schema: z.ZodType<Answer>, method: string, url: string, body?: object) {
@@ -69,9 +82,9 @@ export class HostApi {
     const reason = safeMessage(
       isRecord(content) ? flattenMessage(content["message"] ?? content["error_description"] ?? content["error"]) : "",
     );
-    if (status === 429) {
-      const seconds = Number(headers.get("retry-after"));
-      this.#blockedUntil = Date.now() + Math.min(seconds > 0 ? seconds : DEFAULT_WAIT_S, MAX_WAIT_S) * 1000;
+    if (status === 429 || (status === 503 && headers.has("retry-after"))) {
+      const seconds = secondsToWait(headers);
+      this.#blockedUntil = Date.now() + Math.min(seconds > 0 ? Math.ceil(seconds) : DEFAULT_WAIT_S, MAX_WAIT_S) * 1000;
       return this.#limited();
     }
     if (status === 401) return new GatewayError("INTEGRATION_REFUSED", `${service} rejects the token. Update the repository's credential.`);
@@ -87,6 +100,13 @@ export class HostApi {
     const message = `${this.#options.service} limits the requests of this token. Retry in ${Math.ceil(retryAfterMs / 1000)} s.`;
     return new GatewayError("INTEGRATION_UNAVAILABLE", message, { retryAfterMs });
   }
+}
+
+/** Reads `Retry-After`, which is a duration or a date, or else GitLab's `RateLimit-Reset`. Not positive if neither is usable. */
+function secondsToWait(headers: Headers): number {
+  const after = headers.get("retry-after");
+  if (after === null) return Number(headers.get("ratelimit-reset")) - Date.now() / 1000;
+  return /^\d+$/.test(after) ? Number(after) : (Date.parse(after) - Date.now()) / 1000;
 }
 
 function unavailable(message: string): GatewayError {

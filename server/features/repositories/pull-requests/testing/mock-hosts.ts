@@ -11,6 +11,8 @@ export interface TestHost {
   readonly pushUrl: string;
   reportFailure(commit: string): Promise<unknown>;
   close(number: number): Promise<unknown>;
+  /** Comments on the first line of a file, whose text is its name. */
+  comment(number: number, path: string, body: string): Promise<unknown>;
 }
 
 type Fields = Record<string, unknown>;
@@ -23,6 +25,8 @@ interface Stored {
   body: string | null;
   draft: boolean;
   isOpen: boolean;
+  isMerged?: boolean;
+  comments?: { readonly path: string; readonly body: string; readonly commit: string | null }[];
 }
 
 const TOKEN = "made-up-token-of-the-host";
@@ -30,6 +34,7 @@ const CREATED_AT = "2026-03-12T09:20:00Z";
 /** Maximum lengths of a title and of a description, in characters. */
 const MAX_LENGTHS = { github: [256, 65_536], gitlab: [255, 1_048_576] } as const;
 const QUERY_FIELDS = { github: ["state", "head"], gitlab: ["state", "source_branch"] };
+const LOG = "2026-03-12T09:20:00.0000000Z \u001b[31m1 test failed\u001b[0m\n";
 const NOT_FOUND: Answer = [404, { message: "Not Found" }];
 
 /** The pull requests of GitHub or GitLab, over a repository that git serves. Also rejects fields that the services would ignore, and the quick actions that GitLab would run. */
@@ -42,10 +47,12 @@ export class MockHost implements TestHost {
   readonly answered: string[] = [];
   /** Status of the job in a failed pipeline of GitLab. The pipeline also fails by the status that another service reports. */
   jobStatus: "failed" | "success" = "failed";
+  readonly #logUrl: string;
   readonly #pulls: Stored[] = [];
   readonly #failed = new Set<string>();
 
-  private constructor(kind: MockHost["kind"], location: string, path: string) {
+  private constructor(kind: MockHost["kind"], location: string, path: string, logUrl: string) {
+    this.#logUrl = logUrl;
     this.kind = kind;
     this.location = location;
     this.pushUrl = path;
@@ -53,7 +60,10 @@ export class MockHost implements TestHost {
 
   static async start(kind: MockHost["kind"]): Promise<MockHost> {
     const server = await GitServer.start({ password: TOKEN });
-    const host = new MockHost(kind, await server.add("acme/website"), server.pathOf("acme/website"));
+    const store = await GitServer.start();
+    // Like an object store, it rejects a signed URL with a token.
+    store.intercept = ({ headers }, response) => Boolean(response.writeHead(headers.authorization === undefined ? 200 : 400).end(LOG));
+    const host = new MockHost(kind, await server.add("acme/website"), server.pathOf("acme/website"), `${store.url}/log`);
     server.intercept = (request, response) => {
       if (!request.url?.startsWith("/api/")) return false;
       void host.#answer(request, response);
@@ -70,6 +80,11 @@ export class MockHost implements TestHost {
     Object.assign(this.#pulls[number - 1] ?? {}, { isOpen: false });
   }
 
+  async comment(number: number, path: string, body: string): Promise<void> {
+    const found = this.#pulls[number - 1];
+    if (found !== undefined) found.comments = [...(found.comments ?? []), { path, body, commit: await this.#tip(found.head) }];
+  }
+
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { pathname, searchParams } = new URL(request.url ?? "", this.location);
     const fields = JSON.parse((await text(request)) || "{}") as Fields;
@@ -79,9 +94,12 @@ export class MockHost implements TestHost {
       name === "page" || name === "per_page" ? /^([1-9]\d?|100)$/.test(value) : QUERY_FIELDS[this.kind].includes(name);
     const answer = (): Answer | Promise<Answer> => {
       if (![...searchParams].every(isKnownField)) return [400, { message: "The query is invalid." }];
-      return this.kind === "github" ? this.#github(route, searchParams, fields) : this.#gitlab(route, searchParams, fields);
+      if (this.kind === "github") return this.#githubReview(route, fields) ?? this.#github(route, searchParams, fields);
+      return this.#gitlabReview(route, fields) ?? this.#gitlab(route, searchParams, fields);
     };
     const [status, body] = isAuthorized ? await answer() : [401, { message: "Unauthorized" }];
+    if (status === 302) return void response.writeHead(status, { location: String(body) }).end();
+    if (body === LOG) return void response.end(LOG);
     const content = JSON.stringify(body);
     const etag = `"${Buffer.from(content).toString("base64url")}"`;
     const isKnown = request.method === "GET" && request.headers["if-none-match"] === etag;
@@ -89,16 +107,69 @@ export class MockHost implements TestHost {
     response.writeHead(isKnown ? 304 : status, { "content-type": "application/json", etag }).end(isKnown ? "" : content);
   }
 
+  /** Answers about comments, logs and merges; null for other requests. The repository permits only squashing. */
+  #githubReview(fullRoute: string, fields: Fields): Answer | Promise<Answer> | null {
+    const found = this.#pulls[Number(/\/(?:pulls|issues)\/(\d+)\//.exec(fullRoute)?.[1]) - 1];
+    const route = fullRoute.replace("/api/v3/repos/acme/website", "").replace(/\/\d+\//, "/N/");
+    if (route === "GET ") return [200, { allow_merge_commit: false, allow_squash_merge: true, allow_rebase_merge: false }];
+    if (route.startsWith("GET /rules/branches/")) return [200, []];
+    if (route === "GET /actions/jobs/N/logs") return [302, this.#logUrl];
+    if (route === "POST /api/graphql" && String(fields["query"]).startsWith("query")) {
+      const pullRequest = { isMergeQueueEnabled: false, reviewThreads: { pageInfo: { hasNextPage: false }, nodes: [] } };
+      return [200, { data: { repository: { pullRequest } } }];
+    }
+    if (found === undefined) return null;
+    if (route === "PUT /pulls/N/merge")
+      return this.#merge(found, fields["sha"], fits(fields, ["sha"], ["merge_method"]) && fields["merge_method"] === "squash");
+    const onLines = (found.comments ?? []).map(({ path, body }, id) => ({
+      ...{ id, node_id: `C_${id}`, path, body, line: 1, side: "RIGHT", diff_hunk: `@@ -0,0 +1 @@\n+${path}` },
+      ...{ user: { login: "grace", type: "User" }, html_url: `${this.location}/pull/${found.number}#discussion_r${id}` },
+    }));
+    if (route === "GET /pulls/N/comments") return [200, onLines];
+    return route === "GET /pulls/N/reviews" || route === "GET /issues/N/comments" ? [200, []] : null;
+  }
+
+  /** Like `#githubReview`. */
+  #gitlabReview(fullRoute: string, fields: Fields): Answer | Promise<Answer> | null {
+    const [, number, resource] = /\/merge_requests\/(\d+)\/(\w+)$/.exec(fullRoute) ?? [];
+    const found = this.#pulls[Number(number) - 1];
+    if (fullRoute === "GET /api/v4/projects/7/jobs/5/trace") return [200, LOG];
+    if (found === undefined) return null;
+    if (resource === "merge" && fullRoute.startsWith("PUT")) return this.#merge(found, fields["sha"], fields["squash"] === true);
+    const discussions = (found.comments ?? []).map(({ path, body, commit }, id) => ({
+      id: String(id),
+      notes: [{ id, body, system: false, author: { username: "grace" }, position: { new_path: path, new_line: 1, head_sha: commit } }],
+    }));
+    return resource === "discussions" ? [200, discussions] : null;
+  }
+
+  async #merge(found: Stored, commit: unknown, isPermitted: boolean): Promise<Answer> {
+    if (!isPermitted || !found.isOpen || found.draft || found.title.startsWith("Draft:")) return [405, { message: "Method Not Allowed" }];
+    if (commit !== (await this.#tip(found.head))) return [409, { message: "The head branch was modified." }];
+    Object.assign(found, { isOpen: false, isMerged: true });
+    return [200, { merged: true }];
+  }
+
   async #github(fullRoute: string, query: URLSearchParams, fields: Fields): Promise<Answer> {
     const route = fullRoute.replace("/api/v3/repos/acme/website", "");
     const invalid = (message: string): Answer => [422, { message: "Validation Failed", errors: [{ code: "custom", message }] }];
-    const view = async ({ number, title, body, draft, head, base, isOpen }: Stored) => ({
-      ...{ number, node_id: `PR_${number}`, title, body, draft, state: isOpen ? "open" : "closed", merged_at: null },
+    const view = async ({ number, title, body, draft, head, base, isOpen, isMerged }: Stored) => ({
+      ...{
+        number,
+        node_id: `PR_${number}`,
+        title,
+        body,
+        draft,
+        state: isOpen ? "open" : "closed",
+        merged_at: isMerged ? CREATED_AT : null,
+      },
       ...{ html_url: `${this.location}/pull/${number}`, user: { login: "acme-agents" }, created_at: CREATED_AT },
-      ...{ head: { ref: head, sha: await this.#tip(head) }, base: { ref: base } },
+      ...{ head: { ref: head, sha: await this.#tip(head) }, base: { ref: base }, mergeable_state: draft ? "draft" : "clean" },
     });
     const [, commit = "", list] = /^GET \/commits\/(\w+)\/(check-runs|status)$/.exec(route) ?? [];
-    const runs = this.#failed.has(commit) ? [{ name: "test", status: "completed", conclusion: "failure", html_url: null }] : [];
+    const runs = this.#failed.has(commit)
+      ? [{ id: 5, name: "test", status: "completed", conclusion: "failure", html_url: null, app: { slug: "github-actions" } }]
+      : [];
     if (list !== undefined) return [200, list === "status" ? { statuses: [] } : { check_runs: runs }];
     const long = this.#tooLong(fields["title"], fields["body"]);
     if (long !== null) return invalid(`${long.field} is too long (maximum is ${long.max} characters)`);
@@ -132,18 +203,27 @@ export class MockHost implements TestHost {
 
   async #gitlab(fullRoute: string, query: URLSearchParams, fields: Fields): Promise<Answer> {
     const route = fullRoute.replace(/\/api\/v4\/projects\/(acme%2Fwebsite|7)/, "");
-    const view = async ({ number, title, body, head, base, isOpen }: Stored) => {
+    const view = async ({ number, title, body, head, base, isOpen, isMerged }: Stored) => {
       const sha = (await this.#tip(head)) ?? "";
       const pipeline = { id: 1, project_id: 7, sha, ref: head, status: "failed", web_url: `${this.location}/-/pipelines/1` };
       return {
-        ...{ iid: number, title, description: body, state: isOpen ? "opened" : "closed", source_branch: head, target_branch: base, sha },
+        ...{
+          iid: number,
+          title,
+          description: body,
+          state: isOpen ? "opened" : isMerged ? "merged" : "closed",
+          source_branch: head,
+          target_branch: base,
+          sha,
+        },
         ...{ source_project_id: 7, target_project_id: 7, author: { username: "acme-agents" }, created_at: CREATED_AT },
         ...{ web_url: `${this.location}/-/merge_requests/${number}`, head_pipeline: this.#failed.has(sha) ? pipeline : null },
+        detailed_merge_status: title.startsWith("Draft:") ? "draft_status" : "mergeable",
       };
     };
     const stored = { title: fields["title"], body: fields["description"], base: fields["target_branch"] };
-    if (route === "GET ") return [200, { id: 7, path_with_namespace: "acme/website" }];
-    if (route === "GET /pipelines/1/jobs") return [200, [{ name: "test", status: this.jobStatus, allow_failure: false }]];
+    if (route === "GET ") return [200, { id: 7, path_with_namespace: "acme/website", squash_option: "always" }];
+    if (route === "GET /pipelines/1/jobs") return [200, [{ id: 5, name: "test", status: this.jobStatus, allow_failure: false }]];
     if (route === "GET /pipelines/1/bridges") return [200, []];
     if (route === "GET /merge_requests") {
       if (query.get("state") !== "opened") return [400, { error: "state does not have a valid value" }];

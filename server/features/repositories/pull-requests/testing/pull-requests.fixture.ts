@@ -1,4 +1,5 @@
-import { type Fixture, oncePerTest } from "../../../../test/endpoints/fixture.ts";
+import { type Fixture, type FixtureTenant, oncePerTest } from "../../../../test/endpoints/fixture.ts";
+import { GITHUB_TOKEN } from "../../../../test/fixtures/mock-github.ts";
 import { checkout } from "../../../integrations/github/testing/github.fixture.ts";
 
 const committed = oncePerTest(async (tenant) => {
@@ -7,13 +8,26 @@ const committed = oncePerTest(async (tenant) => {
   return { path, body: { commit } };
 });
 
+async function proposed(tenant: FixtureTenant) {
+  const { path, body } = await committed(tenant);
+  await tenant.call("SessionPullRequests.propose", { path, body });
+  return { path, body };
+}
+
 export default {
   requests: {
     SessionPullRequests: committed,
-    "SessionPullRequests.read": async (tenant) => {
-      const { path, body } = await committed(tenant);
-      await tenant.call("SessionPullRequests.propose", { path, body });
-      return { path };
+    "SessionPullRequests.read": async (tenant) => ({ path: (await proposed(tenant)).path }),
+    "SessionPullRequests.feedback": async (tenant) => ({ path: (await proposed(tenant)).path }),
+    "SessionPullRequests.merge": proposed,
+    "SessionPullRequests.sendFeedback": async (tenant) => {
+      const { path } = await proposed(tenant);
+      const { url } = await tenant.call("SessionPullRequests.read", { path });
+      // The gateway would delay its own write by a second.
+      const comment = { method: "POST", headers: { authorization: `token ${GITHUB_TOKEN}` }, body: JSON.stringify({ body: "Why?" }) };
+      await (await fetch(new URL("/api/v3/repos/acme/website/issues/1/comments", url), comment)).text();
+      const { threads } = await tenant.call("SessionPullRequests.feedback", { path });
+      return { path, body: { ids: [threads[0].id] } };
     },
   },
 } satisfies Fixture;

@@ -54,7 +54,10 @@ ENABLED = false
     token,
     location: `${url}/acme/website.git`,
     pushUrl: `http://acme:${token}@127.0.0.1:${port}/acme/website.git`,
-    reportFailure: (commit) => call("POST", `/repos/acme/website/statuses/${commit}`, { context: "test", state: "failure" }),
+    reportFailure: (commit) =>
+      call("POST", `/repos/acme/website/statuses/${commit}`, { context: "test", state: "failure", description: "1 test failed" }),
+    comment: (number, path, body) =>
+      call("POST", `/repos/acme/website/pulls/${number}/reviews`, { event: "COMMENT", comments: [{ path, body, new_position: 1 }] }),
     close: (number) => call("PATCH", `/repos/acme/website/pulls/${number}`, { state: "closed" }),
   };
 }

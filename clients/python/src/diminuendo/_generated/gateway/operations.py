@@ -118,6 +118,7 @@ from .types import (
     ExportExtent,
     ExportPage,
     FailureCount,
+    FeedbackId,
     FileContents,
     FileDiff,
     FileEntry,
@@ -198,6 +199,7 @@ from .types import (
     McpTransport,
     Member,
     MemberPage,
+    MergeMethod,
     MessagePage,
     ModelChoice,
     ModelList,
@@ -230,6 +232,7 @@ from .types import (
     Prompt,
     PromptTemplate,
     ProviderDirectory,
+    PullRequestFeedback,
     PushReceipt,
     QuietHours,
     ReachableChannels,
@@ -3764,7 +3767,8 @@ class SessionPullRequestsOperations:
         *,
         session_id: SessionId,
     ) -> SessionPullRequest:
-        """Returns the session's pull request with its current checks. Fails with `NOT_FOUND` if it has none.
+        """Returns the session's pull request with its current checks. That can also be one that was opened elsewhere for the session's branch, or
+        the one that the session began from. Fails with `NOT_FOUND` if it has none.
 
         `GET /api/v1/sessions/{sessionId}/pull-request`. Requires `session:read`.
         """
@@ -3844,6 +3848,122 @@ class SessionPullRequestsOperations:
         answer = await self._requester.request(request)
         answer_body: SessionPullRequest = answer.body
         return answer_body
+
+    async def feedback(
+        self,
+        *,
+        session_id: SessionId,
+    ) -> PullRequestFeedback:
+        """Returns the comments and failed checks of the session's pull request. Fails with `NOT_FOUND` if it has none.
+
+        `GET /api/v1/sessions/{sessionId}/pull-request/feedback`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/pull-request/feedback",
+            path_parameters={
+                "sessionId": session_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: PullRequestFeedback = answer.body
+        return body
+
+    async def send_feedback(
+        self,
+        *,
+        session_id: SessionId,
+        idempotency_key: Optional[str] = None,
+        ids: Optional[Sequence[FeedbackId]] = None,
+    ) -> TurnReceipt:
+        """Runs a turn that quotes comments and failed checks as the text of other people. It is queued if a turn is running. Feedback that does not
+        fit into one prompt stays `new`. Fails with `INVALID_STATE` if there is nothing to send, and with `CONFLICT` if an item of `ids` has
+        changed: read the feedback again.
+
+        `POST /api/v1/sessions/{sessionId}/pull-request/feedback`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - ids: Threads and checks to send, whatever their status. By default those that are `new`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/pull-request/feedback",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            is_slow=True,
+            body=gathered(
+                {},
+                {
+                    "ids": ids,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: TurnReceipt = answer.body
+        return body
+
+    async def merge(
+        self,
+        *,
+        session_id: SessionId,
+        commit: GitObjectId,
+        idempotency_key: Optional[str] = None,
+        method: Optional[MergeMethod] = None,
+    ) -> SessionPullRequest:
+        """Merges the session's pull request at its server, or adds it to the merge queue. Requires `credential:manage`, because the token then
+        writes to a branch that sessions cannot push to. Succeeds without a change if the commit is merged or queued already.
+
+        Fails with `CONFLICT` and a detail for `/body/commit` if the pull request has another commit, and with `INVALID_STATE` if it is closed or
+        the server does not allow the merge; `merge.blocker` of the session's pull request then has the reason, if the server's API shows it.
+
+        `POST /api/v1/sessions/{sessionId}/pull-request/merge`. Requires `session:write` and `credential:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - commit: The commit that the caller has reviewed, which must be the newest of the pull request.
+        - method: One of `merge.methods` of the pull request; by default the first.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/pull-request/merge",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            is_slow=True,
+            body=gathered(
+                {
+                    "commit": commit,
+                },
+                {
+                    "method": method,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: SessionPullRequest = answer.body
+        return body
 
 
 class ComparisonsOperations:

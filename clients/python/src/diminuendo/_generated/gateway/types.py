@@ -411,6 +411,75 @@ class PullRequestCheck(TypedDict):
     """Result of the check."""
     url: NotRequired[str]
     """Page with the details. Absent if it has none."""
+    optional: NotRequired[bool]
+    """True if it has failed but is allowed to, as by `allow_failure` at GitLab. `state` is then `skipped`. Absent otherwise."""
+
+
+FeedbackId: TypeAlias = str
+"""ID of a thread or failed check of a pull request. It changes with the content, for example with a reply."""
+
+
+class FeedbackSummary(TypedDict):
+    """Summary of the feedback on a pull request."""
+
+    comments: Count
+    """Number of threads whose `status` is `new`."""
+    checks: Count
+    """Number of failed checks that the agent has not received."""
+    version: str
+    """Opaque value that changes whenever the feedback does."""
+    sent: list[FeedbackId]
+    """Threads and checks that the agent has received."""
+
+
+MergeMethod: TypeAlias = Literal[
+    "merge",
+    "squash",
+    "rebase",
+    "fastForward",
+]
+"""Way in which a server merges a pull request.
+- `merge`: with a merge commit.
+- `squash`: as one commit.
+- `rebase`: with copies of its commits on top of the base.
+- `fastForward`: by moving the base to its newest commit.
+"""
+
+MergeBlocker: TypeAlias = Literal[
+    "draft",
+    "conflict",
+    "behind",
+    "checks",
+    "review",
+    "permission",
+    "checking",
+    "queued",
+    "other",
+]
+"""Reason why a server does not merge a pull request now.
+- `draft`: it is not ready for review.
+- `conflict`: it conflicts with the base.
+- `behind`: it must first be updated from the base.
+- `checks`: required checks are running or have failed.
+- `review`: it needs an approval, changes are requested, or threads are unresolved.
+- `permission`: the token may not merge into the base.
+- `checking`: the server has not decided yet.
+- `queued`: it is in a merge queue already.
+- `other`: another rule of the server.
+"""
+
+
+class MergeStatus(TypedDict):
+    """The conditions on which a server merges a pull request."""
+
+    methods: list[MergeMethod]
+    """Methods that the repository permits, with the default first."""
+    usesQueue: NotRequired[bool]
+    """True if merging adds it to a merge queue or merge train. Absent otherwise."""
+    blocker: NotRequired[MergeBlocker]
+    """Absent if the server allows the merge, as far as its API shows."""
+    message: NotRequired[str]
+    """Explanation of `blocker` for people."""
 
 
 class SessionPullRequest(TypedDict):
@@ -434,6 +503,10 @@ class SessionPullRequest(TypedDict):
     """Newest commit of `head`."""
     checks: list[PullRequestCheck]
     """Checks of that commit."""
+    feedback: NotRequired[FeedbackSummary]
+    """Absent until it has had a comment or a failed check."""
+    merge: NotRequired[MergeStatus]
+    """Absent unless it is open, and the gateway has read the conditions for `commit`."""
 
 
 class Session(TypedDict):
@@ -4363,7 +4436,7 @@ class SessionRewound(TypedDict):
 
 
 class PullRequestUpdated(TypedDict):
-    """The session's pull request was created, or its commit, title, state or checks have changed."""
+    """The session's pull request was created or found, or one of its fields has changed."""
 
     type: Literal["pull_request.updated"]
     sessionId: SessionId
@@ -4686,6 +4759,27 @@ class FacetCount(TypedDict):
     """Value of the field."""
     count: Count
     """Number of the results."""
+
+
+class FailedCheck(TypedDict):
+    """A failed check of a pull request."""
+
+    id: FeedbackId
+    name: str
+    """Name of the check."""
+    status: Literal["new", "sent"]
+    """Whether the agent has received it."""
+    url: NotRequired[str]
+    """Page with the details."""
+    log: NotRequired[str]
+    """End of its log, or else its description, without colours and recognizable secrets. Absent if the gateway cannot read either."""
+
+
+class FeedbackSelection(TypedDict):
+    """Request body for sending feedback to the agent."""
+
+    ids: NotRequired[list[FeedbackId]]
+    """Threads and checks to send, whatever their status. By default those that are `new`."""
 
 
 class FileContent(TypedDict):
@@ -7154,6 +7248,65 @@ class ProviderDirectory(TypedDict):
     """Base URL of the SCIM 2.0 endpoints."""
     hasScimToken: bool
     """Whether the SCIM endpoints accept a token."""
+
+
+class PullRequestComment(TypedDict):
+    """A comment on a pull request."""
+
+    author: str
+    """Name of the account at the server."""
+    isBot: NotRequired[bool]
+    """True if the account is that of a program. Absent otherwise."""
+    body: str
+    """Text in Markdown, without HTML comments. The middle of a very long one is omitted."""
+
+
+class PullRequestThread(TypedDict):
+    """A comment on lines with its replies, the text of a review, or a comment on the whole pull request."""
+
+    id: FeedbackId
+    status: Literal["new", "sent", "resolved", "note"]
+    """- `new`: it waits to be sent to the agent.
+    - `sent`: the agent has received it.
+    - `resolved`: somebody has resolved it, or dismissed the review.
+    - `note`: an approval, or a general comment of a bot. It is sent only on request.
+    """
+    review: NotRequired[Literal["approved", "changesRequested"]]
+    """Result of the review whose text this is. Absent for other threads."""
+    path: NotRequired[str]
+    """File that it is about. Absent if it is about the whole pull request."""
+    line: NotRequired[int]
+    """Last line that it is about: in the newest commit of the pull request if the gateway finds it there, else as the server reports it."""
+    startLine: NotRequired[int]
+    """First line of a range."""
+    side: NotRequired[Literal["old", "new"]]
+    """Version of the file that the lines are counted in: `old` is that of the base. Present with `line`."""
+    quote: NotRequired[str]
+    """Start of the text that `line` had when the thread began. Absent if it is unknown."""
+    outdated: NotRequired[bool]
+    """True if the line has changed since. Absent otherwise."""
+    url: NotRequired[str]
+    """Page of the thread."""
+    comments: list[PullRequestComment]
+    """The comments, oldest first."""
+
+
+class PullRequestFeedback(TypedDict):
+    """Reviewers' comments and failed checks of a pull request. Other people have written all their texts."""
+
+    threads: list[PullRequestThread]
+    """The threads, including resolved ones."""
+    checks: list[FailedCheck]
+    """Failed checks of the newest commit. At most 10 have a `log`."""
+
+
+class PullRequestMerge(TypedDict):
+    """Request body for merging the pull request of a session."""
+
+    commit: GitObjectId
+    """The commit that the caller has reviewed, which must be the newest of the pull request."""
+    method: NotRequired[MergeMethod]
+    """One of `merge.methods` of the pull request; by default the first."""
 
 
 class PullRequestProposal(TypedDict):

@@ -1,0 +1,85 @@
+import type { MergeMethod, MergeStatus, SessionPullRequest } from "../../../../generated/gateway/types.ts";
+import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
+import { OBJECT_ID } from "../../../sessions/git/checkpoint.ts";
+import { summarize, type Thread, visibleThreads } from "./feedback/feedback.ts";
+import { type CodeHost, type HostedCheck, type HostedPullRequest, orElse } from "./hosts/code-host.ts";
+
+/** The parts of a pull request that take further requests. Each is undefined if it cannot be read. */
+export interface Details {
+  readonly threads: readonly Thread[] | undefined;
+  readonly merge: MergeStatus | undefined;
+}
+
+/**
+ * Returns a pull request with the checks of a commit, in a stable order. If they cannot be read, the known ones stay: a token need not
+ * have access to checks.
+ */
+export async function withChecks(
+  host: CodeHost,
+  { number, url, title, state, draft, head, base }: HostedPullRequest,
+  commit: string,
+  known: SessionPullRequest | null,
+): Promise<SessionPullRequest> {
+  const hosted = await host.checks({ number, commit }).catch(orElse<HostedCheck[]>(known?.commit === commit ? known.checks : []));
+  const checks = hosted.map(({ readLog: _readLog, description: _description, ...check }) => check);
+  const keyOf = (check: (typeof checks)[number]) => `${check.name}\0${check.url ?? ""}`;
+  const fields = { number, url, title, state, draft, head, base, commit };
+  return { ...fields, ...keptFor(fields, known), checks: checks.toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1)) };
+}
+
+/**
+ * Reads the current state of a pull request, without its details.
+ *
+ * @param outdated a commit that has just been replaced. Hosts report it for some seconds after a push
+ * @throws GatewayError NOT_FOUND if the repository has moved, and the number is that of another pull request there
+ */
+export async function readCurrentState(
+  host: CodeHost,
+  known: SessionPullRequest,
+  outdated?: string,
+): Promise<SessionPullRequest & Pick<HostedPullRequest, "revision">> {
+  const found = await host.read(known.number);
+  if (found.url !== known.url && found.head !== known.head) {
+    throw new GatewayError("NOT_FOUND", "The pull request is at a former location of the repository. Open a new one.");
+  }
+  const isCurrent = found.commit !== null && OBJECT_ID.test(found.commit) && (found.commit !== outdated || found.state !== "open");
+  return { ...(await withChecks(host, found, isCurrent ? found.commit : known.commit, known)), revision: found.revision };
+}
+
+/** Reads the details of an open pull request. */
+export async function readDetails(host: CodeHost, pullRequest: SessionPullRequest): Promise<Details> {
+  const threads = await host.threads(pullRequest).catch(orElse([], "INTEGRATION_REFUSED")).then(visibleThreads, orElse(undefined));
+  return { threads, merge: await host.mergeStatus(pullRequest).catch(orElse(undefined)) };
+}
+
+/** Adds details to a pull request. It keeps the known ones that could not be read. Pure. */
+export function withDetails(
+  pullRequest: SessionPullRequest,
+  { threads, merge }: Details,
+  sent = pullRequest.feedback?.sent ?? [],
+): SessionPullRequest {
+  const { feedback: known, ...fields } = pullRequest;
+  return { ...fields, ...omitUndefined({ merge, feedback: threads === undefined ? known : summarize(pullRequest, threads, sent) }) };
+}
+
+/** Returns what stays true of a known pull request for a commit. Pure. */
+export function keptFor(
+  { number, commit, state, draft, base }: Omit<SessionPullRequest, "checks">,
+  known: SessionPullRequest | null,
+): Pick<SessionPullRequest, "feedback" | "merge"> {
+  if (known?.number !== number) return {};
+  const { feedback, merge } = known;
+  if (known.commit !== commit) return feedback === undefined ? {} : { feedback: { ...feedback, checks: 0, version: commit } };
+  return omitUndefined({ feedback, merge: state === "open" && draft === known.draft && base === known.base ? merge : undefined });
+}
+
+/** Returns the method for a merge that the host allows. Pure. @throws GatewayError INVALID_STATE, INVALID_MESSAGE */
+export function permittedMethod({ methods, blocker, message }: MergeStatus, wanted: MergeMethod | undefined): MergeMethod {
+  // The token of an administrator could bypass the rules, so the host is not even asked.
+  if (blocker !== undefined) throw new GatewayError("INVALID_STATE", `The pull request cannot be merged. ${message}`);
+  const method = wanted ?? methods[0];
+  if (method === undefined) throw new GatewayError("INVALID_STATE", "The repository permits no method of merging that the gateway has.");
+  if (methods.includes(method)) return method;
+  throw invalidField("/method", `must be one of: ${methods.join(", ")}`, `The repository does not permit the method ${method}.`);
+}
