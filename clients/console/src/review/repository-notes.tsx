@@ -4,7 +4,8 @@ import type { TurnView } from "#sdk/view";
 import { visibleText } from "../content/visible-text.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Dot } from "../ui/status.tsx";
-import { checksIn, PullRequestCard } from "./pull-request.tsx";
+import { hasNewFeedback } from "./pull-request/steps.ts";
+import { PullRequestCard } from "./pull-request.tsx";
 import { originOf } from "./session-origin.ts";
 
 /** The progress of cloning, the reason why it has failed, or what the clone lacks. */
@@ -36,15 +37,15 @@ export function CloneNote({ session }: { session: Session }): JSX.Element | null
   );
 }
 
-/** The notes after the last turn: the state of the clone, unless that turn reports it, and a pull request whose checks have failed. */
+/** The notes after the last turn: the state of the clone, unless that turn reports it, and a pull request that has new feedback or is merged. */
 export function RepositoryNotes({ session, last }: { session: Session; last: TurnView | undefined }): JSX.Element {
   const isReported = last?.end?.type === "turn_error" && last.end.message === originOf(session)?.message;
   const { pullRequest } = session;
-  const hasFailed = pullRequest?.state === "open" && checksIn(pullRequest, "failed").length > 0;
+  const hasNews = pullRequest !== undefined && (pullRequest.state === "merged" || hasNewFeedback(pullRequest));
   return (
     <div class="workspace-lines">
       {!isReported && <CloneNote session={session} />}
-      {hasFailed && <PullRequestCard session={session} pullRequest={pullRequest} />}
+      {hasNews && <PullRequestCard session={session} pullRequest={pullRequest} isBrief />}
     </div>
   );
 }

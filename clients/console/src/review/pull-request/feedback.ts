@@ -1,0 +1,44 @@
+import { signal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import type { PullRequestFeedback, PullRequestThread, Session } from "#sdk";
+import { rest } from "../../gateway/rest.ts";
+
+/** The feedback that was last loaded, which the conversation, the review and its diffs share. */
+interface Loaded {
+  readonly sessionId: string;
+  /** Version that was last requested. */
+  readonly version: string;
+  readonly value: PullRequestFeedback | null;
+  readonly problem: string | null;
+}
+
+const loaded = signal<Loaded | null>(null);
+
+/** Loads the feedback of a session's open pull request whenever it changes. */
+export function useFeedback({ id: sessionId, pullRequest }: Session): Pick<Loaded, "value" | "problem"> & { readonly reload: () => void } {
+  const version = pullRequest?.state === "open" ? pullRequest.feedback?.version : undefined;
+  useEffect(() => {
+    const known = loaded.peek();
+    if (version === undefined) loaded.value = null;
+    else if (known?.sessionId !== sessionId || known.version !== version) void load(sessionId, version);
+  }, [sessionId, version]);
+  const { value = null, problem = null } = (version !== undefined && loaded.value?.sessionId === sessionId && loaded.value) || {};
+  return { value, problem, reload: () => void load(sessionId, version ?? "") };
+}
+
+/** Returns the unresolved threads on lines of a file, as far as `useFeedback` has loaded them. */
+export function lineThreads(sessionId: string, path: string): PullRequestThread[] {
+  const threads = loaded.value?.sessionId === sessionId ? (loaded.value.value?.threads ?? []) : [];
+  return threads.filter((thread) => thread.path === path && thread.line !== undefined && thread.status !== "resolved");
+}
+
+async function load(sessionId: string, version: string): Promise<void> {
+  const known = loaded.peek();
+  const loading: Loaded = { sessionId, version, value: known?.sessionId === sessionId ? known.value : null, problem: null };
+  loaded.value = loading;
+  const result = await rest.sessionPullRequests.feedback({ sessionId }).then(
+    ({ body }) => ({ value: body }),
+    (error: Error) => ({ problem: error.message }),
+  );
+  if (loaded.peek() === loading) loaded.value = { ...loading, ...result };
+}

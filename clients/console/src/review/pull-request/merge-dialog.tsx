@@ -1,0 +1,113 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { MergeMethod, Session, SessionPullRequest } from "#sdk";
+import { rest } from "../../gateway/rest.ts";
+import { counted } from "../../page/format.ts";
+import { attempt } from "../../page/problems.ts";
+import { Button } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { Form } from "../../ui/form.tsx";
+import { SelectField } from "../../ui/select-field.tsx";
+import { showBranch } from "../branch/branch-state.ts";
+import { shortHash } from "../session-origin.ts";
+import { HostLink } from "./host-link.tsx";
+import { archiveSession, mayArchive } from "./steps.ts";
+
+const METHODS = { merge: "Merge commit", squash: "Squash", rebase: "Rebase", fastForward: "Fast-forward" };
+
+interface MergeDialogProps {
+  readonly session: Session;
+  /** Whether the session has work that the pull request lacks. */
+  readonly hasUndelivered?: boolean;
+  readonly onClose: () => void;
+}
+
+/** Merges the pull request of a session at its server, or shows what prevents that. */
+export function MergeDialog({ session, hasUndelivered = false, onClose }: MergeDialogProps): JSX.Element | null {
+  const { id: sessionId, pullRequest } = session;
+  // A commit that arrives while the dialog is open is not merged unseen.
+  const [commit, setCommit] = useState(pullRequest?.commit ?? "");
+  if (pullRequest === undefined) return null;
+  const { number, url, title, base, merge } = pullRequest;
+  const { methods = [], usesQueue = false } = merge ?? {};
+  const submit = async ({ method, archive }: Readonly<Record<string, string>>) => {
+    const body = { commit, ...(method !== undefined && { method: method as MergeMethod }) };
+    const { state } = (await rest.sessionPullRequests.merge({ sessionId, body })).body;
+    if (state === "merged" && archive === "on") attempt(archiveSession(sessionId));
+    onClose();
+  };
+  return (
+    <Dialog title={`Merge into ${base}`} class="review-dialog" onClose={onClose}>
+      <p dir="auto">
+        <HostLink url={url}>
+          {title} #{number}
+        </HostLink>
+      </p>
+      {merge?.blocker !== undefined ? (
+        <Blocked sessionId={sessionId} pullRequest={pullRequest} onClose={onClose} />
+      ) : commit !== pullRequest.commit ? (
+        <>
+          <p class="warning" role="alert">
+            The pull request has a new commit, {shortHash(pullRequest.commit)}. Review it first.
+          </p>
+          <Button size="wide" onClick={() => setCommit(pullRequest.commit)}>
+            Continue with this commit
+          </Button>
+        </>
+      ) : (
+        <Form action={usesQueue ? "Add to the merge queue" : "Merge"} onSubmit={submit}>
+          <Warnings pullRequest={pullRequest} hasUndelivered={hasUndelivered} />
+          {methods.length > 1 && (
+            <SelectField label="Method" name="method" value={methods[0] ?? ""} choices={methods.map((each) => [each, METHODS[each]])} />
+          )}
+          {!usesQueue && mayArchive(session) && (
+            <label class="check">
+              <input type="checkbox" name="archive" defaultChecked={!hasUndelivered} /> Archive the session
+            </label>
+          )}
+        </Form>
+      )}
+    </Dialog>
+  );
+}
+
+/** The reasons against a merge that the server allows. */
+function Warnings({ pullRequest, hasUndelivered }: { pullRequest: SessionPullRequest; hasUndelivered: boolean }): JSX.Element | null {
+  const count = (state: string) => pullRequest.checks.filter((check) => check.state === state).length;
+  const warnings = [
+    count("failed") > 0 && `${counted(count("failed"), "check")} failed.`,
+    count("pending") > 0 && `${counted(count("pending"), "check")} still running.`,
+    hasUndelivered && "The session has changes that are not in the pull request.",
+  ].filter(Boolean);
+  return warnings.length === 0 ? null : <p class="warning">{warnings.join(" ")}</p>;
+}
+
+/** The reason why the server does not merge, with the button that solves it. */
+function Blocked({
+  sessionId,
+  pullRequest,
+  onClose,
+}: {
+  sessionId: string;
+  pullRequest: SessionPullRequest;
+  onClose: () => void;
+}): JSX.Element {
+  const { commit, title, base, merge } = pullRequest;
+  const isDraft = merge?.blocker === "draft";
+  const needsUpdate = merge?.blocker === "conflict" || merge?.blocker === "behind";
+  const solve = async () => {
+    if (needsUpdate) {
+      onClose();
+      return showBranch(sessionId, "base");
+    }
+    if (isDraft) await rest.sessionPullRequests.propose({ sessionId, body: { commit, title, draft: false } });
+    await rest.sessionPullRequests.read({ sessionId });
+  };
+  return (
+    <Form action={isDraft ? "Mark as ready" : needsUpdate ? `Update from ${base}` : "Check again"} onSubmit={solve}>
+      <p class="warning" role="alert">
+        {merge?.message}
+      </p>
+    </Form>
+  );
+}

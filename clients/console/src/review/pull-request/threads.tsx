@@ -1,0 +1,51 @@
+import "../../styles/pull-request.css";
+import type { JSX } from "preact";
+import type { FailedCheck, PullRequestThread } from "#sdk";
+import { markUnseen } from "../../../../../packages/text-files/unseen-characters.ts";
+import { Markdown } from "../../content/markdown/markdown.tsx";
+import { Button } from "../../ui/button.tsx";
+import { Problem, useAction } from "../../ui/form.tsx";
+import { HostLink } from "./host-link.tsx";
+import { sendFeedback } from "./steps.ts";
+
+interface ItemProps<Item> {
+  readonly sessionId: string;
+  readonly item: Item;
+  readonly maySend: boolean;
+}
+
+/** A reviewer's comment with its replies. */
+export function Thread(props: ItemProps<PullRequestThread>): JSX.Element {
+  const { comments, startLine, line } = props.item;
+  return (
+    <div class="review-thread">
+      {comments.map(({ author, isBot, body }, index) => (
+        <div key={index}>
+          <b>{markUnseen(author)}</b>
+          <span class="soft">
+            {isBot && " · bot"}
+            {index === 0 && startLine !== undefined && ` · lines ${startLine}–${line}`}
+          </span>
+          <Markdown text={markUnseen(body)} />
+        </div>
+      ))}
+      <FeedbackActions {...props} />
+    </div>
+  );
+}
+
+/** The link to a thread or check, and the button that sends it alone. */
+export function FeedbackActions({ sessionId, item, maySend }: ItemProps<PullRequestThread | FailedCheck>): JSX.Element {
+  const { run, isBusy, problem } = useAction();
+  return (
+    <footer class="feedback-actions">
+      <Problem message={problem} />
+      {maySend && (
+        <Button variant="quiet" disabled={isBusy} onClick={() => run(() => sendFeedback(sessionId, [item.id]))}>
+          {item.status === "sent" ? "Send again" : "Send to the agent"}
+        </Button>
+      )}
+      {item.url !== undefined && <HostLink url={item.url}>Open</HostLink>}
+    </footer>
+  );
+}
