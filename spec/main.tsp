@@ -65,6 +65,7 @@ import "./rest/session-changes.tsp";
 import "./rest/session-drafts.tsp";
 import "./rest/session-branch.tsp";
 import "./rest/session-pull-requests.tsp";
+import "./rest/session-branch-names.tsp";
 import "./rest/comparisons.tsp";
 import "./rest/files.tsp";
 import "./rest/uploads.tsp";

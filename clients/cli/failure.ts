@@ -1,5 +1,6 @@
 import { ClosedError, ConnectionLostError, GatewayError } from "#sdk/shared/errors";
 import { unsentOf } from "#sdk/shared/unsent";
+import { freeBranchOf } from "../shared/branch-name.ts";
 import { EXIT, type ExitCode } from "./exit-codes.ts";
 import { localGatewayUrl } from "./gateway/local-gateway.ts";
 import { LoginEndedError } from "./gateway/logins.ts";
@@ -49,6 +50,11 @@ export function failureOf(error: unknown, gateway: Gateway): { message: string; 
     const replaced = replacedCommit(error);
     if (replaced !== undefined) {
       return { message: harmless(`${error.message} (${error.code})\nConfirm it with: --replaces ${replaced}`), exitCode: EXIT.failed };
+    }
+    const free = freeBranchOf(error);
+    if (free !== undefined) {
+      const remedy = `Rename it with: diminuendo sessions rename-branch $ID ${free}`;
+      return { message: harmless(`${error.message} (${error.code})\n${remedy}`), exitCode: EXIT.failed };
     }
     if (error.code === "AGENT_NOT_FOUND") return { message: `${message}\nList the agents with: diminuendo agents`, exitCode: EXIT.failed };
     return { message, exitCode: error.code === "FORBIDDEN" ? EXIT.unauthorized : EXIT.failed };

@@ -8,6 +8,7 @@ export const SETUP_LABELS = {
   testCommand: "Test command",
   testPaths: "Test files",
   testTimeLimitMs: "Test time limit",
+  branchPattern: "Branch names",
 } as const satisfies Record<keyof RepositorySetup, string>;
 
 /** A proposed setting as text, which is empty if it has no value. */
@@ -33,5 +34,5 @@ function textOf(value: RepositorySetup[keyof RepositorySetup] = ""): string {
 /** Returns the change after which a repository has exactly these settings. Pure. */
 export function setupPatch(settings: RepositorySetup): RepositoryPatch {
   const { setupCommand = null, copyFiles = [], runCommand = null, testCommand = null, testPaths = [], testTimeLimitMs = null } = settings;
-  return { setupCommand, copyFiles, runCommand, testCommand, testPaths, testTimeLimitMs };
+  return { setupCommand, copyFiles, runCommand, testCommand, testPaths, testTimeLimitMs, branchPattern: settings.branchPattern ?? null };
 }

@@ -125,13 +125,13 @@ const schema_612d5d2455e2 = {"type":"object","properties":{"type":{"type":"strin
 
 const schema_678cb4c3dae1 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"name":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"ref":{"$ref":"spec://protocol/#/$defs/GitReference"},"state":{"type":"string","enum":["cloning","ready","failed"]},"progress":{"type":"integer","minimum":0,"maximum":100},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["owner","name","ref","state"]};
 
+const schema_6f47e5b50f68 = {"type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"createdBy":{"$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","kind","location","createdBy","createdAt"]};
+
 const schema_7435901a9386 = {"type":"string","enum":["skip","queue","allow"]};
 
 const schema_7f0248ac586d = {"type":"object","properties":{"optionId":{"type":"string","minLength":1,"maxLength":256},"name":{"type":"string"},"description":{"type":"string"},"category":{"type":"string"},"kind":{"type":"string","enum":["select","boolean"]},"value":{"anyOf":[{"type":"string"},{"type":"boolean"}]},"choices":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/SessionOptionChoice"}}},"required":["optionId","name","kind","value"]};
 
 const schema_8aa546904c18 = {"type":"string","enum":["none","github","slack","stripe","standard"]};
-
-const schema_91a23733bfd9 = {"type":"object","properties":{"repositoryId":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"$ref":"spec://protocol/#/$defs/RepositoryKind"},"name":{"type":"string"},"ref":{"$ref":"spec://protocol/#/$defs/GitReference"},"remote":{"type":"string","maxLength":250,"pattern":"^\\w[\\w.-]*$"},"pullRequest":{"$ref":"spec://protocol/#/$defs/PullRequestNumber"},"pullRequestUrl":{"type":"string"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"branch":{"$ref":"spec://protocol/#/$defs/GitReference"},"includeUncommitted":{"type":"boolean"},"state":{"type":"string","enum":["cloning","ready","failed"]},"progress":{"type":"integer","minimum":0,"maximum":100},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["repositoryId","kind","name","ref","branch","includeUncommitted","state"]};
 
 const schema_97f617b54df6 = {"type":"object","properties":{"name":{"type":"string"},"state":{"type":"string","enum":["pending","passed","failed","skipped"]},"url":{"type":"string"},"optional":{"type":"boolean"}},"required":["name","state"]};
 
@@ -147,6 +147,8 @@ const schema_a5503637e5f9 = {"type":"string","enum":["MON","TUE","WED","THU","FR
 
 const schema_a5873c7a46a0 = {"type":"string","enum":["draft","conflict","behind","checks","review","permission","checking","queued","other"]};
 
+const schema_aabe2088cf4c = {"type":"object","properties":{"repositoryId":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"$ref":"spec://protocol/#/$defs/RepositoryKind"},"name":{"type":"string"},"ref":{"$ref":"spec://protocol/#/$defs/GitReference"},"remote":{"type":"string","maxLength":250,"pattern":"^\\w[\\w.-]*$"},"pullRequest":{"$ref":"spec://protocol/#/$defs/PullRequestNumber"},"pullRequestUrl":{"type":"string"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"branch":{"$ref":"spec://protocol/#/$defs/GitReference"},"isRenamed":{"type":"boolean"},"includeUncommitted":{"type":"boolean"},"state":{"type":"string","enum":["cloning","ready","failed"]},"progress":{"type":"integer","minimum":0,"maximum":100},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["repositoryId","kind","name","ref","branch","includeUncommitted","state"]};
+
 const schema_ae2666ce0fee = {"type":"string","enum":["comment","review","pullRequest"]};
 
 const schema_b9b1204b6222 = {"type":"object","required":["type"],"properties":{"type":{"enum":["session_state","turn_started","text_delta","turn_complete","turn_stopped","turn_error","steered","thinking.start","thinking.progress","thinking.complete","tool_call_start","tool_call_delta","tool_call","tool_call_update","tool_result","tool_error","question_requested","permission_requested","question_answered","approval_resolved","terminal.stream","terminal.complete","sandbox.provisioning","sandbox.init","sandbox.removed","sandbox.limit_exceeded","plan.updated","commands.updated","settings.updated","usage.updated","file_changed","agent.starting","agent.retrying","queue.updated","files_skipped","subagent.text","agent.notice","context.restored","mcp_server.failed","file_restored","file_saved","session_rewound","checkpoint.created","checkpoint.failed","commit.created","commit.delivered","branch.updated","pull_request.updated","comparison.updated","process.started","process.output","process.exited"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/SessionState"},{"$ref":"spec://protocol/#/$defs/TurnStarted"},{"$ref":"spec://protocol/#/$defs/TextDelta"},{"$ref":"spec://protocol/#/$defs/TurnComplete"},{"$ref":"spec://protocol/#/$defs/TurnStopped"},{"$ref":"spec://protocol/#/$defs/TurnError"},{"$ref":"spec://protocol/#/$defs/Steered"},{"$ref":"spec://protocol/#/$defs/ThinkingStart"},{"$ref":"spec://protocol/#/$defs/ThinkingProgress"},{"$ref":"spec://protocol/#/$defs/ThinkingComplete"},{"$ref":"spec://protocol/#/$defs/ToolCallStart"},{"$ref":"spec://protocol/#/$defs/ToolCallDelta"},{"$ref":"spec://protocol/#/$defs/ToolCall"},{"$ref":"spec://protocol/#/$defs/ToolCallUpdate"},{"$ref":"spec://protocol/#/$defs/ToolResult"},{"$ref":"spec://protocol/#/$defs/ToolError"},{"$ref":"spec://protocol/#/$defs/QuestionRequested"},{"$ref":"spec://protocol/#/$defs/PermissionRequested"},{"$ref":"spec://protocol/#/$defs/QuestionAnswered"},{"$ref":"spec://protocol/#/$defs/ApprovalResolved"},{"$ref":"spec://protocol/#/$defs/TerminalStream"},{"$ref":"spec://protocol/#/$defs/TerminalComplete"},{"$ref":"spec://protocol/#/$defs/SandboxProvisioning"},{"$ref":"spec://protocol/#/$defs/SandboxInit"},{"$ref":"spec://protocol/#/$defs/SandboxRemoved"},{"$ref":"spec://protocol/#/$defs/SandboxLimitExceeded"},{"$ref":"spec://protocol/#/$defs/PlanUpdated"},{"$ref":"spec://protocol/#/$defs/CommandsUpdated"},{"$ref":"spec://protocol/#/$defs/SettingsUpdated"},{"$ref":"spec://protocol/#/$defs/UsageUpdated"},{"$ref":"spec://protocol/#/$defs/FileChanged"},{"$ref":"spec://protocol/#/$defs/AgentStarting"},{"$ref":"spec://protocol/#/$defs/AgentRetrying"},{"$ref":"spec://protocol/#/$defs/QueueUpdated"},{"$ref":"spec://protocol/#/$defs/FilesSkipped"},{"$ref":"spec://protocol/#/$defs/SubagentText"},{"$ref":"spec://protocol/#/$defs/AgentNotice"},{"$ref":"spec://protocol/#/$defs/ContextRestored"},{"$ref":"spec://protocol/#/$defs/McpServerFailed"},{"$ref":"spec://protocol/#/$defs/FileRestored"},{"$ref":"spec://protocol/#/$defs/FileSaved"},{"$ref":"spec://protocol/#/$defs/SessionRewound"},{"$ref":"spec://protocol/#/$defs/CheckpointCreated"},{"$ref":"spec://protocol/#/$defs/CheckpointFailed"},{"$ref":"spec://protocol/#/$defs/CommitCreated"},{"$ref":"spec://protocol/#/$defs/CommitDelivered"},{"$ref":"spec://protocol/#/$defs/BranchUpdated"},{"$ref":"spec://protocol/#/$defs/PullRequestUpdated"},{"$ref":"spec://protocol/#/$defs/ComparisonUpdated"},{"$ref":"spec://protocol/#/$defs/ProcessStarted"},{"$ref":"spec://protocol/#/$defs/ProcessOutput"},{"$ref":"spec://protocol/#/$defs/ProcessExited"}]};
@@ -154,8 +156,6 @@ const schema_b9b1204b6222 = {"type":"object","required":["type"],"properties":{"
 const schema_c2780b0cd047 = {"type":"object","properties":{"type":{"type":"string","const":"branch.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["merge","rebase","continue","abort"]},"branch":{"type":"string"},"hasConflicts":{"type":"boolean"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","commit","how","hasConflicts","userId"]};
 
 const schema_c3ff6d176dcf = {"type":"object","properties":{"type":{"type":"string","const":"turn_complete"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"finalText":{"type":"string"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["type","sessionId","seq","ts","turnId","finalText","stopReason","usage"]};
-
-const schema_c9a0971d4dde = {"type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"createdBy":{"$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","kind","location","createdBy","createdAt"]};
 
 const schema_cc41be6417b8 = {"type":"string","enum":["inactive","activating","ready","running","waiting","deactivating","error"]};
 
@@ -2492,7 +2492,7 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",sc
 return false;
 }
 if(!(((((data1 === "folder") || (data1 === "git")) || (data1 === "github")) || (data1 === "gitlab")) || (data1 === "gitea"))){
-validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_c9a0971d4dde.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_6f47e5b50f68.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs4 === errors;
@@ -2624,18 +2624,46 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.testCommand !== undefined){
-let data7 = data.testCommand;
+if(data.branchPattern !== undefined){
+let data7 = data.branchPattern;
 const _errs18 = errors;
 const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data7 === "string"){
-if(data7.length > 4000 && func_0044e423799d(data7) > 4000){
-validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
+if(data7.length > 100 && func_0044e423799d(data7) > 100){
+validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data7.length < 1){
+validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs18 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.testCommand !== undefined){
+let data8 = data.testCommand;
+const _errs21 = errors;
+const _errs22 = errors;
+if(errors === _errs22){
+if(typeof data8 === "string"){
+if(data8.length > 4000 && func_0044e423799d(data8) > 4000){
+validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
+return false;
+}
+else {
+if(data8.length < 1){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -2646,64 +2674,64 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/testComm
 return false;
 }
 }
-var valid0 = _errs18 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.testPaths !== undefined){
-const _errs21 = errors;
-if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
-vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs21 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data.testPaths !== undefined){
+const _errs24 = errors;
+if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
+vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs24 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.testTimeLimitMs !== undefined){
-let data9 = data.testTimeLimitMs;
-const _errs22 = errors;
-const _errs23 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
+let data10 = data.testTimeLimitMs;
+const _errs25 = errors;
+const _errs26 = errors;
+if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs23){
-if((typeof data9 == "number") && (isFinite(data9))){
-if(data9 > 3600000 || isNaN(data9)){
+if(errors === _errs26){
+if((typeof data10 == "number") && (isFinite(data10))){
+if(data10 > 3600000 || isNaN(data10)){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"}];
 return false;
 }
 else {
-if(data9 < 1000 || isNaN(data9)){
+if(data10 < 1000 || isNaN(data10)){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
 return false;
 }
 }
 }
 }
-var valid0 = _errs22 === errors;
+var valid0 = _errs25 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createdBy !== undefined){
-let data10 = data.createdBy;
-const _errs25 = errors;
-const _errs26 = errors;
-if(errors === _errs26){
-if(typeof data10 === "string"){
-if(data10.length > 255 && func_0044e423799d(data10) > 255){
+let data11 = data.createdBy;
+const _errs28 = errors;
+const _errs29 = errors;
+if(errors === _errs29){
+if(typeof data11 === "string"){
+if(data11.length > 255 && func_0044e423799d(data11) > 255){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data10.length < 1){
+if(data11.length < 1){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -2714,19 +2742,19 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdB
 return false;
 }
 }
-var valid0 = _errs25 === errors;
+var valid0 = _errs28 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createdAt !== undefined){
-let data11 = data.createdAt;
-const _errs28 = errors;
-const _errs29 = errors;
-if(errors === _errs29){
-if(typeof data11 === "string"){
-if(!pattern_f1b6aacfe57f.test(data11)){
+let data12 = data.createdAt;
+const _errs31 = errors;
+const _errs32 = errors;
+if(errors === _errs32){
+if(typeof data12 === "string"){
+if(!pattern_f1b6aacfe57f.test(data12)){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -2736,10 +2764,11 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdA
 return false;
 }
 }
-var valid0 = _errs28 === errors;
+var valid0 = _errs31 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -15147,10 +15176,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.includeUncommitted !== undefined){
+if(data.isRenamed !== undefined){
 const _errs37 = errors;
-if(typeof data.includeUncommitted !== "boolean"){
-validate_type_SessionSource.errors = [{instancePath:instancePath+"/includeUncommitted",schemaPath:"#/properties/includeUncommitted/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+if(typeof data.isRenamed !== "boolean"){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/isRenamed",schemaPath:"#/properties/isRenamed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs37 === errors;
@@ -15159,15 +15188,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.state !== undefined){
-let data10 = data.state;
+if(data.includeUncommitted !== undefined){
 const _errs39 = errors;
-if(typeof data10 !== "string"){
-validate_type_SessionSource.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if(!(((data10 === "cloning") || (data10 === "ready")) || (data10 === "failed"))){
-validate_type_SessionSource.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema_91a23733bfd9.properties.state.enum},message:"must be equal to one of the allowed values"}];
+if(typeof data.includeUncommitted !== "boolean"){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/includeUncommitted",schemaPath:"#/properties/includeUncommitted/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs39 === errors;
@@ -15176,26 +15200,16 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.progress !== undefined){
-let data11 = data.progress;
+if(data.state !== undefined){
+let data11 = data.state;
 const _errs41 = errors;
-if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
-validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+if(typeof data11 !== "string"){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(errors === _errs41){
-if((typeof data11 == "number") && (isFinite(data11))){
-if(data11 > 100 || isNaN(data11)){
-validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100},message:"must be <= 100"}];
+if(!(((data11 === "cloning") || (data11 === "ready")) || (data11 === "failed"))){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema_aabe2088cf4c.properties.state.enum},message:"must be equal to one of the allowed values"}];
 return false;
-}
-else {
-if(data11 < 0 || isNaN(data11)){
-validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
-return false;
-}
-}
-}
 }
 var valid0 = _errs41 === errors;
 }
@@ -15203,13 +15217,40 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.message !== undefined){
-let data12 = data.message;
+if(data.progress !== undefined){
+let data12 = data.progress;
 const _errs43 = errors;
-const _errs44 = errors;
-if(errors === _errs44){
-if(typeof data12 === "string"){
-if(data12.length > 500 && func_0044e423799d(data12) > 500){
+if(!(((typeof data12 == "number") && (!(data12 % 1) && !isNaN(data12))) && (isFinite(data12)))){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs43){
+if((typeof data12 == "number") && (isFinite(data12))){
+if(data12 > 100 || isNaN(data12)){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100},message:"must be <= 100"}];
+return false;
+}
+else {
+if(data12 < 0 || isNaN(data12)){
+validate_type_SessionSource.errors = [{instancePath:instancePath+"/progress",schemaPath:"#/properties/progress/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs43 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.message !== undefined){
+let data13 = data.message;
+const _errs45 = errors;
+const _errs46 = errors;
+if(errors === _errs46){
+if(typeof data13 === "string"){
+if(data13.length > 500 && func_0044e423799d(data13) > 500){
 validate_type_SessionSource.errors = [{instancePath:instancePath+"/message",schemaPath:"spec://protocol/#/$defs/ErrorMessage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
@@ -15219,10 +15260,11 @@ validate_type_SessionSource.errors = [{instancePath:instancePath+"/message",sche
 return false;
 }
 }
-var valid0 = _errs43 === errors;
+var valid0 = _errs45 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -21986,7 +22028,7 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",s
 return false;
 }
 if(!(((((data1 === "folder") || (data1 === "git")) || (data1 === "github")) || (data1 === "gitlab")) || (data1 === "gitea"))){
-validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_c9a0971d4dde.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_6f47e5b50f68.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs4 === errors;
@@ -22118,18 +22160,46 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.testCommand !== undefined){
-let data7 = data.testCommand;
+if(data.branchPattern !== undefined){
+let data7 = data.branchPattern;
 const _errs18 = errors;
 const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data7 === "string"){
-if(data7.length > 4000 && func_0044e423799d(data7) > 4000){
-validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
+if(data7.length > 100 && func_0044e423799d(data7) > 100){
+validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data7.length < 1){
+validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs18 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.testCommand !== undefined){
+let data8 = data.testCommand;
+const _errs21 = errors;
+const _errs22 = errors;
+if(errors === _errs22){
+if(typeof data8 === "string"){
+if(data8.length > 4000 && func_0044e423799d(data8) > 4000){
+validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
+return false;
+}
+else {
+if(data8.length < 1){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -22140,64 +22210,64 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/testCom
 return false;
 }
 }
-var valid0 = _errs18 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.testPaths !== undefined){
-const _errs21 = errors;
-if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
-vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs21 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data.testPaths !== undefined){
+const _errs24 = errors;
+if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
+vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs24 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.testTimeLimitMs !== undefined){
-let data9 = data.testTimeLimitMs;
-const _errs22 = errors;
-const _errs23 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
+let data10 = data.testTimeLimitMs;
+const _errs25 = errors;
+const _errs26 = errors;
+if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs23){
-if((typeof data9 == "number") && (isFinite(data9))){
-if(data9 > 3600000 || isNaN(data9)){
+if(errors === _errs26){
+if((typeof data10 == "number") && (isFinite(data10))){
+if(data10 > 3600000 || isNaN(data10)){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"}];
 return false;
 }
 else {
-if(data9 < 1000 || isNaN(data9)){
+if(data10 < 1000 || isNaN(data10)){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
 return false;
 }
 }
 }
 }
-var valid0 = _errs22 === errors;
+var valid0 = _errs25 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createdBy !== undefined){
-let data10 = data.createdBy;
-const _errs25 = errors;
-const _errs26 = errors;
-if(errors === _errs26){
-if(typeof data10 === "string"){
-if(data10.length > 255 && func_0044e423799d(data10) > 255){
+let data11 = data.createdBy;
+const _errs28 = errors;
+const _errs29 = errors;
+if(errors === _errs29){
+if(typeof data11 === "string"){
+if(data11.length > 255 && func_0044e423799d(data11) > 255){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data10.length < 1){
+if(data11.length < 1){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -22208,19 +22278,19 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/created
 return false;
 }
 }
-var valid0 = _errs25 === errors;
+var valid0 = _errs28 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createdAt !== undefined){
-let data11 = data.createdAt;
-const _errs28 = errors;
-const _errs29 = errors;
-if(errors === _errs29){
-if(typeof data11 === "string"){
-if(!pattern_f1b6aacfe57f.test(data11)){
+let data12 = data.createdAt;
+const _errs31 = errors;
+const _errs32 = errors;
+if(errors === _errs32){
+if(typeof data12 === "string"){
+if(!pattern_f1b6aacfe57f.test(data12)){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -22230,10 +22300,11 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/created
 return false;
 }
 }
-var valid0 = _errs28 === errors;
+var valid0 = _errs31 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

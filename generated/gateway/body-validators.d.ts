@@ -28,6 +28,7 @@ export declare const SessionPullRequestsPush_body: Validator;
 export declare const SessionPullRequestsPropose_body: Validator;
 export declare const SessionPullRequestsSendFeedback_body: Validator;
 export declare const SessionPullRequestsMerge_body: Validator;
+export declare const SessionBranchNamesRename_body: Validator;
 export declare const ComparisonsCreate_body: Validator;
 export declare const ComparisonsEstimate_body: Validator;
 export declare const ComparisonsFeedback_body: Validator;

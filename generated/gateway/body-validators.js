@@ -27,6 +27,7 @@ export const SessionPullRequestsPush_body = validate_whole_NewPush;
 export const SessionPullRequestsPropose_body = validate_whole_PullRequestProposal;
 export const SessionPullRequestsSendFeedback_body = validate_whole_FeedbackSelection;
 export const SessionPullRequestsMerge_body = validate_whole_PullRequestMerge;
+export const SessionBranchNamesRename_body = validate_whole_BranchName;
 export const ComparisonsCreate_body = validate_whole_NewComparison;
 export const ComparisonsEstimate_body = validate_whole_ComparisonEstimateRequest;
 export const ComparisonsFeedback_body = validate_whole_AttemptReference;
@@ -219,6 +220,8 @@ const schema_c1090c707069 = {"type":"object","properties":{"text":{"$ref":"spec:
 
 const schema_ca30926f3506 = {"type":"string","enum":["inbox","email","push","webhook"]};
 
+const schema_d1d97214940e = {"type":"object","properties":{"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"$ref":"spec://protocol/#/$defs/CredentialName"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"}},"required":["kind","location"]};
+
 const schema_d59bf77bb137 = {"type":"object","properties":{"interruptId":{"$ref":"spec://protocol/#/$defs/RequestId"},"status":{"type":"string","enum":["resolved","cancelled"]},"payload":{"anyOf":[{"type":"object","additionalProperties":true},{"type":"null"}]}},"required":["interruptId","status"]};
 
 const schema_da94a52a47f4 = {"type":"object","properties":{"whenBusy":{"type":"string","enum":["reject","queue","interrupt"]}},"required":[]};
@@ -226,8 +229,6 @@ const schema_da94a52a47f4 = {"type":"object","properties":{"whenBusy":{"type":"s
 const schema_e27d11a01dc3 = {"type":"object","properties":{"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20},"seq":{"type":"integer","minimum":1},"attempts":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/NewAttempt"},"minItems":2,"maxItems":4},"permissions":{"type":"string","enum":["ask","allow","reject"],"default":"ask"}},"required":["text","attempts"]};
 
 const schema_f46cc0ba2aae = {"type":"string","enum":["none","one","all"]};
-
-const schema_f6d0a1c62ea9 = {"type":"object","properties":{"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"$ref":"spec://protocol/#/$defs/CredentialName"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"}},"required":["kind","location"]};
 
 const schema_f7d30ee76013 = {"type":"string","enum":["merge","rebase"]};
 
@@ -7325,6 +7326,56 @@ validate_whole_AutomationPatch.errors = vErrors;
 return errors === 0;
 }
 
+function validate_whole_BranchName(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+validate_whole_BranchName.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_59327812f6a0.test(data0)){
+validate_whole_BranchName.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 250 && func_0044e423799d(data0) > 250){
+validate_whole_BranchName.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_whole_BranchName.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate_whole_BranchName.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate_whole_BranchName.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_BranchName.errors = vErrors;
+return errors === 0;
+}
+
 function validate_whole_Budget(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -12487,7 +12538,7 @@ validate_whole_NewRepository.errors = [{instancePath:instancePath+"/kind",schema
 return false;
 }
 if(!(((((data0 === "folder") || (data0 === "git")) || (data0 === "github")) || (data0 === "gitlab")) || (data0 === "gitea"))){
-validate_whole_NewRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_f6d0a1c62ea9.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_d1d97214940e.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -12653,18 +12704,46 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.testCommand !== undefined){
-let data7 = data.testCommand;
+if(data.branchPattern !== undefined){
+let data7 = data.branchPattern;
 const _errs18 = errors;
 const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data7 === "string"){
-if(data7.length > 4000 && func_0044e423799d(data7) > 4000){
-validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
+if(data7.length > 100 && func_0044e423799d(data7) > 100){
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data7.length < 1){
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs18 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.testCommand !== undefined){
+let data8 = data.testCommand;
+const _errs21 = errors;
+const _errs22 = errors;
+if(errors === _errs22){
+if(typeof data8 === "string"){
+if(data8.length > 4000 && func_0044e423799d(data8) > 4000){
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
+return false;
+}
+else {
+if(data8.length < 1){
 validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -12675,50 +12754,51 @@ validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testCommand"
 return false;
 }
 }
-var valid0 = _errs18 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.testPaths !== undefined){
-const _errs21 = errors;
-if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
-vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs21 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data.testPaths !== undefined){
+const _errs24 = errors;
+if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
+vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs24 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.testTimeLimitMs !== undefined){
-let data9 = data.testTimeLimitMs;
-const _errs22 = errors;
-const _errs23 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
+let data10 = data.testTimeLimitMs;
+const _errs25 = errors;
+const _errs26 = errors;
+if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
 validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs23){
-if((typeof data9 == "number") && (isFinite(data9))){
-if(data9 > 3600000 || isNaN(data9)){
+if(errors === _errs26){
+if((typeof data10 == "number") && (isFinite(data10))){
+if(data10 > 3600000 || isNaN(data10)){
 validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"}];
 return false;
 }
 else {
-if(data9 < 1000 || isNaN(data9)){
+if(data10 < 1000 || isNaN(data10)){
 validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
 return false;
 }
 }
 }
 }
-var valid0 = _errs22 === errors;
+var valid0 = _errs25 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -15643,8 +15723,8 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.testCommand !== undefined){
-let data7 = data.testCommand;
+if(data.branchPattern !== undefined){
+let data7 = data.branchPattern;
 const _errs35 = errors;
 const _errs36 = errors;
 let valid10 = false;
@@ -15652,8 +15732,8 @@ const _errs37 = errors;
 const _errs38 = errors;
 if(errors === _errs38){
 if(typeof data7 === "string"){
-if(data7.length > 4000 && func_0044e423799d(data7) > 4000){
-const err21 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
+if(data7.length > 100 && func_0044e423799d(data7) > 100){
+const err21 = {instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"};
 if(vErrors === null){
 vErrors = [err21];
 }
@@ -15664,7 +15744,7 @@ errors++;
 }
 else {
 if(data7.length < 1){
-const err22 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
+const err22 = {instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err22];
 }
@@ -15676,7 +15756,7 @@ errors++;
 }
 }
 else {
-const err23 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
+const err23 = {instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err23];
 }
@@ -15691,7 +15771,7 @@ valid10 = valid10 || _valid4;
 if(!valid10){
 const _errs40 = errors;
 if(data7 !== null){
-const err24 = {instancePath:instancePath+"/testCommand",schemaPath:"#/properties/testCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+const err24 = {instancePath:instancePath+"/branchPattern",schemaPath:"#/properties/branchPattern/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err24];
 }
@@ -15704,7 +15784,7 @@ var _valid4 = _errs40 === errors;
 valid10 = valid10 || _valid4;
 }
 if(!valid10){
-const err25 = {instancePath:instancePath+"/testCommand",schemaPath:"#/properties/testCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+const err25 = {instancePath:instancePath+"/branchPattern",schemaPath:"#/properties/branchPattern/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err25];
 }
@@ -15732,27 +15812,17 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.testPaths !== undefined){
+if(data.testCommand !== undefined){
+let data8 = data.testCommand;
 const _errs42 = errors;
-if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
-vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs42 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.testTimeLimitMs !== undefined){
-let data9 = data.testTimeLimitMs;
 const _errs43 = errors;
-const _errs44 = errors;
 let valid12 = false;
+const _errs44 = errors;
 const _errs45 = errors;
-const _errs46 = errors;
-if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
-const err26 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+if(errors === _errs45){
+if(typeof data8 === "string"){
+if(data8.length > 4000 && func_0044e423799d(data8) > 4000){
+const err26 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
 if(vErrors === null){
 vErrors = [err26];
 }
@@ -15761,10 +15831,9 @@ vErrors.push(err26);
 }
 errors++;
 }
-if(errors === _errs46){
-if((typeof data9 == "number") && (isFinite(data9))){
-if(data9 > 3600000 || isNaN(data9)){
-const err27 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"};
+else {
+if(data8.length < 1){
+const err27 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err27];
 }
@@ -15773,9 +15842,10 @@ vErrors.push(err27);
 }
 errors++;
 }
+}
+}
 else {
-if(data9 < 1000 || isNaN(data9)){
-const err28 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"};
+const err28 = {instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err28];
 }
@@ -15785,14 +15855,12 @@ vErrors.push(err28);
 errors++;
 }
 }
-}
-}
-var _valid5 = _errs45 === errors;
+var _valid5 = _errs44 === errors;
 valid12 = valid12 || _valid5;
 if(!valid12){
-const _errs48 = errors;
-if(data9 !== null){
-const err29 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+const _errs47 = errors;
+if(data8 !== null){
+const err29 = {instancePath:instancePath+"/testCommand",schemaPath:"#/properties/testCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err29];
 }
@@ -15801,11 +15869,11 @@ vErrors.push(err29);
 }
 errors++;
 }
-var _valid5 = _errs48 === errors;
+var _valid5 = _errs47 === errors;
 valid12 = valid12 || _valid5;
 }
 if(!valid12){
-const err30 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+const err30 = {instancePath:instancePath+"/testCommand",schemaPath:"#/properties/testCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err30];
 }
@@ -15817,29 +15885,130 @@ validate_whole_RepositoryPatch.errors = vErrors;
 return false;
 }
 else {
-errors = _errs44;
+errors = _errs43;
 if(vErrors !== null){
-if(_errs44){
-vErrors.length = _errs44;
+if(_errs43){
+vErrors.length = _errs43;
 }
 else {
 vErrors = null;
 }
 }
 }
-var valid0 = _errs43 === errors;
+var valid0 = _errs42 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.testPaths !== undefined){
+const _errs49 = errors;
+if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
+vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs49 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.testTimeLimitMs !== undefined){
+let data10 = data.testTimeLimitMs;
+const _errs50 = errors;
+const _errs51 = errors;
+let valid14 = false;
+const _errs52 = errors;
+const _errs53 = errors;
+if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
+const err31 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+if(vErrors === null){
+vErrors = [err31];
+}
+else {
+vErrors.push(err31);
+}
+errors++;
+}
+if(errors === _errs53){
+if((typeof data10 == "number") && (isFinite(data10))){
+if(data10 > 3600000 || isNaN(data10)){
+const err32 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"};
+if(vErrors === null){
+vErrors = [err32];
+}
+else {
+vErrors.push(err32);
+}
+errors++;
+}
+else {
+if(data10 < 1000 || isNaN(data10)){
+const err33 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"};
+if(vErrors === null){
+vErrors = [err33];
+}
+else {
+vErrors.push(err33);
+}
+errors++;
+}
+}
+}
+}
+var _valid6 = _errs52 === errors;
+valid14 = valid14 || _valid6;
+if(!valid14){
+const _errs55 = errors;
+if(data10 !== null){
+const err34 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err34];
+}
+else {
+vErrors.push(err34);
+}
+errors++;
+}
+var _valid6 = _errs55 === errors;
+valid14 = valid14 || _valid6;
+}
+if(!valid14){
+const err35 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err35];
+}
+else {
+vErrors.push(err35);
+}
+errors++;
+validate_whole_RepositoryPatch.errors = vErrors;
+return false;
+}
+else {
+errors = _errs51;
+if(vErrors !== null){
+if(_errs51){
+vErrors.length = _errs51;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs50 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.reviewedSetup !== undefined){
-let data10 = data.reviewedSetup;
-const _errs50 = errors;
-const _errs51 = errors;
-if(errors === _errs51){
-if(typeof data10 === "string"){
-if(!pattern_48c63f0ee138.test(data10)){
+let data11 = data.reviewedSetup;
+const _errs57 = errors;
+const _errs58 = errors;
+if(errors === _errs58){
+if(typeof data11 === "string"){
+if(!pattern_48c63f0ee138.test(data11)){
 validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/reviewedSetup",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{64}$"},message:"must match pattern \""+"^[0-9a-f]{64}$"+"\""}];
 return false;
 }
@@ -15849,10 +16018,11 @@ validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/reviewedSe
 return false;
 }
 }
-var valid0 = _errs50 === errors;
+var valid0 = _errs57 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

@@ -78,6 +78,7 @@ export const ENTRY_TYPES: readonly (keyof JournalData)[] = [
   "permission_rule.deleted",
   "pull_request.proposed",
   "pull_request.merged",
+  "branch.renamed",
   "comparison.created",
   "comparison.ready",
   "comparison.feedback_sent",

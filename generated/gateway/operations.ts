@@ -33,6 +33,7 @@ import type {
   AutomationPage,
   AutomationPatch,
   AutomationRunId,
+  BranchName,
   BranchState,
   BranchUpdateReceipt,
   Budget,
@@ -1155,6 +1156,13 @@ export interface SessionPullRequestsMergeInput {
 }
 
 export type SessionPullRequestsMergeResult = { status: 200; body: SessionPullRequest };
+
+export interface SessionBranchNamesRenameInput {
+  sessionId: SessionId;
+  body: BranchName;
+}
+
+export type SessionBranchNamesRenameResult = { status: 200; body: BranchName };
 
 export interface ComparisonsCreateInput {
   sessionId: SessionId;
@@ -3749,6 +3757,18 @@ export interface SessionPullRequestsOperations<Call> {
   readonly merge: (input: SessionPullRequestsMergeInput, call: Call) => Promise<SessionPullRequestsMergeResult>;
 }
 
+export interface SessionBranchNamesOperations<Call> {
+  /**
+   * Renames the session's branch, in its clone and in `source.branch`. What was pushed or delivered before keeps its name, and pushes go to
+   * the branch of an open pull request until that is merged or closed. Fails with `INVALID_STATE` if the session has no `source`.
+   *
+   * A name is taken if it is that of the base, the default branch, a tag, or a branch that the session has not created, in any case of its
+   * letters. This request then fails with `CONFLICT`, as do a push, a proposal and the delivery of a branch. The message of the detail for
+   * `/body/freeBranch` is a name to use instead.
+   */
+  readonly rename: (input: SessionBranchNamesRenameInput, call: Call) => Promise<SessionBranchNamesRenameResult>;
+}
+
 export interface ComparisonsOperations<Call> {
   /**
    * Starts a comparison. Each attempt is a fork of the session that receives the prompt. For a new task, create a session without turns
@@ -4781,6 +4801,7 @@ export interface Operations<Call> {
   readonly sessionDrafts: SessionDraftsOperations<Call>;
   readonly sessionBranch: SessionBranchOperations<Call>;
   readonly sessionPullRequests: SessionPullRequestsOperations<Call>;
+  readonly sessionBranchNames: SessionBranchNamesOperations<Call>;
   readonly comparisons: ComparisonsOperations<Call>;
   readonly files: FilesOperations<Call>;
   readonly fileLinks: FileLinksOperations<Call>;

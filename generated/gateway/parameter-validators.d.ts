@@ -119,6 +119,7 @@ export declare const SessionPullRequestsSendFeedback_path: Validator;
 export declare const SessionPullRequestsSendFeedback_header: Validator;
 export declare const SessionPullRequestsMerge_path: Validator;
 export declare const SessionPullRequestsMerge_header: Validator;
+export declare const SessionBranchNamesRename_path: Validator;
 export declare const ComparisonsCreate_path: Validator;
 export declare const ComparisonsCreate_header: Validator;
 export declare const ComparisonsEstimate_header: Validator;

@@ -118,6 +118,7 @@ export const SessionPullRequestsSendFeedback_path = validate_cf5f523dbbaa;
 export const SessionPullRequestsSendFeedback_header = validate_2764cfe11555;
 export const SessionPullRequestsMerge_path = validate_cf5f523dbbaa;
 export const SessionPullRequestsMerge_header = validate_2764cfe11555;
+export const SessionBranchNamesRename_path = validate_cf5f523dbbaa;
 export const ComparisonsCreate_path = validate_cf5f523dbbaa;
 export const ComparisonsCreate_header = validate_2764cfe11555;
 export const ComparisonsEstimate_header = validate_8308e4d4dcc9;

@@ -75,6 +75,7 @@ export const PATHS = {
   "SessionPullRequests.feedback": "/api/v1/sessions/{sessionId}/pull-request/feedback",
   "SessionPullRequests.sendFeedback": "/api/v1/sessions/{sessionId}/pull-request/feedback",
   "SessionPullRequests.merge": "/api/v1/sessions/{sessionId}/pull-request/merge",
+  "SessionBranchNames.rename": "/api/v1/sessions/{sessionId}/branch/name",
   "Comparisons.create": "/api/v1/sessions/{sessionId}/comparisons",
   "Comparisons.estimate": "/api/v1/comparisons/estimate",
   "Comparisons.list": "/api/v1/comparisons",

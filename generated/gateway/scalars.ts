@@ -24,6 +24,11 @@ export const SCALARS = {
   AutomationRunId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** Base64 (RFC 4648, section 4) with padding. Empty if there are no bytes. */
   Base64: { pattern: "^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$" },
+  /**
+   * Name of a branch with placeholders. `{user}` is the part of the creator's email address before the `@`, `{slug}` words of the session's
+   * name or task, and `{id}` the first 8 characters of its ID.
+   */
+  BranchPattern: { minLength: 1, maxLength: 100 },
   /** Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value. */
   ClientEventId: { pattern: "^[ -~]*$", minLength: 1, maxLength: 64 },
   /** ID by which an application is registered at an issuer. */

@@ -50,6 +50,7 @@ import type {
   AutomationStep,
   AutomationTrigger,
   BranchComparison,
+  BranchName,
   BranchState,
   BranchUpdateReceipt,
   BranchUpdated,
@@ -797,6 +798,7 @@ export function serializeRepository(value: Repository): string {
   if (value.setupCommand !== undefined) json += ",\"setupCommand\":" + JSON.stringify(value.setupCommand);
   if (value.copyFiles !== undefined) json += ",\"copyFiles\":" + (JSON.stringify(value.copyFiles) ?? "null");
   if (value.runCommand !== undefined) json += ",\"runCommand\":" + JSON.stringify(value.runCommand);
+  if (value.branchPattern !== undefined) json += ",\"branchPattern\":" + JSON.stringify(value.branchPattern);
   if (value.testCommand !== undefined) json += ",\"testCommand\":" + JSON.stringify(value.testCommand);
   if (value.testPaths !== undefined) json += ",\"testPaths\":" + (JSON.stringify(value.testPaths) ?? "null");
   if (value.testTimeLimitMs !== undefined) json += ",\"testTimeLimitMs\":" + jsonNumber(value.testTimeLimitMs);
@@ -904,6 +906,10 @@ export function serializeSessionPullRequest(value: SessionPullRequest): string {
 
 export function serializePullRequestFeedback(value: PullRequestFeedback): string {
   return "{\"threads\":" + `[${value.threads.map(serializePullRequestThread).join(",")}]` + ",\"checks\":" + `[${value.checks.map(serializeFailedCheck).join(",")}]` + "}";
+}
+
+export function serializeBranchName(value: BranchName): string {
+  return "{\"name\":" + JSON.stringify(value.name) + "}";
 }
 
 export function serializeComparison(value: Comparison): string {
@@ -1840,6 +1846,7 @@ export function serializeSessionSource(value: SessionSource): string {
   if (value.pullRequest !== undefined) json += ",\"pullRequest\":" + jsonNumber(value.pullRequest);
   if (value.pullRequestUrl !== undefined) json += ",\"pullRequestUrl\":" + JSON.stringify(value.pullRequestUrl);
   if (value.head !== undefined) json += ",\"head\":" + JSON.stringify(value.head);
+  if (value.isRenamed !== undefined) json += ",\"isRenamed\":" + value.isRenamed;
   if (value.progress !== undefined) json += ",\"progress\":" + jsonNumber(value.progress);
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
   return json + "}";
@@ -1889,6 +1896,7 @@ export function serializeRepositorySetup(value: RepositorySetup): string {
   if (value.setupCommand !== undefined) json += ",\"setupCommand\":" + JSON.stringify(value.setupCommand);
   if (value.copyFiles !== undefined) json += ",\"copyFiles\":" + (JSON.stringify(value.copyFiles) ?? "null");
   if (value.runCommand !== undefined) json += ",\"runCommand\":" + JSON.stringify(value.runCommand);
+  if (value.branchPattern !== undefined) json += ",\"branchPattern\":" + JSON.stringify(value.branchPattern);
   if (value.testCommand !== undefined) json += ",\"testCommand\":" + JSON.stringify(value.testCommand);
   if (value.testPaths !== undefined) json += ",\"testPaths\":" + (JSON.stringify(value.testPaths) ?? "null");
   if (value.testTimeLimitMs !== undefined) json += ",\"testTimeLimitMs\":" + jsonNumber(value.testTimeLimitMs);

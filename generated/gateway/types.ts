@@ -1054,6 +1054,8 @@ export interface ArchivedRepository {
   copyFiles?: CopyFiles;
   /** Command that starts the application for a preview, such as `npm run dev`. */
   runCommand?: SetupCommand;
+  /** Name of the branch of each new session. By default `diminuendo/{slug}-{id}`. */
+  branchPattern?: BranchPattern;
   /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
   testCommand?: SetupCommand;
   /** Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`. */
@@ -1522,6 +1524,18 @@ export interface BranchComparison {
   /** Files that a merge would conflict in, committed or not, at most 100. Absent if git is too old to find that out: before 2.38. */
   conflicts?: WorkspacePath[];
 }
+
+/** The name of a session's branch. */
+export interface BranchName {
+  /** Name under which the session's work is pushed, proposed and delivered. */
+  name: GitReference;
+}
+
+/**
+ * Name of a branch with placeholders. `{user}` is the part of the creator's email address before the `@`, `{slug}` words of the session's
+ * name or task, and `{id}` the first 8 characters of its ID.
+ */
+export type BranchPattern = string;
 
 /** The state of a session's branch. A session that began without a repository has none of the comparisons. */
 export interface BranchState {
@@ -4654,6 +4668,11 @@ export interface JournalData {
     /** Whether the server merges it later. */
     isQueued: boolean;
   };
+  /** A member has renamed the session's branch. */
+  "branch.renamed": {
+    /** The new name. */
+    name: GitReference;
+  };
   /** A comparison was started. */
   "comparison.created": ComparisonEntry;
   /** The results of a round are complete. */
@@ -5752,6 +5771,8 @@ export interface NewRepository {
   copyFiles?: CopyFiles;
   /** Command that starts the application for a preview, such as `npm run dev`. */
   runCommand?: SetupCommand;
+  /** Name of the branch of each new session. By default `diminuendo/{slug}-{id}`. */
+  branchPattern?: BranchPattern;
   /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
   testCommand?: SetupCommand;
   /** Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`. */
@@ -6878,6 +6899,8 @@ export interface Repository {
   copyFiles?: CopyFiles;
   /** Command that starts the application for a preview, such as `npm run dev`. */
   runCommand?: SetupCommand;
+  /** Name of the branch of each new session. By default `diminuendo/{slug}-{id}`. */
+  branchPattern?: BranchPattern;
   /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
   testCommand?: SetupCommand;
   /** Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`. */
@@ -6929,6 +6952,8 @@ export interface RepositoryFile {
   testCommand?: CommandOrBlank;
   /** Ignored files of a folder that each new clone gets, such as `.env`. */
   copyFiles?: CopyFiles;
+  /** Name of the branch of each new session. By default `diminuendo/{slug}-{id}`. */
+  branchPattern?: BranchPattern;
   /** Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`. */
   testPaths?: TestPaths;
   /** Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes. */
@@ -6984,6 +7009,8 @@ export interface RepositoryPatch {
   copyFiles?: CopyFiles;
   /** New command that starts the application. */
   runCommand?: SetupCommand | null;
+  /** New pattern for the branches of new sessions. */
+  branchPattern?: BranchPattern | null;
   /** New command that runs the tests. */
   testCommand?: SetupCommand | null;
   /** New patterns of test files. An empty list restores the default. */
@@ -7010,6 +7037,8 @@ export interface RepositorySetup {
   copyFiles?: CopyFiles;
   /** Command that starts the application for a preview, such as `npm run dev`. */
   runCommand?: SetupCommand;
+  /** Name of the branch of each new session. By default `diminuendo/{slug}-{id}`. */
+  branchPattern?: BranchPattern;
   /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
   testCommand?: SetupCommand;
   /** Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`. */
@@ -8142,8 +8171,13 @@ export interface SessionSource {
   pullRequestUrl?: string;
   /** Branch of `remote` that the session began from, which `pushBack` writes. Absent for the default branch, and for a fork's pull request. */
   head?: GitReference;
-  /** The session's own branch. Its programs can push no other one. */
+  /**
+   * The session's own branch, under whose name its work is pushed, proposed and delivered. It follows the branch that is checked out in the
+   * clone, unless that is the base or a copy of somebody else's branch.
+   */
   branch: GitReference;
+  /** True once a person or an agent has named `branch`. Until then, the gateway appends a number if the name is taken. */
+  isRenamed?: boolean;
   /** Whether the session began with the uncommitted files of the folder. */
   includeUncommitted: boolean;
   /**

@@ -22,7 +22,7 @@ import { TRANSFER_TABLES } from "./import-export/transfers-migration.ts";
 import { NOTIFICATION_TABLES } from "./notifications/notifications-migration.ts";
 import { PERMISSION_RULE_TABLE } from "./repositories/permission-rules/permission-rules-migration.ts";
 import { SESSION_PUSHES_TABLE } from "./repositories/remotes/session-pushes-migration.ts";
-import { REPOSITORY_SETUP_COLUMNS, REPOSITORY_TABLES } from "./repositories/repositories-migration.ts";
+import { BRANCH_PATTERN_COLUMN, REPOSITORY_SETUP_COLUMNS, REPOSITORY_TABLES } from "./repositories/repositories-migration.ts";
 import { ROOM_AGENT_TABLES } from "./rooms/agents/room-agents-migration.ts";
 import { TENANT_TABLES } from "./tenants/tenants-migration.ts";
 import { WEBHOOK_TABLES } from "./webhooks/webhooks-migration.ts";
@@ -35,6 +35,7 @@ export const MIGRATIONS = orderMigrations([
   AGENT_TABLES,
   ATTEMPT_ACCESS_COLUMNS,
   AUTOMATION_TABLES,
+  BRANCH_PATTERN_COLUMN,
   CACHE_WRITE_COLUMN,
   COMPARISON_TABLES,
   DIRECTORY_TABLES,

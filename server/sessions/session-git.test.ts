@@ -8,7 +8,7 @@ import { Layout } from "../core/storage/data-folder/layout.ts";
 import { temporaryFolder } from "../test/fixtures/temporary-folder.ts";
 import { type GitPlace, GitSandboxes } from "./git/git-sandboxes.ts";
 import { sessionBase } from "./git/session-base.ts";
-import { adoptSessionBranch, isSessionBranch, sessionBranch } from "./git/session-branch.ts";
+import { adoptSessionBranch, freeName, isBranchPattern, isReservedFor, sessionBranch } from "./git/session-branch.ts";
 import { gitFieldSetter } from "./session-git.ts";
 import { newRecord } from "./session-record.ts";
 
@@ -18,20 +18,34 @@ test.each([
   ["x".repeat(41), "x".repeat(40)],
   [`${"x".repeat(39)} y`, "x".repeat(39)],
 ])("the branch of the session %s has %s in its name", (name, words) => {
-  const branch = sessionBranch(name, "0123abcd-4567");
-  expect([branch, isSessionBranch(branch)]).toEqual([`diminuendo/${words}-0123abcd`, true]);
+  const branch = sessionBranch(name, "0123abcd-4567", null);
+  expect([branch, isReservedFor("0123abcd-4567", branch)]).toEqual([`diminuendo/${words}-0123abcd`, true]);
+});
+
+test.each([
+  ["{user}/{slug}-{id}", "12+Ada.L@users.example", "ada-l/fix-it-0123abcd"],
+  ["{user}/{slug}", "bob@example.com", "bob/fix-it-3"],
+  ["main/{user}", "日本", "main-user-2"],
+  ["{user}/{slug}", "refs", "diminuendo/fix-it-0123abcd"],
+])("the pattern %s gives %s the branch %s", (pattern, user, branch) => {
+  expect(sessionBranch("Fix it", "0123abcd-4567", { pattern, user, taken: ["main", "Bob/Fix-it", "bob/fix-it-2/old"] })).toBe(branch);
+});
+
+test("a pattern must yield valid names, and a free name stays within the limit", () => {
+  const invalid = ["{ticket}", "{slug", "a b", "-a", "/{id}", "{id}/", "a//b", "a/.b", "a.lock/b", "a.", "a..b", "refs/{id}", "a\u202eb"];
+  expect(["größe/{id}", ...invalid].filter(isBranchPattern)).toEqual(["größe/{id}"]);
+  expect(freeName("x".repeat(250), ["x".repeat(250)]).length).toBeLessThanOrEqual(250);
 });
 
 test("only the branch of another session is renamed", async () => {
   const own = "diminuendo/own-0123abcd";
-  const isRenamed = async (current: string | null, source: object | null = { branch: own }) => {
+  const isRenamed = async (current: string | null, source: object | null = { branch: own, ref: "main" }) => {
     const reuse = vi.fn(pass);
     await outcomeOf(() => adoptSessionBranch(stub({ reuse }), "acme", stub({ source }), current));
     return reuse.mock.calls.length > 0;
   };
-  for (const name of [null, own, "main", `my/${own}`, `${own}0`, "diminuendo/0123abcd"])
-    expect(await isRenamed(name), String(name)).toBe(false);
-  const other = "diminuendo/other-4567abcd";
+  for (const name of [null, own, "main"]) expect(await isRenamed(name), String(name)).toBe(false);
+  const other = "feature/SHOP-12";
   expect([await isRenamed(other), await isRenamed(other, null)]).toEqual([true, false]);
 });
 

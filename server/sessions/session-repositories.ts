@@ -7,6 +7,7 @@ import type {
   SourceReference,
 } from "../../generated/gateway/types.ts";
 import { invalidField } from "../core/request/gateway-error.ts";
+import type { BranchNaming } from "./git/session-branch.ts";
 
 /** Defaults of a project for its new sessions. */
 export interface SessionDefaults {
@@ -31,6 +32,8 @@ export interface SessionRepositories {
    * @throws GatewayError NOT_FOUND, FORBIDDEN, INVALID_MESSAGE, INVALID_STATE
    */
   findSource(tenantId: string, reference: SourceReference, branch: string): Promise<SessionSource>;
+  /** Returns the rules for the branch of a member's new session; null if the repository has no pattern. */
+  branchNaming(tenantId: string, repositoryId: string, userId: string): Promise<BranchNaming | null>;
   /** Stores the uncommitted files of a folder for the clone of a new session. @throws GatewayError INVALID_STATE */
   keepUncommitted(tenantId: string, sessionId: string, source: SessionSource): Promise<void>;
   /** Clones the repository of a new session in the background. */

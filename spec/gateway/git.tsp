@@ -82,8 +82,14 @@ model SessionSource {
   /** Branch of `remote` that the session began from, which `pushBack` writes. Absent for the default branch, and for a fork's pull request. */
   head?: GitReference;
 
-  /** The session's own branch. Its programs can push no other one. */
+  /**
+   * The session's own branch, under whose name its work is pushed, proposed and delivered. It follows the branch that is checked out in the
+   * clone, unless that is the base or a copy of somebody else's branch.
+   */
   branch: GitReference;
+
+  /** True once a person or an agent has named `branch`. Until then, the gateway appends a number if the name is taken. */
+  isRenamed?: boolean;
 
   /** Whether the session began with the uncommitted files of the folder. */
   includeUncommitted: boolean;

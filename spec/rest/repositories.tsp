@@ -151,6 +151,9 @@ model RepositoryPatch {
   /** New command that starts the application. */
   runCommand?: SetupCommand | null;
 
+  /** New pattern for the branches of new sessions. */
+  branchPattern?: BranchPattern | null;
+
   /** New command that runs the tests. */
   testCommand?: SetupCommand | null;
 

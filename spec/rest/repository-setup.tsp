@@ -15,8 +15,19 @@ model RepositorySetup {
   /** Command that starts the application for a preview, such as `npm run dev`. */
   runCommand?: SetupCommand;
 
+  /** Name of the branch of each new session. By default `diminuendo/{slug}-{id}`. */
+  branchPattern?: BranchPattern;
+
   ...RepositoryTests;
 }
+
+/**
+ * Name of a branch with placeholders. `{user}` is the part of the creator's email address before the `@`, `{slug}` words of the session's
+ * name or task, and `{id}` the first 8 characters of its ID.
+ */
+@minLength(1)
+@maxLength(100)
+scalar BranchPattern extends string;
 
 /** Command for the shell. A blank one means none. */
 @maxLength(4000)

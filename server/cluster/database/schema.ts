@@ -13,7 +13,7 @@ import { PLATFORM_TABLES } from "./tables/platform.ts";
 import { QUOTA_TABLES } from "./tables/quota.ts";
 import { REGISTRY_TABLES } from "./tables/registries.ts";
 import { REGISTRY_TRIGGERS } from "./tables/registry-triggers.ts";
-import { REPOSITORY_SETUP_COLUMNS } from "./tables/repository-setup.ts";
+import { BRANCH_PATTERN_COLUMN, REPOSITORY_SETUP_COLUMNS } from "./tables/repository-setup.ts";
 import { ROOM_TABLES } from "./tables/rooms.ts";
 import { SEARCH_TABLES } from "./tables/search.ts";
 import { SQLITE_FUNCTIONS } from "./tables/sqlite-functions.ts";
@@ -40,6 +40,7 @@ export const MIGRATIONS: readonly string[] = [
   NAME_INDEX_TABLES,
   ATTEMPT_ACCESS_COLUMNS,
   [REPOSITORY_SETUP_COLUMNS, PERMISSION_RULE_TABLE].join("\n"),
+  BRANCH_PATTERN_COLUMN,
 ];
 
 /** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */

@@ -4,7 +4,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ArchivedCheckpoints } from "../../../generated/gateway/types.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { type Git, GitError } from "../../sessions/git/git.ts";
-import { adoptSessionBranch, isSessionBranch, sessionBranch } from "../../sessions/git/session-branch.ts";
+import { adoptSessionBranch, isBranchNameFor, sessionBranch } from "../../sessions/git/session-branch.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import { sessionEntries, waitingPack } from "./archive/archive-format.ts";
 import { hasDiskSpace } from "./archive/disk-space.ts";
@@ -25,7 +25,7 @@ const MAX_TREE_DEPTH = 1000;
 /** Drops the source of an imported session unless the tenant has that repository. Gives the session its own branch. */
 export async function withOwnSource(
   session: ReadSession,
-  { repositories, tenantId, tally, repositoryIds }: ImportContext,
+  { repositories, clones, tenantId, tally, repositoryIds }: ImportContext,
 ): Promise<ReadSession> {
   const { record, originalId } = session;
   if (!record?.source) return session;
@@ -36,10 +36,12 @@ export async function withOwnSource(
     tally.warn({ entry: sessionEntries(originalId ?? record.id).session }, message);
     return { ...session, record: { ...record, source: null } };
   }
-  // The session may push to its branch, so an archive must not choose one, and a copy must not share that of its original.
-  const isOwn = isSessionBranch(record.source.branch) && record.source.branch.endsWith(record.id.slice(0, 8));
-  const branch = isOwn ? record.source.branch : sessionBranch(record.name, record.id);
-  return { ...session, record: { ...record, source: { ...record.source, repositoryId, kind: repository.kind, branch } } };
+  const { isRenamed, ...source } = { ...record.source, repositoryId, kind: repository.kind };
+  // A name gives no right to a branch at the server. But a copy must not share that of its original.
+  const isOwn = (originalId ?? record.id) === record.id && isBranchNameFor(record.id, source.branch) && source.branch !== source.ref;
+  if (isOwn) return { ...session, record: { ...record, source: { ...source, ...(isRenamed && { isRenamed }) } } };
+  const branch = sessionBranch(record.name, record.id, await clones.branchNaming(tenantId, repositoryId, record.createdBy));
+  return { ...session, record: { ...record, source: { ...source, branch } } };
 }
 
 /** Restores the repository of an imported session whose folder is in place. Its next turn sets the clone up. Reports a bad pack. */
@@ -50,7 +52,8 @@ export async function restoreRepository({ originalId, id, record, checkpoints }:
   const entry = sessionEntries(originalId ?? id).checkpoints;
   try {
     // If the pack is missing, the thread has reported why.
-    const leftOut = checkpoints !== undefined && existsSync(pack) ? await unpack(record, checkpoints, pack, run) : 0;
+    const leftOut =
+      checkpoints !== undefined && existsSync(pack) ? await unpack(record, { ...checkpoints, isCopy: originalId !== id }, pack, run) : 0;
     if (leftOut > 0) run.tally.error({ entry }, `Checkpoints that exceed ${maximumOf(run)} are left out: ${leftOut}.`);
   } catch (error) {
     if (!(error instanceof GitError)) throw error;
@@ -66,7 +69,13 @@ export async function restoreRepository({ originalId, id, record, checkpoints }:
 }
 
 /** Returns the number of checkpoints that are left out because they are too large. */
-async function unpack(record: SessionRecord, { ids, current, base }: ArchivedCheckpoints, pack: string, run: TransferRun): Promise<number> {
+async function unpack(
+  record: SessionRecord,
+  archived: ArchivedCheckpoints & { isCopy: boolean },
+  pack: string,
+  run: TransferRun,
+): Promise<number> {
+  const { ids, current, base, isCopy } = archived;
   const { git, storage, limits, tenantId, signal } = run;
   const store = await git.checkpoints.storeOf(tenantId, record);
   // A checkpoint without its ref cannot be restored.
@@ -87,7 +96,7 @@ async function unpack(record: SessionRecord, { ids, current, base }: ArchivedChe
       throw new GitError("The disk has no room for its checkpoint.");
     }
     await git.checkpoints.restore(tenantId, record, current, signal);
-    await adoptSessionBranch(git.sandboxes, tenantId, record, checkpoint.branch);
+    if (isCopy) await adoptSessionBranch(git.sandboxes, tenantId, record, checkpoint.branch);
   }
   return ids.length - fitting.length;
 }

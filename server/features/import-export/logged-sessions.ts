@@ -48,8 +48,14 @@ export class LoggedSessions {
     // Unlike an archive, a log puts no programs into the workspace.
     const mayBePersonal = by.key === null && takesPersonalCredentials(this.#context.catalogues.operator.driven(agentType).entry);
     const found = await this.#sourceOf(log);
+    const naming = found && (await this.#context.clones.branchNaming(tenantId, found.repositoryId, record.createdBy));
     // With `cloning`, the gateway would clone the repository for every session of a history.
-    const source = found && { ...found, branch: sessionBranch(record.name, record.id), state: "ready" as const, message: NOT_CLONED };
+    const source = found && {
+      ...found,
+      branch: sessionBranch(record.name, record.id, naming),
+      state: "ready" as const,
+      message: NOT_CLONED,
+    };
     return { ...record, agentType, visibility, source, credentialScope: mayBePersonal ? "undecided" : "shared" };
   }
 

@@ -48,7 +48,7 @@ export interface TransferServices extends Pick<ModuleContext, "storage" | "gatew
   readonly rooms: RoomTransfer;
   readonly skills: Pick<SkillsService, "list" | "archiveOf" | "create" | "enable">;
   readonly repositories: RepositoryRegistry;
-  readonly clones: Pick<SessionRepositories, "findSource">;
+  readonly clones: Pick<SessionRepositories, "findSource" | "branchNaming">;
   readonly automations: Pick<Automations["stores"], "automations" | "webhooks">;
 }
 

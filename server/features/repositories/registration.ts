@@ -65,16 +65,18 @@ type CloneSettings = Omit<RepositorySettings, "name" | "location" | "credential"
 /** Returns the settings of a request or an archive as they are stored. Pure. */
 export function storedCloneSettings(given: Partial<CloneSettings>): CloneSettings {
   const { setupCommand = null, copyFiles = null, runCommand = null, testCommand = null, testPaths, testTimeLimitMs = null } = given;
-  return { setupCommand, copyFiles, runCommand, testCommand, testPaths: testPaths?.length ? testPaths : null, testTimeLimitMs };
+  const tests = { testCommand, testPaths: testPaths?.length ? testPaths : null, testTimeLimitMs };
+  return { setupCommand, copyFiles, runCommand, branchPattern: given.branchPattern ?? null, ...tests };
 }
 
 /** Returns stored settings as responses and archives contain them. Pure. */
 export function presentCloneSettings(stored: CloneSettings): Pick<NewRepository, keyof CloneSettings> {
-  const { setupCommand, copyFiles, runCommand, testCommand, testPaths, testTimeLimitMs } = stored;
+  const { setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs } = stored;
   return {
     ...(setupCommand !== null && { setupCommand }),
     ...(copyFiles !== null && { copyFiles: [...copyFiles] }),
     ...(runCommand !== null && { runCommand }),
+    ...(branchPattern !== null && { branchPattern }),
     ...(testCommand !== null && { testCommand }),
     ...(testPaths !== null && { testPaths: [...testPaths] }),
     ...(testTimeLimitMs !== null && { testTimeLimitMs }),

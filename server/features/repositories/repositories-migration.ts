@@ -37,3 +37,10 @@ export const REPOSITORY_SETUP_COLUMNS = {
   ALTER TABLE repositories ADD COLUMN own_login TEXT;
 `,
 } as const;
+
+/** Column for the pattern by which the branches of sessions are named. */
+export const BRANCH_PATTERN_COLUMN = {
+  database: "registry",
+  version: 29,
+  sql: "ALTER TABLE repositories ADD COLUMN branch_pattern TEXT;",
+} as const;

@@ -37,7 +37,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const { config, now } = context;
   const push = async (request: ProgramPush): Promise<void> =>
     pullRequests.service.pushForProgram(await parts.directory.find(request.remote.tenantId, request.sessionId), request);
-  const { store, folders, remotes, branches, gitAccess, mirrors, removal } = createRemoteParts(
+  const { store, folders, remotes, branches, names, gitAccess, mirrors, removal } = createRemoteParts(
     context,
     parts,
     integrations,
@@ -46,8 +46,8 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   );
   const changes = createChanges(context, parts.git, baseRemotes(remotes, mirrors, config.devMode ? unpushedCommits : null));
   const conventions = new GitConventions({ ...context, ...parts, remotes, isDevelopment: config.devMode });
-  const pullRequests = pullRequestParts(context, parts, { github: integrations.github, remotes, gitAccess, branches, conventions });
-  const commits = new CommitsOperations(context, parts, remotes, conventions);
+  const pullRequests = pullRequestParts(context, parts, { github: integrations.github, remotes, gitAccess, branches, names, conventions });
+  const commits = new CommitsOperations(context, parts, remotes, conventions, names);
   const questions = new SideQuestions({ ...context, ...parts });
   const registration = new Registration(folders, config.integrationNetworks);
   const permissionRules = new PermissionRules(context);
@@ -87,6 +87,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
       sessionCommits: commits,
       sessionDrafts: new DraftsOperations({ ...context, diffs: changes.diffs, questions }),
       sessionBranch: new BranchOperations({ ...context, ...parts, remotes, mirrors, conventions, diffs: changes.diffs }),
+      sessionBranchNames: names,
       ...pullRequests.operations,
     },
     jobs: pullRequests.jobs,

@@ -126,7 +126,8 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     const id = preset?.id ?? randomUUID();
     const wanted = chosenRepository(given, defaults);
     const repository = wanted.repository == null ? null : await repositories.find(tenantId, wanted.repository);
-    const branch = sessionBranch(branchHint ?? (name === DEFAULT_NAME ? "" : name), id);
+    const naming = wanted.source == null ? null : await repositories.branchNaming(tenantId, wanted.source.repositoryId, userId);
+    const branch = sessionBranch(branchHint ?? (name === DEFAULT_NAME ? "" : name), id, naming);
     const source = wanted.source == null ? null : await repositories.findSource(tenantId, wanted.source, branch);
     const storeServers = await this.#options.mcpServers.forNewSession(call, agentType, given);
     const about = {

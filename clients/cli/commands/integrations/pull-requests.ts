@@ -1,5 +1,6 @@
 import type { NewPush, PullRequestFeedback, RestClient, SessionPullRequest } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
+import { keptBranchNote } from "../../../shared/branch-name.ts";
 import { requestedLogin } from "../../../shared/own-login.ts";
 import { command } from "../../command.ts";
 import { askToConfirm, isYes } from "../../confirmation.ts";
@@ -33,6 +34,18 @@ export const COMMANDS = [
         rest.sessionPullRequests.push({ sessionId, body: { ...body, ...skippedSteps(options), ...(back && { pushBack: true }) } }),
       );
       return { ...pushed, note: `Pushed ${pushed.json.commit} to ${harmless(pushed.json.branch)}.` };
+    },
+  }),
+  command({
+    name: "sessions rename-branch",
+    about: "rename the branch that a session pushes, proposes and delivers",
+    example: "diminuendo sessions rename-branch $ID feature/SHOP-12",
+    arguments: [SESSION, { name: "NAME" }],
+    options: COMMON,
+    async run({ args: [sessionId, name], rest }) {
+      const { body } = await rest.sessionBranchNames.rename({ sessionId, body: { name } });
+      const kept = keptBranchNote((await rest.sessions.read({ sessionId })).body, name);
+      return { json: body, note: `Renamed the branch to ${harmless(body.name)}.`, ...(kept !== undefined && { warning: harmless(kept) }) };
     },
   }),
   command({

@@ -29,6 +29,7 @@ const SETTINGS = {
   test: { type: "string", value: "COMMAND", about: "command that runs the tests in comparisons, for example npm test" },
   "test-path": { type: "string", value: "PATTERN", about: "test files; repeat it for several (default: common layouts)", multiple: true },
   "test-time-limit": { type: "string", value: "SECONDS", about: "time after which a test run is stopped (default: 600)" },
+  "branch-pattern": { type: "string", value: "PATTERN", about: "names of new sessions' branches, with {user}, {slug} and {id}" },
 } as const;
 const CHANGES = {
   ...SETTINGS,
@@ -67,11 +68,9 @@ export const COMMANDS = [
       ...SETTINGS,
       ...COMMON,
     },
-    async run({
-      args: [given],
-      options: { kind = kindOf(given), name, credential, setup, copy, run, test, "test-path": testPaths, "test-time-limit": limit },
-      rest,
-    }) {
+    async run({ args: [given], options, rest }) {
+      const { kind = kindOf(given), name, credential, setup, copy, run, test } = options;
+      const { "test-path": testPaths, "test-time-limit": limit, "branch-pattern": branchPattern } = options;
       const { body } = await rest.repositories.create({
         body: {
           kind,
@@ -84,6 +83,7 @@ export const COMMANDS = [
           ...(test !== undefined && { testCommand: test }),
           ...(testPaths.length > 0 && { testPaths }),
           ...(limit !== undefined && { testTimeLimitMs: timeLimitOf(limit) }),
+          ...(branchPattern !== undefined && { branchPattern }),
         },
       });
       return {
@@ -124,6 +124,7 @@ export const COMMANDS = [
         test,
         "test-path": testPaths,
         "test-time-limit": limit,
+        "branch-pattern": branchPattern,
       },
       rest,
     }) {
@@ -140,6 +141,7 @@ export const COMMANDS = [
         ...(test !== undefined && { testCommand: test || null }),
         ...(testPaths.length > 0 && { testPaths: testPaths.filter((pattern) => pattern !== "") }),
         ...(limit !== undefined && { testTimeLimitMs: limit === "" ? null : timeLimitOf(limit) }),
+        ...(branchPattern !== undefined && { branchPattern: branchPattern || null }),
       };
       if (Object.keys(body).length === 0) throw new UsageError(`Give at least one of --${Object.keys(CHANGES).join(", --")}.`);
       return details((await rest.repositories.update({ repositoryId, body })).body);
@@ -205,6 +207,7 @@ function details(repository: Repository): Result {
     Tests: repository.testCommand,
     "Test files": repository.testPaths?.join(", "),
     "Time limit": repository.testTimeLimitMs && `${repository.testTimeLimitMs / 1000} s`,
+    "New branches": repository.branchPattern,
   });
   const lines = fields.flatMap(([label, value]) => (value === undefined ? [] : `${label.padEnd(13)}${line(String(value))}`));
   return { json: repository, text: lines.join("\n") };

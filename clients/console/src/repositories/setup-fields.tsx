@@ -17,6 +17,16 @@ export function SetupFields({ settings, isFolder }: { settings: RepositorySetup;
       {isFolder && field("copyFiles", "Ignored files, one pattern per line, as in .gitignore. Agents can read them.")}
       {field("runCommand", "Starts the application for a preview.")}
       {field("testCommand", "Tests the attempts of a comparison against each other.")}
+      <Field
+        label={SETUP_LABELS.branchPattern}
+        hint="For new sessions, with {user}, {slug} and {id}."
+        name="branchPattern"
+        placeholder="diminuendo/{slug}-{id}"
+        required={false}
+        spellcheck={false}
+        autocapitalize="off"
+        defaultValue={settings.branchPattern ?? ""}
+      />
       <details class="more-options" open={testPaths !== undefined || testTimeLimitMs !== undefined}>
         <summary>More options</summary>
         {field("testPaths", "One pattern per line, as in .gitignore. Without any, common layouts are recognized.")}
@@ -41,9 +51,9 @@ export function setupInForm(form: FormData): RepositorySetup {
     String(form.get(name) ?? "")
       .replaceAll("\r\n", "\n")
       .trim();
-  const commands = ["setupCommand", "runCommand", "testCommand"].filter(text).map((name) => [name, text(name)]);
+  const texts = ["setupCommand", "runCommand", "testCommand", "branchPattern"].filter(text).map((name) => [name, text(name)]);
   return {
-    ...Object.fromEntries(commands),
+    ...Object.fromEntries(texts),
     copyFiles: nonEmptyLines(text("copyFiles")),
     testPaths: nonEmptyLines(text("testPaths")),
     ...(text("testSeconds") !== "" && { testTimeLimitMs: Math.round(Number(text("testSeconds")) * 1000) }),

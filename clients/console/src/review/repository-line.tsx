@@ -3,6 +3,7 @@ import type { Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { branchOf } from "./branch/branch-state.ts";
 import { BranchStatus } from "./branch/branch-status.tsx";
+import { BranchName } from "./branch-name.tsx";
 import { GitIcon } from "./git-icons.tsx";
 import { HostLink, PullRequestLink } from "./pull-request.tsx";
 import { originOf, shortHash } from "./session-origin.ts";
@@ -26,14 +27,15 @@ export function RepositoryLine({ session, view }: { session: Session; view: Sess
   if (state === "failed") return <span class="bad cut">{name} could not be cloned.</span>;
   const { source } = session;
   const checkpoint = view?.checkpoint;
-  const branch = checkpoint === undefined ? (origin.branch ?? origin.ref) : (checkpoint.branch ?? shortHash(checkpoint.head ?? ""));
+  const checkedOut = checkpoint === undefined ? (origin.branch ?? origin.ref) : (checkpoint.branch ?? shortHash(checkpoint.head ?? ""));
+  const branch = source?.branch ?? checkedOut;
   const base = branchOf(session.id).state.value?.base?.name ?? origin.ref;
   return (
     <>
-      <span class="soft cut place" title={branch}>
-        {name} <span class="unseen">· </span>
-        <GitIcon name="branch" size={13} /> {branch}
-        {base !== undefined && base !== branch && ` into ${base}`}
+      <span class="soft cut place">
+        <span>{name}</span> <span class="unseen">· </span>
+        <GitIcon name="branch" size={13} /> <BranchName session={session} name={branch} />{" "}
+        {checkedOut !== branch ? <span>(on {checkedOut})</span> : base !== branch && <span>into {base}</span>}
       </span>
       {view !== null && <BranchStatus session={session} view={view} />}
       {source?.pullRequest !== undefined && (

@@ -34,6 +34,7 @@ import type {
   AutomationPage,
   AutomationPatch,
   AutomationRunId,
+  BranchName,
   BranchState,
   BranchUpdateReceipt,
   Budget,
@@ -980,6 +981,11 @@ export interface SessionPullRequestsMergeParams {
    */
   readonly idempotencyKey?: string;
   readonly body: PullRequestMerge;
+}
+
+export interface SessionBranchNamesRenameParams {
+  readonly sessionId: SessionId;
+  readonly body: BranchName;
 }
 
 export interface ComparisonsCreateParams {
@@ -3619,6 +3625,28 @@ export class SessionPullRequestsRest {
   }
 }
 
+export class SessionBranchNamesRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Renames the session's branch, in its clone and in `source.branch`. What was pushed or delivered before keeps its name, and pushes go to
+   * the branch of an open pull request until that is merged or closed. Fails with `INVALID_STATE` if the session has no `source`.
+   *
+   * A name is taken if it is that of the base, the default branch, a tag, or a branch that the session has not created, in any case of its
+   * letters. This request then fails with `CONFLICT`, as do a push, a proposal and the delivery of a branch. The message of the detail for
+   * `/body/freeBranch` is a name to use instead.
+   *
+   * Requires `session:write`. `PUT /api/v1/sessions/{sessionId}/branch/name`.
+   */
+  rename(input: SessionBranchNamesRenameParams, options?: RequestOptions): Promise<Answer<BranchName>> {
+    return this.#rest.request<BranchName>({"method":"PUT","path":"/api/v1/sessions/{sessionId}/branch/name","body":"json"}, input, options);
+  }
+}
+
 export class ComparisonsRest {
   readonly #rest: RestCaller;
 
@@ -6130,6 +6158,7 @@ export class RestResources {
   readonly sessionDrafts: SessionDraftsRest;
   readonly sessionBranch: SessionBranchRest;
   readonly sessionPullRequests: SessionPullRequestsRest;
+  readonly sessionBranchNames: SessionBranchNamesRest;
   readonly comparisons: ComparisonsRest;
   readonly files: FilesRest;
   readonly fileLinks: FileLinksRest;
@@ -6202,6 +6231,7 @@ export class RestResources {
     this.sessionDrafts = new SessionDraftsRest(rest);
     this.sessionBranch = new SessionBranchRest(rest);
     this.sessionPullRequests = new SessionPullRequestsRest(rest);
+    this.sessionBranchNames = new SessionBranchNamesRest(rest);
     this.comparisons = new ComparisonsRest(rest);
     this.files = new FilesRest(rest);
     this.fileLinks = new FileLinksRest(rest);

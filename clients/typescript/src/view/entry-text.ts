@@ -106,6 +106,7 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "import.failed": "could not complete an import.",
   "issue.created": "created an issue at",
   "comment.created": "wrote a comment at",
+  "branch.renamed": "renamed the branch of the session",
   "pull_request.created": "created a pull request at",
   "pull_request.merged": "merged the pull request of the session",
   "pull_request.proposed": "proposed a commit of the session",

@@ -4,3 +4,8 @@ import { inByteOrder, tenantView } from "./scopes.ts";
 export const REPOSITORY_SETUP_COLUMNS = inByteOrder(`
   ALTER TABLE registry_repositories ADD run_command text, ADD reviewed_setups text, ADD own_login text;
   ${tenantView("repositories")}`);
+
+/** Column for the pattern by which the branches of sessions are named. */
+export const BRANCH_PATTERN_COLUMN = inByteOrder(`
+  ALTER TABLE registry_repositories ADD branch_pattern text;
+  ${tenantView("repositories")}`);

@@ -282,7 +282,7 @@ export class Layout {
     return join(this.session(sessionId), "skills.json");
   }
 
-  /** List of the branches that a session has created at GitHub, one a line. */
+  /** List of the branches that a session has created, one a line: the name, the commit that it wrote last, and the place. */
   createdBranches(sessionId: string): string {
     return join(this.session(sessionId), "branches");
   }

@@ -11,6 +11,7 @@ import type { LaunchSettingsSource, StartingSession } from "../../../sessions/ag
 import type { SessionKey } from "../../../sessions/directory/owner-calls.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import { existingMirror } from "../../../sessions/git/session-base.ts";
+import type { BranchNaming } from "../../../sessions/git/session-branch.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { SessionRepositories } from "../../../sessions/session-repositories.ts";
 import { sessionsUsingRepository } from "../../../sessions/session-store.ts";
@@ -21,14 +22,17 @@ import { headOf } from "../remotes/mirror-git.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
 import type { RemoteAccess } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
+import type { RepositoryStore } from "../remotes/repository-store.ts";
 import { hasToolScripts, ScriptPorts, scriptVariables } from "../setup/clone-setup.ts";
-import { clonedServers, followServers } from "./clone-config.ts";
+import { clonedServers, followServers, refsOf } from "./clone-config.ts";
 import { type CloneQueue, needsClone } from "./clone-queue.ts";
 import type { SetupCommands } from "./setup-commands.ts";
 import { findSource } from "./source-finder.ts";
 import { storeUncommitted } from "./uncommitted.ts";
+import { authorOf } from "./workspace-filler.ts";
 
 export interface SessionClonesOptions extends Pick<ModuleContext, "storage" | "logger"> {
+  readonly store: Pick<RepositoryStore, "read">;
   readonly remotes: Remotes;
   readonly mirrors: Mirrors;
   readonly gitAccess: GitAccess;
@@ -45,6 +49,8 @@ export interface SessionClonesOptions extends Pick<ModuleContext, "storage" | "l
 const INCLUDED_FILES =
   "The repository began with the user's own uncommitted changes, some of which may be staged. Unless the user asks for it, keep them out " +
   "of commits: name your files, as in `git commit -- PATH`, and do not use `git add -A` or `git commit -a`.";
+/** Instruction for an agent that may use `gh`, which does not find the pushed branch by a remote that leads to the proxy. */
+const GH_HEAD = "If you use `gh pr create`, push the branch first and pass `--head BRANCH`.";
 
 /** Gives sessions their clones, and their agents access to the remote. */
 export class SessionClones implements SessionRepositories {
@@ -61,6 +67,21 @@ export class SessionClones implements SessionRepositories {
 
   findSource(tenantId: string, reference: SourceReference, branch: string): Promise<SessionSource> {
     return findSource(this.#options, tenantId, reference, branch).catch(asInvalidState);
+  }
+
+  async branchNaming(tenantId: string, repositoryId: string, userId: string): Promise<BranchNaming | null> {
+    const { store, remotes } = this.#options;
+    const repository = await store.read(tenantId, repositoryId);
+    if (repository?.branchPattern == null) return null;
+    const remote = remotes.of(tenantId, repository);
+    const author = await authorOf(this.#options, tenantId, userId, remote).catch(() => null);
+    // The mirror may not exist yet. The first push checks the name again.
+    const refs = await refsOf(remote.mirror).then(
+      (found) => [...found.keys()],
+      () => [],
+    );
+    const taken = refs.map((ref) => ref.replace(/^.*?refs\/(?:heads|tags)\//, ""));
+    return { pattern: repository.branchPattern, user: author?.email ?? userId, taken };
   }
 
   async keepUncommitted(tenantId: string, sessionId: string, { repositoryId }: SessionSource): Promise<void> {
@@ -119,7 +140,9 @@ export class SessionClones implements SessionRepositories {
         logger.warn({ sessionId: session.id, error }, "updating the remotes of a clone failed"),
       );
     }
-    return access === null ? {} : { environment: access.environment, secrets: access.secrets, gitProxy: access.gitProxy };
+    if (access === null) return {};
+    const { environment, secrets, gitProxy } = access;
+    return { environment, secrets, gitProxy, ...(session.source !== null && "GH_REPO" in environment && { instructions: GH_HEAD }) };
   }
 
   /** Names the folder that the session's clone is from, while its repository is registered. */

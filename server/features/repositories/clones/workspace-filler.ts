@@ -99,7 +99,7 @@ export class WorkspaceFiller {
     notes.push(...outdated, ...(remote?.isOwn ? await omittedServers(remote.location) : []));
     const [access, author] = await Promise.all([
       remote && this.#options.gitAccess.forSession(remote, session),
-      this.#authorOf(tenantId, session, remote),
+      authorOf(this.#options, tenantId, session.createdBy, remote),
     ]);
     const folder = remote?.kind === "folder" ? remote.location : null;
     const settings = { author, url: access?.url ?? null, ref, servers: access?.servers, remote: base.remote, isOwn: remote?.isOwn };
@@ -164,12 +164,17 @@ export class WorkspaceFiller {
     if (remote?.setupCommand) await planSetup(layout, session.id, remote.setupCommand);
     return { ref, ...found, notes, checkout };
   }
+}
 
-  async #authorOf(tenantId: string, { createdBy }: SessionRecord, remote: Remote | null): Promise<Author> {
-    const { storage, isDevelopment } = this.#options;
-    const own = isDevelopment && remote?.kind === "folder" ? await folderAuthor(remote.location) : null;
-    if (own !== null) return own;
-    const address = (await readMember(storage, tenantId, createdBy))?.email || createdBy;
-    return { name: address, email: address };
-  }
+/** Returns the author of the commits in a member's clone. */
+export async function authorOf(
+  { storage, isDevelopment }: Pick<WorkspaceFillerOptions, "storage" | "isDevelopment">,
+  tenantId: string,
+  userId: string,
+  remote: Pick<Remote, "kind" | "location"> | null,
+): Promise<Author> {
+  const own = isDevelopment && remote?.kind === "folder" ? await folderAuthor(remote.location) : null;
+  if (own !== null) return own;
+  const address = (await readMember(storage, tenantId, userId))?.email || userId;
+  return { name: address, email: address };
 }

@@ -10,6 +10,7 @@ import type { Checkpoints } from "../../../sessions/git/checkpoints.ts";
 import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { Author } from "../folders/user-git.ts";
+import type { BranchNames } from "../remotes/branch-names.ts";
 import { deliverApply } from "./deliver-apply.ts";
 import { deliverBranch } from "./deliver-branch.ts";
 import { deliverMerge } from "./deliver-merge.ts";
@@ -19,8 +20,6 @@ import { type Staging, withStaging } from "./staging.ts";
 /** The folder that gets the work of a session. */
 export interface Destination {
   readonly folder: string;
-  /** The session's own branch. */
-  readonly branch: string;
   /** Author of a merge commit. */
   readonly author: Author;
   /** Null unless the folder is that of the gateway's own user. */
@@ -36,9 +35,11 @@ export class CommitDelivery {
   readonly #checkpoints: Checkpoints;
   readonly #history: CheckpointHistory;
   readonly #queue: Queue;
+  readonly #names: BranchNames;
 
   /** @param queue orders the deliveries to a folder on all gateways */
-  constructor(storage: Storage, checkpoints: Checkpoints, queue: Queue) {
+  constructor(storage: Storage, checkpoints: Checkpoints, queue: Queue, names: BranchNames) {
+    this.#names = names;
     this.#queue = queue;
     this.#storage = storage;
     this.#checkpoints = checkpoints;
@@ -49,7 +50,7 @@ export class CommitDelivery {
   async deliver(request: NewDelivery, destination: Destination, call: SessionCall): Promise<DeliveryReceipt> {
     const { how = "branch", replaces } = request;
     let { commit } = request;
-    const { folder, branch, author, conventions } = destination;
+    const { folder, author, conventions } = destination;
     const { session } = call;
     const { tenantId, userId } = call.membership;
     const store = await this.#checkpoints.storeOf(tenantId, session.record);
@@ -58,10 +59,11 @@ export class CommitDelivery {
       if (how !== "apply") throw new GatewayError("INVALID_STATE", "A checkpoint can only be applied. Commit the files first.");
     }
     const run = async (staging: Staging): Promise<Omit<DeliveryReceipt, "how"> & { isChanged: boolean }> => {
-      if (how === "merge") return deliverMerge(staging, branch, commit, conventions);
+      if (how === "merge") return deliverMerge(staging, await this.#names.follow(tenantId, session), commit, conventions);
       if (how === "apply")
         return { isChanged: await deliverApply(staging, { bases: await this.#basesOf(session, store), target: commit }) };
-      return { branch, commit, isChanged: await deliverBranch(staging, branch, commit, replaces) };
+      const write = async (branch: string) => ({ branch, commit, isChanged: await deliverBranch(staging, branch, commit, replaces) });
+      return this.#names.writeInFolder(tenantId, session, commit, write);
     };
     const { layout } = this.#storage;
     const [workspace, scratch] = [resolve(layout.workspace(session.record.id)), resolve(layout.session(session.record.id), "delivery")];

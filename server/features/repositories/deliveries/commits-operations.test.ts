@@ -15,7 +15,7 @@ const COMMIT = "1".repeat(40);
 function startOperations(folder: string, { devMode = true, email = "ada@acme.example" } = {}, fields: Partial<SessionRecord> = {}) {
   const ofSession = vi.fn(async () => remoteOf(folder));
   const context = { storage: {}, config: { devMode }, gateways: { queue: vi.fn() } } as never;
-  const operations = new CommitsOperations(context, { git: {} } as never, { ofSession }, { of: async () => null });
+  const operations = new CommitsOperations(context, { git: {} } as never, { ofSession }, { of: async () => null }, {} as never);
   const session = {
     record: recordOf("a", fields),
     scope: { admit: vi.fn() },
@@ -80,7 +80,6 @@ test("the author is the caller, except in development mode for a folder that has
   await startOperations(folder).deliver();
   expect(deliver.mock.lastCall?.[1]).toEqual({
     folder,
-    branch: "work",
     author: { name: "Grace", email: "grace@example.com" },
     conventions: null,
   });

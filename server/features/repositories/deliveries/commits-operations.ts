@@ -9,6 +9,7 @@ import { expectCloned, reportingGitErrors } from "../../../sessions/changes/diff
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import { type Author, folderAuthor } from "../folders/user-git.ts";
+import type { BranchNames } from "../remotes/branch-names.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import { CommitDelivery } from "./commit-delivery.ts";
 import { Committer } from "./committer.ts";
@@ -27,10 +28,11 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
     parts: SessionParts,
     remotes: Pick<Remotes, "ofSession">,
     conventions: Pick<GitConventions, "of">,
+    names: BranchNames,
   ) {
     this.#conventions = conventions;
     this.#committer = new Committer(parts, new CheckpointHistory(storage));
-    this.#delivery = new CommitDelivery(storage, parts.git.checkpoints, gateways.queue("deliveries"));
+    this.#delivery = new CommitDelivery(storage, parts.git.checkpoints, gateways.queue("deliveries"), names);
     this.#remotes = remotes;
     this.#devMode = config.devMode;
   }
@@ -69,7 +71,7 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
     reportStep("Delivering to the folder");
     const receipt = await reportingGitErrors(async () => {
       const conventions = body.how === "apply" ? null : await this.#conventions.of(call.membership.tenantId, session, body);
-      return this.#delivery.deliver(body, { folder, branch: source.branch, author: await this.#authorOf(call, folder), conventions }, call);
+      return this.#delivery.deliver(body, { folder, author: await this.#authorOf(call, folder), conventions }, call);
     });
     await session.log.whenPersisted();
     return { status: 200, body: receipt } as const;

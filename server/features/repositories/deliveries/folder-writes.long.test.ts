@@ -240,7 +240,7 @@ test("apply knows the files of the last ten deliveries, needs the first checkpoi
   await mkdir(layout.session("a"), { recursive: true });
   const store = { path: options.store, git: Git.outside(options.workspace), read: async () => ({}) };
   const queue = { run: vi.fn((_key: string, deliver: () => Promise<unknown>) => deliver()) };
-  const commitDelivery = new CommitDelivery({ layout } as never, { storeOf: async () => store } as never, queue as never);
+  const commitDelivery = new CommitDelivery({ layout } as never, { storeOf: async () => store } as never, queue as never, {} as never);
   const [append, keepAnswer] = [vi.fn(), vi.fn()];
   const apply = async (content: string, deletion: object | null = null) => {
     await writeFile(join(folder, "a"), `${content}\n`);
@@ -249,11 +249,7 @@ test("apply knows the files of the last ten deliveries, needs the first checkpoi
       membership: {},
       keptAnswer: (kept: object) => kept,
     };
-    return commitDelivery.deliver(
-      { commit, how: "apply" },
-      { folder, branch: "work", author: options.author, conventions: null },
-      call as never,
-    );
+    return commitDelivery.deliver({ commit, how: "apply" }, { folder, author: options.author, conventions: null }, call as never);
   };
   await expect(apply("1")).rejects.toMatchObject({ code: "CONFLICT" });
   await apply("2");

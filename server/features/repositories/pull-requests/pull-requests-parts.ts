@@ -2,6 +2,7 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
 import type { GitConventions } from "../deliveries/git-conventions.ts";
+import type { BranchNames } from "../remotes/branch-names.ts";
 import type { GitAccess } from "../remotes/git-access.ts";
 import type { Searched } from "../remotes/pull-request-search.ts";
 import type { Remotes } from "../remotes/remotes.ts";
@@ -19,6 +20,7 @@ interface Needs {
   readonly remotes: Remotes;
   readonly gitAccess: GitAccess;
   readonly branches: SessionBranches;
+  readonly names: BranchNames;
   readonly conventions: GitConventions;
 }
 
@@ -26,7 +28,7 @@ interface Needs {
 export function pullRequestParts(
   { storage, config, now, logger }: ModuleContext,
   { git, directory, owners, records }: SessionParts,
-  { github, remotes, gitAccess, branches, conventions }: Needs,
+  { github, remotes, gitAccess, branches, names, conventions }: Needs,
 ) {
   const hosts = new CodeHosts({ github, remotes, gitAccess, networks: config.integrationNetworks });
   const pusher = new Pusher({
@@ -34,8 +36,8 @@ export function pullRequestParts(
     checkpoints: git.checkpoints,
     sandboxes: git.sandboxes,
     gitAccess,
-    github,
     branches,
+    names,
     conventions,
     logger,
   });

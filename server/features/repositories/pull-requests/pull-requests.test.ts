@@ -108,7 +108,7 @@ test("a push is reported, and gives its commit only to the open pull request of 
     return { commit: NEW, branch: "own", previous: OLD };
   });
   expect(await service.push({ commit: NEW, replaces: OLD }, stub(call))).toEqual({ commit: NEW, branch: "own" });
-  expect(push.mock.lastCall?.[0]).toMatchObject({ commit: NEW, replaces: OLD, preferred: null, signal: call.http.closed });
+  expect(push.mock.lastCall?.[0]).toMatchObject({ commit: NEW, replaces: OLD, preferred: "own", signal: call.http.closed });
   expect(events[0]).toEqual({ type: "commit.delivered", commit: NEW, how: "push", branch: "own", userId: "ada" });
   expect(session.record.pullRequest).toEqual({ ...KNOWN, commit: NEW, checks: [] });
   expect(effects()).toEqual(["commit.delivered", "pull_request.updated", "job.due", "job.added"]);

@@ -25,6 +25,7 @@ import type { SessionGit } from "../../../sessions/session-git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { type FolderServer, folderServers } from "../folders/folder-servers.ts";
 import type { ProgramPush } from "../remotes/proxy/folder-relay.ts";
+import { BRANCHES } from "../remotes/proxy/ref-updates.ts";
 import { searchPullRequest } from "../remotes/pull-request-search.ts";
 import type { Remote } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
@@ -90,7 +91,7 @@ export class PullRequests {
 
   /** Pushes for the programs of a folder's session. Git has run the hook, and rejected an unforced push that loses commits. */
   pushForProgram(session: SessionRuntime, { remote, server, update, signal }: ProgramPush): Promise<void> {
-    const [{ commit, previous }, to] = [update, { url: server.pushUrl, branch: ownBranchOf(session.record) }];
+    const [{ commit, previous }, to] = [update, { url: server.pushUrl, branch: update.ref.slice(BRANCHES.length) }];
     return this.#alone(session, async () => {
       await this.#options.pusher
         .push({ commit, replaces: previous, session, remote, preferred: null, to, skipHooks: true, isOfProgram: true, signal })
@@ -304,7 +305,14 @@ export class PullRequests {
     const { pusher, now } = this.#options;
     const { session, membership } = call;
     const signal = call.isAutomatic ? new AbortController().signal : call.http.closed;
-    const { commit, branch, previous } = await pusher.push({ ...given, ...target, session, remote, signal });
+    const { commit, branch, previous } = await pusher.push({
+      ...given,
+      ...target,
+      session,
+      remote,
+      signal,
+      isUnattended: call.isAutomatic,
+    });
     if (session.deletion !== null) throw sessionNotFound(session.record.id);
     const isProposal = target.base !== undefined;
     if (previous !== commit || !isProposal) {
@@ -320,10 +328,10 @@ export class PullRequests {
     return { commit, branch };
   }
 
-  /** Returns the branch that a session with `repository` would like to push to. */
+  /** Returns the branch that a session would rather push to than its own. */
   async #preferredBranch({ id, repository, pullRequest }: SessionRecord): Promise<string | null> {
-    if (repository === null) return null;
     if (pullRequest?.state === "open") return pullRequest.head;
+    if (repository === null) return null;
     return (await readHead(this.#options.storage.layout.workspace(id)))?.branch ?? null;
   }
 

@@ -51,9 +51,9 @@ test("an agent and a pull request push to branches that their session has create
   await git("push", "--force", "origin", "HEAD~:pushed");
   await expect(git("push", "--force", "origin", "HEAD:main", ":colleague")).rejects.toThrow("can push only its own branch");
   expect(await post(`/sessions/${id}/pull-request`, { title: "Review", base: own })).toMatchObject({ code: "INVALID_MESSAGE" });
-  Object.assign(github.lists.get("/user/repos")?.[0] ?? {}, { default_branch: "pushed" });
+  await remote("symbolic-ref", "HEAD", "refs/heads/pushed");
   expect(await propose()).toBe(own);
-  Object.assign(github.lists.get("/user/repos")?.[0] ?? {}, { default_branch: "main" });
+  await remote("symbolic-ref", "HEAD", "refs/heads/main");
 
   const other = await open();
   await other.git("checkout", "new");

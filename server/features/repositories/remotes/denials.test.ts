@@ -43,7 +43,8 @@ async function prepared(server: GitServer, options: Partial<GitAccessOptions> = 
   const pushes: unknown[] = [];
   const layout = new Layout(await temporaryFolder());
   for (const id of ["session", "reader"]) await mkdir(layout.workspace(id), { recursive: true });
-  const branches = new SessionBranches(layout);
+  const branches = new SessionBranches(layout, async () => undefined);
+  const atServer = new Map(["base", "trunk", "theirs"].map((name) => [name, OLD ?? ""]));
   const gitAccess = new GitAccess({
     proxy: new GitProxy(join(await temporaryFolder(), "git-proxy")),
     open: restrictedRequest(["127.0.0.1"]),
@@ -53,7 +54,7 @@ async function prepared(server: GitServer, options: Partial<GitAccessOptions> = 
       token: async () => "token",
       nextToken: async () => null,
     },
-    github: stub({ ask: async () => ({ default_branch: "trunk" }) }),
+    refsAt: async () => ({ branches: atServer, tags: ["v1"], head: "trunk" }),
     branches,
     failures: new FailedPushes(layout, async () => "turn"),
     refresh: async () => undefined,
@@ -65,7 +66,13 @@ async function prepared(server: GitServer, options: Partial<GitAccessOptions> = 
   });
   onTestFinished(() => gitAccess.close());
   const forSession = (fields: object = {}) =>
-    gitAccess.forSession(remote, { id: "session", source: { branch: "own" }, repository: null, restrictions: null, ...fields });
+    gitAccess.forSession(remote, {
+      id: "session",
+      source: { branch: "own", ref: "base" },
+      repository: null,
+      restrictions: null,
+      ...fields,
+    });
   /** Sends a request to the proxy. Returns its answer, and the logins of the requests that have reached the server. */
   const send = async ({ gitProxy, secrets }: RemoteAccess, [suffix, body]: GitCall, repository = "acme/shop.git") => {
     const url = `http://127.0.0.1:${gitProxy?.port}/git/${secrets[0]}/${repository}/${suffix}`;
@@ -77,7 +84,7 @@ async function prepared(server: GitServer, options: Partial<GitAccessOptions> = 
     };
   };
   const failure = async (id = "session", turnId = "turn") => (await readFailedPush(layout, id, turnId))?.reason;
-  return { remote, gitAccess, pushes, branches, failure, forSession, send };
+  return { remote, gitAccess, pushes, branches, atServer, failure, forSession, send };
 }
 
 const PASSED = { status: 200, logins: [LOGIN] };
@@ -121,13 +128,18 @@ test("a session reaches no other repository and no other path, and nothing after
   expect(await send(access, batch("download"))).toEqual(denied("has ended"));
 });
 
-test("a push reaches the server, and is recorded, only if each ref is exactly the session's branch", async () => {
+test("a push reaches the server, and is recorded, only if each ref is a branch with a free name", async () => {
   const { pushes, forSession, send } = await prepared(await answering());
   const rejected = { status: 200, text: expect.stringContaining("only its own branch"), logins: [] };
   const access = await forSession();
-  for (const ref of ["refs/heads/own2", "refs/heads/own/inner", "refs/heads/other/own", "refs/heads/ow", "refs/tags/own"]) {
+  for (const ref of [
+    ...["theirs", "Theirs", "theirs/a", "V1", "OWN", "diminuendo/a-4567abcd"].map((name) => `refs/heads/${name}`),
+    "refs/tags/own",
+  ]) {
     expect(await send(access, push("refs/heads/own", ref)), ref).toEqual(rejected);
   }
+  const many = push(...Array.from({ length: 21 }, (_, index) => `refs/heads/${index}`));
+  expect(await send(access, many)).toEqual({ ...rejected, text: expect.stringContaining("at most 20") });
   expect(await send(access, push("refs/heads/own"))).toMatchObject(PASSED);
   expect(pushes).toEqual(["refs/heads/own"]);
 });
@@ -144,27 +156,36 @@ async function reporting() {
   return { report, ...(await prepared(server)) };
 }
 
-test("a session with repository changes a branch only after the server has created it for the session, and until it is deleted", async () => {
-  const { report, branches, forSession, send } = await reporting();
-  const access = await forSession(WITH_REPOSITORY);
-  const arrives = async (...command: (string | undefined)[]) => (await send(access, update(...command))).logins.length > 0;
-  await branches.add("session", ["base", "trunk"]);
-  for (const ref of ["heads/base", "heads/trunk", "heads/theirs", "tags/v1"]) {
-    expect([await arrives(OLD, NEW, ref), await arrives(OLD, NONE, ref), await arrives(NONE, NONE, ref)], ref).toEqual([
-      false,
-      false,
-      false,
-    ]);
-  }
-  for (const ref of ["tags/v2", "notes/commits", "heads/base"]) expect(await arrives(NONE, NEW, ref), ref).toBe(false);
-  expect(await arrives(OLD, NEW, "heads/diminuendo/session")).toBe(true);
+test.each([{}, WITH_REPOSITORY])(
+  "a session changes a branch only after the server has created it, and until it is deleted",
+  async (fields) => {
+    const { report, remote, branches, atServer, forSession, send } = await reporting();
+    const access = await forSession(fields);
+    const arrives = async (...command: (string | undefined)[]) => (await send(access, update(...command))).logins.length > 0;
+    for (const name of ["base", "trunk"]) await branches.set("session", { remote }, name, OLD ?? "");
+    await branches.set("session", { remote, url: "https://git.example/fork" }, "theirs", OLD ?? "");
+    for (const ref of ["heads/base", "heads/trunk", "heads/theirs", "tags/v1"]) {
+      for (const command of [
+        [OLD, NEW],
+        [OLD, NONE],
+        [NONE, NONE],
+        [NONE, NEW],
+      ])
+        expect(await arrives(...command, ref), ref).toBe(false);
+    }
+    for (const ref of ["tags/v2", "notes/commits"]) expect(await arrives(NONE, NEW, ref), ref).toBe(false);
+    // Somebody could create the branch with this commit after the check.
+    expect(await arrives(OLD, NEW, "heads/soon")).toBe(false);
 
-  report.push("ng refs/heads/theirs exists", "ok refs/heads/fix");
-  for (const name of ["theirs", "unconfirmed", "fix"]) {
-    expect([await arrives(NONE, NEW, `heads/${name}`), await arrives(OLD, NEW, `heads/${name}`)], name).toEqual([true, name === "fix"]);
-  }
-  expect([await arrives(NEW, NONE, "heads/fix"), await arrives(OLD, NEW, "heads/fix")]).toEqual([true, false]);
-});
+    report.push("ng refs/heads/raced exists", "ok refs/heads/fix");
+    for (const name of ["raced", "unconfirmed", "fix"]) {
+      expect(await arrives(NONE, NEW, `heads/${name}`)).toBe(true);
+      atServer.set(name, NEW ?? "");
+      expect(await arrives(NEW, NEW, `heads/${name}`), name).toBe(name === "fix");
+    }
+    expect([await arrives(NEW, NONE, "heads/fix"), await arrives(NEW, OLD, "heads/fix")]).toEqual([true, false]);
+  },
+);
 
 test("a push that arrives makes up for a failed one, but not for a rejected tag", async () => {
   const { report, failure, forSession, send } = await reporting();

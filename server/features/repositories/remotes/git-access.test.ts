@@ -16,6 +16,7 @@ import { GitAccess } from "./git-access.ts";
 import { Mirrors } from "./mirrors.ts";
 import { GitProxy } from "./proxy/git-proxy.ts";
 import type { Remote, RemoteAccess } from "./remote.ts";
+import { SessionBranches } from "./session-branches.ts";
 
 const TOKEN = "token-of-the-tenant";
 const SESSION = { id: "session", source: { branch: "own" }, repository: null, restrictions: null };
@@ -44,8 +45,8 @@ async function prepared(kind: Remote["kind"], location: string, maxBytes = 2 ** 
       token: async () => TOKEN,
       nextToken: async () => null,
     },
-    github: stub({}),
-    branches: stub({}),
+    branches: new SessionBranches({ createdBranches: () => join(folder, "branches") }, (given, refs) => mirrors.fetch(given, refs)),
+    refsAt: (place) => gitAccess.refsAt(place),
     failures: { begin: async () => undefined, set: async () => undefined },
     refresh: (given) => mirrors.refresh(given),
     fetch: (given, refs) => mirrors.fetch(given, refs),
@@ -63,20 +64,30 @@ async function prepared(kind: Remote["kind"], location: string, maxBytes = 2 ** 
   return { remote, gitAccess, mirrors, shell };
 }
 
-test("a session pushes its own branch only", async () => {
+test("a session pushes its own branch only, and its merges name the real remote", async () => {
   const server = await GitServer.start({ password: TOKEN });
   const { remote, gitAccess, shell } = await prepared("gitea", await server.add("acme/shop"));
   const refs = () => git(server.pathOf("acme/shop"), "for-each-ref", "--format=%(refname) %(subject)");
   await git(server.pathOf("acme/shop"), "config", "receive.advertisePushOptions", "true");
   const access = await gitAccess.forSession(remote, SESSION);
   await shell(access, `git clone -q ${access.url} work; git -C work commit --allow-empty -m Work`);
-  for (const refspec of ["HEAD:main", ":main", "HEAD:refs/tags/own", "HEAD:refs/heads/own HEAD:refs/heads/other"]) {
+  for (const refspec of ["HEAD:main", ":main", "HEAD:refs/tags/own", "HEAD:refs/heads/own HEAD:refs/heads/Main"]) {
     expect(await shell(access, `git -C work push origin ${refspec}`), refspec).toContain("can push only its own branch");
   }
   expect(await shell(access, "git -C work push -o merge origin HEAD:own")).toContain("cannot push with options");
   expect(await refs()).toBe("refs/heads/main First commit");
   await shell(access, "git -C work push origin HEAD:own");
   expect(await refs()).toBe("refs/heads/main First commit\nrefs/heads/own Work");
+
+  const atServer = (script: string) => shell(access, `cd ${server.pathOf("acme/shop")}; ${script}`);
+  const commitOn = (parent: string) => atServer(`git update-ref refs/heads/own $(git commit-tree -m Theirs -p ${parent} main^{tree})`);
+  await commitOn("own");
+  const pull = "git commit -q --allow-empty -m More; git pull -q --no-rebase --no-edit origin own; git push -q origin HEAD:own";
+  await shell(access, `cd work; ${pull}`);
+  expect(await refs()).toContain(`own Merge branch 'own' of ${server.url}/acme/shop`);
+  // The branch was deleted, and somebody else has used its name.
+  await commitOn("main");
+  expect(await shell(access, "git -C work push -f origin HEAD:own")).toContain("can push only its own branch");
 });
 
 test("a neighbour on the server is asked without the token, and transfers of LFS hide it", async () => {
@@ -149,7 +160,7 @@ test("the remotes of a folder are only for the user's own machine, hide their lo
 
   const access = await gitAccess.forSession(own, SESSION);
   expect([access.servers, JSON.stringify(access).includes(TOKEN)]).toEqual([[{ name: "team", url }], false]);
-  expect(await shell(access, `git clone -q ${url} work; git -C work push origin HEAD:other`)).toContain("can push only its own branch");
+  expect(await shell(access, `git clone -q ${url} work; git -C work push origin HEAD:Main`)).toContain("can push only its own branch");
   const moved = await gitAccess.forSession(own, SESSION, [{ name: "team", url: "/former/shop.git" }]);
   expect(await shell(moved, "git ls-remote /former/shop.git")).toContain("refs/heads/");
   await git(folder, "remote", "set-url", "team", url.replace("://", "://expired@"));

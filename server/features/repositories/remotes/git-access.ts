@@ -1,8 +1,9 @@
 import { randomUUID } from "node:crypto";
 import type { OpenRequest } from "../../../../packages/network/fetch.ts";
-import { GitError } from "../../../sessions/git/git.ts";
+import { Git, GitError } from "../../../sessions/git/git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { folderServers, projectServer } from "../folders/folder-servers.ts";
+import { gitWithUserLogins } from "../folders/user-logins.ts";
 import { basicAuthorization, gitEnvironment, githubVariables, isSameRepository, withoutEnding } from "./git-address.ts";
 import { answerForFolder, answerForServer, type FolderRelayOptions } from "./proxy/folder-relay.ts";
 import { type GitProxy, gitErrorMessage } from "./proxy/git-proxy.ts";
@@ -11,7 +12,7 @@ import { type PushGuardOptions, pushGuard } from "./proxy/push-guard.ts";
 import { ServerRelay, type Target } from "./proxy/server-relay.ts";
 import type { Remote, RemoteAccess } from "./remote.ts";
 import type { Remotes } from "./remotes.ts";
-import type { BranchHolder } from "./session-branches.ts";
+import { type BranchHolder, type BranchPlace, listRefs, type PlaceRefs } from "./session-branches.ts";
 
 export interface GitAccessOptions extends PushGuardOptions, FolderRelayOptions {
   readonly proxy: GitProxy;
@@ -26,6 +27,8 @@ type GitHolder = BranchHolder & Pick<SessionRecord, "restrictions">;
 
 /** Server in the URL of a folder. The name never resolves, and sessions do not learn the folder's path. */
 const FOLDER_SERVER = "http://folder.invalid";
+/** Time for a server to list its refs, in ms. */
+const LIST_MS = 60_000;
 const READ_ONLY = "This session is read-only: the policy of its automation does not permit pushing.";
 
 /** Gives git access to remotes. Tokens stay in the gateway. */
@@ -41,15 +44,15 @@ export class GitAccess {
   /**
    * Gives the programs of a session access to its remote, and to no other repository, until `end`. The user's own folder includes its remotes.
    *
-   * They may push only as `mayPushTo` permits; in a read-only session, nothing.
+   * They may push only as `SessionBranches` permits; in a read-only session, nothing.
    *
    * @param cloned the remotes of the folder when it was cloned. A URL that the folder no longer has leads to the remote of the same name
    */
   async forSession(remote: Remote, session: GitHolder, cloned: RemoteAccess["servers"] = []): Promise<RemoteAccess> {
     const { id: sessionId, restrictions } = session;
     const { proxy, remotes, failures } = this.#options;
-    const rights =
-      restrictions?.git === "read" ? { readOnlyReason: READ_ONLY } : { push: pushGuard(this.#options, remote.tenantId, session) };
+    const rightsAt = (place: BranchPlace) =>
+      restrictions?.git === "read" ? { readOnlyReason: READ_ONLY } : { push: pushGuard(this.#options, session, place) };
     const url = remote.kind === "folder" ? `${FOLDER_SERVER}/${remote.id}.git` : remote.location;
     const { kind, formerLocations = [] } = remote;
     // An agent can work without the remotes, for example if the user's settings of git are damaged.
@@ -61,7 +64,12 @@ export class GitAccess {
         const current = await remotes.current(remote);
         const server = (await folderServers(current)).find((each) => [".git", ".git.git"].some((end) => each.name + end === name));
         if (server === undefined) throw new Rejection(403, `This session has access to the remotes of ${remote.name} only.`);
-        return answerForServer(this.#options, git, { remote: current, server, sessionId, ...rights });
+        return answerForServer(this.#options, git, {
+          remote: current,
+          server,
+          sessionId,
+          ...rightsAt({ remote: current, url: server.pushUrl }),
+        });
       }
       // Programs that started before the repository moved ask for its former path.
       if (![url, ...formerLocations].some((location) => isSameRepository({ kind, location }, new URL(location).origin + git.repository))) {
@@ -69,7 +77,7 @@ export class GitAccess {
       }
       const current = await remotes.current(remote);
       if (current.kind === "folder") return answerForFolder(this.#options, git, current);
-      return this.#relay.answer(git, { ...(await this.#targetOf(current)), ...rights });
+      return this.#relay.answer(git, { ...(await this.#targetOf(current)), ...rightsAt({ remote: current }) });
     };
     const answer = (git: GitRequest) =>
       serve(git).catch(async (error: unknown) => {
@@ -107,6 +115,21 @@ export class GitAccess {
       throw error instanceof GitError ? new GitError(error.message.replaceAll(access.url, server)) : error;
     } finally {
       proxy.end(holder);
+    }
+  }
+
+  /** Lists the refs of a place as they are now. @throws GitError, GatewayError */
+  async refsAt({ remote, url }: BranchPlace, timeoutMs = LIST_MS): Promise<PlaceRefs> {
+    const signal = AbortSignal.timeout(timeoutMs);
+    try {
+      if (url !== undefined) return await listRefs({ git: gitWithUserLogins(remote.location), url }, signal);
+      const refs = await this.forGateway(remote, (access) =>
+        listRefs({ git: Git.outside("/", access.environment), url: access.url }, signal),
+      );
+      // The HEAD of a folder is only what the user has checked out.
+      return remote.kind === "folder" ? { ...refs, head: undefined } : refs;
+    } catch (error) {
+      throw signal.aborted ? new GitError("The repository has not listed its branches in time.") : error;
     }
   }
 

@@ -10,6 +10,7 @@ import {
   gitHostOf,
   githubVariables,
   isSameRepository,
+  proxiedPath,
   repositoryAt,
   serverLocation,
   urlAtServer,
@@ -17,6 +18,7 @@ import {
 import { readOnlyGit } from "./proxy/push-guard.ts";
 
 const PROXY = "http://127.0.0.1:4000/git/key";
+const plain = (text: string) => text.replace(/(?<=:4000)\?\S+/g, (query) => proxiedPath(`/${query}`));
 
 test.each([
   ["https://api.github.com", "https://github.com"],
@@ -38,7 +40,7 @@ test.each([
 ])("git finds %s at %s", async (url, expected) => {
   const environment = gitEnvironment(PROXY, "https://github.com/acme/website.git");
   const { stdout } = await promisify(execFile)("git", ["ls-remote", "--get-url", url], { env: { ...process.env, ...environment } });
-  expect(stdout.trim()).toBe(expected);
+  expect(plain(stdout.trim())).toBe(expected);
 });
 
 test("a submodule is at the server of its repository in any form of URL, and no other server is", () => {
@@ -106,7 +108,7 @@ test("in a read-only session, pushes to the origin reach the proxy, and all othe
   const env = { ...process.env, ...(await provided({ git: "read" })).environment };
   const script = 'git init -q --template=; echo "$1" >> .git/config; git remote -v';
   const { stdout } = await promisify(execFile)("sh", ["-ec", script, "sh", gitAccess], { cwd: await temporaryFolder(), env });
-  expect(stdout).toContain(`r0\t${PROXY}/acme/shop.git (fetch)\nr0\t${PROXY}/acme/shop.git (push)\n`);
+  expect(plain(stdout)).toContain(`r0\t${PROXY}/acme/shop.git (fetch)\nr0\t${PROXY}/acme/shop.git (push)\n`);
   expect(stdout).toContain(`r1\t${PROXY}/acme/shop-docs (push)\n`);
   expect(stdout.match(/\tthis-session-is-read-only::\S+ \(push\)/g)).toHaveLength(others.length);
 });

@@ -94,15 +94,17 @@ export function gitEnvironment(
     return [`${url.origin}/`, `git@${url.hostname}:`, `ssh://git@${url.hostname}/`].map((start) => start + url.pathname.slice(1));
   });
   const neighboursOf = (url: string) => (url.endsWith(".git") ? [] : [`${url}-`, `${url}_`]);
-  const settings = [
-    ...aliases.map((alias) => [`url.${proxyUrl}${pathname}.insteadOf`, alias]),
+  const rulesFor = (url: string, path: string, remote: string) => [
+    [`url.${path === "/" ? `${proxyUrl}/` : namedUrl(proxyUrl + path, remote)}.insteadOf`, url],
     // A `pushInsteadOf` of the user would take precedence over `insteadOf`.
-    ...others.flatMap(([url, path]) => ["insteadOf", "pushInsteadOf"].map((rule) => [`url.${proxyUrl}${path}.${rule}`, url])),
+    [`url.${proxyUrl}${path}.pushInsteadOf`, url],
+  ];
+  const neighbours = [...(pathname === "/" ? [] : aliases), ...others.map(([url]) => url)].flatMap(neighboursOf);
+  const settings = [
+    ...aliases.flatMap((alias) => rulesFor(alias, pathname, withoutEnding(location))),
+    ...others.flatMap(([url, path]) => rulesFor(url, path, url)),
     // Git matches prefixes, and takes the longest one: `acme/site-docs` is not `acme/site`.
-    ...(pathname === "/" ? [] : aliases.flatMap(neighboursOf)).map((other) => [`url.${other}.insteadOf`, other]),
-    ...others
-      .flatMap(([url]) => neighboursOf(url))
-      .flatMap((other) => ["insteadOf", "pushInsteadOf"].map((rule) => [`url.${other}.${rule}`, other])),
+    ...neighbours.flatMap((other) => ["insteadOf", "pushInsteadOf"].map((rule) => [`url.${other}.${rule}`, other])),
     // The proxy is on this machine, whatever proxy the environment names for others.
     [`http.${new URL(proxyUrl).origin}/.proxy`, ""],
     // Git LFS would find out that the proxy has no locks, and store that in the repository together with the key.
@@ -110,6 +112,26 @@ export function gitEnvironment(
   ] as const;
   // Fail instead of asking for a password that nobody can enter.
   return { ...configVariables(settings), GIT_TERMINAL_PROMPT: "0" };
+}
+
+/**
+ * Returns a form of a URL at the proxy that git shows as the remote's own. Git writes the URL into the message of a merge, without what
+ * precedes an `@` that comes before any slash. So the path with the key becomes a query, which ends in `@` and the remote. Git
+ * reports the slash that curl adds before the query as a redirect, so use this form only to fetch. Pure.
+ */
+function namedUrl(proxied: string, remote: string): string {
+  const { origin, pathname } = new URL(proxied);
+  const address = addressOf(remote);
+  const name = address === null ? remote.replace(/^file:\/\//, "") : `${address.host}/${address.path}`;
+  const shown = name.replace(/[^\w.:/~%-]/gu, (character) => Buffer.from(character).toString("hex").replace(/../g, "%$&"));
+  return `${origin}?git-proxy=${encodeURIComponent(pathname)},${shown.length}@${shown}`;
+}
+
+/** Returns the path and the query that a request to a `namedUrl` stands for; those of any other request unchanged. Pure. */
+export function proxiedPath(requested: string): string {
+  const [start, path = "", length] = /^\/\?git-proxy=([^,]+),(\d+)@/.exec(requested) ?? [];
+  if (start === undefined) return requested;
+  return decodeURIComponent(path) + requested.slice(start.length + Number(length)).replace("&", "?");
 }
 
 /** Returns the host and the path of a repository's URL in any form, without `.git`; null for a folder. Pure. */

@@ -3,6 +3,7 @@ import { restrictedRequest } from "../../../core/security/restricted-fetch.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import type { Integrations } from "../../integrations/integrations-module.ts";
 import { FolderAccess } from "../folders/folder-access.ts";
+import { BranchNames } from "./branch-names.ts";
 import { GitAccess, type GitAccessOptions } from "./git-access.ts";
 import { MirrorRemoval } from "./mirror-removal.ts";
 import { Mirrors } from "./mirrors.ts";
@@ -15,7 +16,7 @@ import { FailedPushes, recordPush } from "./session-pushes.ts";
 /** Creates the services that find, reach and mirror remotes. */
 export function createRemoteParts(
   { storage, gateways, config, logger, now }: ModuleContext,
-  { directory }: SessionParts,
+  { directory, git }: SessionParts,
   { github }: Integrations,
   credentials: RemotesOptions["credentials"],
   push: GitAccessOptions["push"],
@@ -25,13 +26,13 @@ export function createRemoteParts(
   const store = new RepositoryStore(storage);
   const folders = new FolderAccess({ devMode, repositoryRoots, dataFolders: [dataDir, layout.files], isCluster: gateways.isCluster });
   const remotes = new Remotes({ layout, store, folders, github, credentials, devMode });
-  const branches = new SessionBranches(layout);
+  const branches = new SessionBranches(layout, (remote, refs): Promise<void> => mirrors.fetch(remote, refs));
   const gitAccess: GitAccess = new GitAccess({
     proxy: new GitProxy(layout.gitProxy, config.ownerOnly),
     open: restrictedRequest(config.integrationNetworks),
     remotes,
-    github,
     branches,
+    refsAt: (place) => gitAccess.refsAt(place),
     failures: new FailedPushes(layout, async (...session) => (await directory.find(...session)).state.active?.turn.turnId),
     refresh: (remote) => mirrors.refresh(remote),
     fetch: (remote, refs) => mirrors.fetch(remote, refs),
@@ -41,5 +42,7 @@ export function createRemoteParts(
   });
   const queue = gateways.queue("mirrors");
   const mirrors = new Mirrors({ gitAccess, queue, logger });
-  return { store, folders, remotes, branches, gitAccess, mirrors, removal: new MirrorRemoval({ storage, store, queue, logger }) };
+  const names = new BranchNames({ storage, git, remotes, gitAccess, branches, logger });
+  git.checkpoints.onTaken((tenantId, session) => names.followInBackground(tenantId, session));
+  return { store, folders, remotes, branches, names, gitAccess, mirrors, removal: new MirrorRemoval({ storage, store, queue, logger }) };
 }

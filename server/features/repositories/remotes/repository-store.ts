@@ -14,6 +14,7 @@ export interface RepositorySettings {
   readonly setupCommand: string | null;
   readonly copyFiles: readonly string[] | null;
   readonly runCommand: string | null;
+  readonly branchPattern: string | null;
   readonly testCommand: string | null;
   /** Null for the default patterns; never empty. */
   readonly testPaths: readonly string[] | null;
@@ -43,6 +44,7 @@ const SETTINGS: Columns<RepositorySettings> = {
   setupCommand: "setup_command",
   copyFiles: json("copy_files"),
   runCommand: "run_command",
+  branchPattern: "branch_pattern",
   testCommand: "test_command",
   testPaths: json("test_paths"),
   testTimeLimitMs: "test_time_limit_ms",
@@ -153,5 +155,6 @@ function auditedState(repository: RepositoryFields) {
     testTimeLimitMs,
     reviewedSetup,
     ...ownLogin,
+    ...(repository.branchPattern !== null && { branchPattern: repository.branchPattern }),
   };
 }

@@ -7,6 +7,7 @@ import { decodeText, TextFileError } from "../../../../packages/text-files/decod
 import { fieldOffsets, lineAndColumn, syntaxErrorOffset } from "../../../../packages/text-files/json-positions.ts";
 import { blankComments } from "../../../../packages/text-files/json-with-comments.ts";
 import { isRecord } from "../../../core/util/objects.ts";
+import { isBranchPattern } from "../../../sessions/git/session-branch.ts";
 import type { RepositoryFields } from "../remotes/repository-store.ts";
 import { fromConductor, fromPaseo, patternsIn, type ToolSetup } from "./other-tools.ts";
 
@@ -21,7 +22,7 @@ export const SETUP_FILES: readonly string[] = [OWN_FILE, ...TOOL_FILES, INCLUDE_
 export const MAX_FILE_BYTES = 64 * 1024;
 
 const COMMANDS = ["setupCommand", "runCommand", "testCommand"] as const;
-const FIELDS = ["setupCommand", "copyFiles", "runCommand", "testCommand", "testPaths", "testTimeLimitMs"] as const;
+const FIELDS = ["setupCommand", "copyFiles", "runCommand", "testCommand", "testPaths", "testTimeLimitMs", "branchPattern"] as const;
 /** Maximum number of unused fields that are named. */
 const MAX_NAMED = 20;
 
@@ -141,7 +142,8 @@ export function textViolationOf(settings: Partial<SavedSetup> | RepositoryPatch)
     const index = settings[field]?.findIndex((pattern) => /[\0\r\n]/.test(pattern)) ?? -1;
     if (index !== -1) return { path: `/${field}/${index}`, message: "must be one line" };
   }
-  return undefined;
+  if (settings.branchPattern == null || isBranchPattern(settings.branchPattern)) return undefined;
+  return { path: "/branchPattern", message: "must be the name of a branch, in which only {user}, {slug} and {id} are placeholders" };
 }
 
 /** Returns the settings among some fields in a fixed order, without null and empty lists. Pure. */

@@ -11,7 +11,7 @@ import type { Checkpoint } from "../../git/checkpoint.ts";
 import type { CheckpointStore } from "../../git/checkpoint-store.ts";
 import { expectSuccess, Git } from "../../git/git.ts";
 import { globalIgnoreRules } from "../../git/global-ignore-rules.ts";
-import { adoptSessionBranch, sessionBranch } from "../../git/session-branch.ts";
+import { adoptSessionBranch, type BranchNaming, sessionBranch } from "../../git/session-branch.ts";
 import { isBelow } from "../../git/work-tree.ts";
 import type { SessionGit } from "../../session-git.ts";
 import { type SessionRecord, workspaceOf } from "../../session-record.ts";
@@ -39,8 +39,9 @@ export interface RepositoryFork {
 }
 
 /** Returns the source of a fork, which has its own branch and repeats the set-up. Pure. */
-export function forkedSource({ progress: _progress, message: _message, ...source }: SessionSource, fork: SessionRecord): SessionSource {
-  return { ...source, branch: sessionBranch(fork.name, fork.id), state: "cloning" };
+export function forkedSource(original: SessionSource, fork: SessionRecord, naming: BranchNaming | null): SessionSource {
+  const { progress: _progress, message: _message, isRenamed: _isRenamed, ...source } = original;
+  return { ...source, branch: sessionBranch(fork.name, fork.id, naming), state: "cloning" };
 }
 
 /**

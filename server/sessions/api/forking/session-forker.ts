@@ -62,7 +62,7 @@ export interface SessionForkerOptions
   defaultVisibility: SessionsServiceOptions["defaultVisibility"];
   attemptAccess: Pick<AttemptAccess, "exclusively">;
   git: SessionGit;
-  repositories: Pick<SessionsServiceOptions["repositories"], "findSource" | "keepUncommitted" | "whenCloned">;
+  repositories: Pick<SessionsServiceOptions["repositories"], "findSource" | "branchNaming" | "keepUncommitted" | "whenCloned">;
 }
 
 /** The state of the original that a fork gets. */
@@ -133,7 +133,8 @@ export class SessionForker {
     const chosen = wanted === undefined ? null : await this.#findSource(tenantId, source.record, wanted);
     const repository = chosen !== null || source.record.repository === null ? null : unclonedRepository(source.record.repository);
     const origin = chosen ?? source.record.source;
-    const sourceOf = (fork: SessionRecord) => origin && forkedSource(origin, fork);
+    const naming = origin && (await this.#options.repositories.branchNaming(tenantId, origin.repositoryId, userId));
+    const sourceOf = (fork: SessionRecord) => origin && forkedSource(origin, fork, naming);
     // A session without events has no database yet.
     const wasOtherAgent = untilSeq < source.log.committedSeq && (await isOfFormerAgent(this.#options.storage, source.record.id, untilSeq));
     const isSameAgent = agentType === source.record.agentType && !wasOtherAgent;

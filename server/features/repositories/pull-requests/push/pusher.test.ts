@@ -4,20 +4,22 @@ import { expect, test, vi } from "vitest";
 import { createLogger } from "../../../../core/observability/logger.ts";
 import { stub } from "../../../../core/request/testing/access-checks.ts";
 import { Layout } from "../../../../core/storage/data-folder/layout.ts";
+import { BY_GATEWAY } from "../../../../core/storage/journal-entry.ts";
 import { Git, OUTSIDE } from "../../../../sessions/git/git.ts";
 import { temporaryFolder } from "../../../../test/fixtures/temporary-folder.ts";
 import { sh } from "../../deliveries/testing/test-review.ts";
-import { mayPushTo, SessionBranches } from "../../remotes/session-branches.ts";
+import { BranchNames } from "../../remotes/branch-names.ts";
+import { listRefs, SessionBranches } from "../../remotes/session-branches.ts";
 import { folderRemoteUrl } from "./folder-remote.ts";
-import { Pusher } from "./pusher.ts";
-import { divergedBranch, type PushRemote, pushBranch, remoteBranches } from "./remote-branches.ts";
+import { Pusher, type PusherOptions } from "./pusher.ts";
+import { divergedBranch, type PushRemote, pushBranch } from "./remote-branches.ts";
 
 const ID = "0123abcd-session";
 const OWN = "diminuendo/0123abcd";
 const { signal } = new AbortController();
 
 /** The server has `main` at the first of three commits. The workspace is also the store, and has checkpoints up to the second. */
-async function prepared() {
+async function prepared(source: object | null = null) {
   const layout = new Layout(await temporaryFolder());
   const [workspace, url] = [layout.workspace(ID), join(layout.session(ID), "server")];
   await mkdir(workspace, { recursive: true });
@@ -27,27 +29,43 @@ async function prepared() {
   const keep = (head: string) =>
     sh(workspace, `git update-ref refs/checkpoints/${head} $(git commit-tree -m c -p ${first} -p ${head} HEAD^{tree})`);
   await keep(second);
-  const branches = new SessionBranches(layout);
+  const branches = new SessionBranches(layout, async () => undefined);
+  const record = { id: ID, source, repository: source ? null : { owner: "acme", name: "shop", ref: "v1" } };
+  const log = { whenPersisted: async () => undefined };
+  const session = { record, log, deletion: null, besideTurns: (work: () => Promise<void>) => work() };
+  const remote = { tenantId: "acme", kind: "github" };
+  const sandboxes: PusherOptions["sandboxes"] = { use: (_tenantId, _session, _given, work) => work(stub({ sandbox: OUTSIDE, workspace })) };
+  const setFields = async (_tenantId: string, _id: string, fields: object) => Object.assign(record, fields);
+  const server = { git: Git.outside(workspace, { GIT_ALLOW_PROTOCOL: "file" }), url };
+  const names = new BranchNames({
+    storage: stub({ layout, transact: async () => undefined }),
+    git: stub({ sandboxes, setFields, checkpoints: { take: async () => null } }),
+    remotes: stub({ ofSession: async () => remote }),
+    gitAccess: { refsAt: () => listRefs(server, signal) },
+    branches,
+    logger: createLogger("silent"),
+  });
+  const checkPush = vi.fn();
   const pusher = new Pusher({
     layout,
     branches,
+    names,
     checkpoints: stub({ storeOf: async () => ({ path: join(workspace, ".git"), git: Git.outside(workspace) }), take: () => keep(third) }),
     gitAccess: { forGateway: (_remote, work) => work({ url, environment: { GIT_ALLOW_PROTOCOL: "file" }, secrets: [] }) },
-    sandboxes: { use: (_tenantId, _session, _given, work) => work(stub({ sandbox: OUTSIDE, workspace })) },
-    github: stub({ ask: async () => ({ default_branch: "main" }) }),
-    conventions: { of: async () => null },
+    sandboxes,
+    conventions: { of: async () => stub({ checkPush, signWork: async (commit: string) => commit }) },
     logger: createLogger("silent"),
   });
-  const session = { record: { id: ID, source: null, repository: { owner: "acme", name: "shop", ref: "v1" } }, deletion: null };
   const refIn = (folder: string, ref: string) =>
     readFile(join(folder, "refs", ref), "utf8").then(
       (text) => text.trim(),
       () => null,
     );
   return {
-    ...{ first, second, third, url, branches },
-    push: (request: object) =>
-      pusher.push(stub({ session, remote: { tenantId: "acme", kind: "github" }, preferred: null, signal, ...request })),
+    ...{ first, second, third, url, branches, workspace, checkPush },
+    follow: async (script: string) => sh(workspace, script).then(() => names.follow("acme", stub(session))),
+    rename: (name: string) => names.rename(stub({ body: { name } }), stub({ session, membership: remote, actor: BY_GATEWAY })),
+    push: (request: object) => pusher.push(stub({ session, remote, preferred: null, signal, ...request })),
     atServer: (branch: string) => refIn(url, `heads/${branch}`),
     tracked: (branch: string) => refIn(join(workspace, ".git"), `remotes/origin/${branch}`),
   };
@@ -89,35 +107,48 @@ test("the preferred branch is created and updated, unless it is the base or the 
   await sh(url, `git update-ref refs/heads/ahead $(git commit-tree -m theirs -p ${first} main^{tree})`);
   expect(await push({ commit: third, preferred: "fix", base: "ahead" })).toMatchObject({ branch: "fix", previous: second });
   expect(await push({ commit: second, preferred: "main/inner" })).toMatchObject({ branch: OWN, previous: undefined });
-  await branches.add(ID, ["ahead"]);
+  await branches.set(ID, stub({ remote: {} }), "ahead", (await atServer("ahead")) ?? "");
   expect(await push({ commit: second, preferred: "ahead", base: "ahead" })).toMatchObject({ branch: OWN, previous: second });
-  expect([await atServer("fix"), await branches.has(ID, "main/inner"), await branches.has(ID, "fi")]).toEqual([third, false, false]);
+  expect([await atServer("fix"), await branches.hasCreated(ID, "main/inner"), await branches.hasCreated(ID, "fi")]).toEqual([
+    third,
+    false,
+    false,
+  ]);
 });
 
-test.each([
-  ["new", false, true],
-  ["own", true, true],
-  ["theirs", true, false],
-  ["default", true, false],
-  ["base", false, false],
-  ["tags/v1", false, false],
-  ["remotes/origin/x", false, false],
-  ["@", false, false],
-  ["head", false, false],
-  ["heads/main", false, false],
-  ["a:refs/heads/main", false, false],
-  ["diminuendo/4567abcd", false, false],
-  ["diminuendo/fix-4567abcd", false, false],
-  ["diminuendo/größe", false, true],
-  ["default", false, true],
-  ["my/refs/x", false, true],
-])("a session may push to %s (exists: %s): %s", async (name, exists, expected) => {
-  const sources = {
-    github: { ask: async () => ({ default_branch: "default" }) },
-    branches: { has: async (sessionId: string, branch: string) => sessionId === ID && branch !== "theirs" },
-  };
-  const session = { id: ID, source: null, repository: { ref: name === "default" ? name : "base" } };
-  expect(await mayPushTo(stub(sources), "acme", stub(session), { name, isNew: !exists })).toBe(expected);
+const SOURCE = { branch: "fix", ref: "main", state: "ready" };
+const offers = (message: string) => ({ code: "CONFLICT", data: { details: [{ path: "/freeBranch", message }] } });
+
+test("a name that is given in the clone is pushed, but not that of the base or of somebody else's branch", async () => {
+  const { second, follow, rename, push, workspace } = await prepared(SOURCE);
+  expect(await follow("git switch -qc feature/SHOP-12")).toBe("feature/SHOP-12");
+  expect(await push({ commit: second, preferred: "of-a-fork" })).toMatchObject({ branch: "feature/SHOP-12" });
+  const tracking = "git switch -qc theirs; git config branch.theirs.merge refs/heads/theirs";
+  for (const script of ["git switch -q main", "git switch -q --detach", "git switch -qc diminuendo/a-4567abcd", tracking]) {
+    expect(await follow(script), script).toBe("feature/SHOP-12");
+  }
+  await expect(rename("a.lock")).rejects.toMatchObject({ code: "INVALID_MESSAGE" });
+  await expect(rename("Main")).rejects.toMatchObject(offers("Main-2"));
+  await rename("next");
+  expect(await sh(workspace, "git branch --format='%(refname:short)' --list next 'feature/*'")).toBe("next");
+  expect(await push({ commit: second, preferred: "feature/SHOP-12" })).toMatchObject({ branch: "feature/SHOP-12" });
+  expect(await push({ commit: second })).toMatchObject({ branch: "next" });
+});
+
+test("a name that is taken, also during the push, is replaced only if nobody has chosen it or could choose another one", async () => {
+  const { first, second, url, follow, push, atServer, checkPush } = await prepared(SOURCE);
+  await sh(url, "git branch theirs main; git tag v1 main");
+  checkPush.mockImplementationOnce(() => sh(url, "git branch fix main"));
+  expect(await push({ commit: second })).toMatchObject({ branch: "fix-2" });
+  for (const name of ["v1", "theirs"]) {
+    await follow(`git switch -qc ${name}`);
+    await expect(push({ commit: second, replaces: first })).rejects.toMatchObject(offers(`${name}-2`));
+  }
+  expect(await push({ commit: second, isUnattended: true })).toMatchObject({ branch: "theirs-2" });
+  await follow("git branch -m same");
+  checkPush.mockImplementationOnce(() => sh(url, `git branch same ${second}`));
+  await expect(push({ commit: second })).rejects.toMatchObject(offers("same-2"));
+  expect([await atServer("fix"), await atServer("theirs")]).toEqual([first, first]);
 });
 
 test("the answer of a server tells lost commits from other failures, whose reason does not name the proxy", async () => {
@@ -134,8 +165,6 @@ test("the answer of a server tells lost commits from other failures, whose reaso
     message: "The branch own cannot be pushed: Protected. [remote rejected] (hook)",
   });
   await expect(answered("", "fatal: The requested URL returned error: 403")).rejects.toThrow("may lack write access");
-  run.mockResolvedValue({ exitCode: 0, output: Buffer.from(`${"1".repeat(40)}\trefs/heads/a/b\n${"2".repeat(40)}\trefs/tags/v1\n`) });
-  expect([...(await remoteBranches(access, signal))]).toEqual([["a/b", "1".repeat(40)]]);
   expect(divergedBranch("own", undefined)).toMatchObject({ code: "CONFLICT", message: expect.stringContaining("was deleted") });
 });
 

@@ -10,23 +10,27 @@ import type { CheckpointStore } from "../../../../sessions/git/checkpoint-store.
 import type { Checkpoints } from "../../../../sessions/git/checkpoints.ts";
 import { configVariables, Git, GitError, NO_HOOKS } from "../../../../sessions/git/git.ts";
 import type { GitPlace, GitSandboxes } from "../../../../sessions/git/git-sandboxes.ts";
+import { isReservedFor } from "../../../../sessions/git/session-branch.ts";
 import type { SessionRuntime } from "../../../../sessions/runtime/session-runtime.ts";
 import type { GitConventions, SessionConventions } from "../../deliveries/git-conventions.ts";
+import type { BranchNames } from "../../remotes/branch-names.ts";
 import type { GitAccess } from "../../remotes/git-access.ts";
 import type { Remote } from "../../remotes/remote.ts";
-import { type BranchSources, mayPushTo, ownBranchOf } from "../../remotes/session-branches.ts";
+import { type BranchPlace, listRefs, type PlaceRefs, type SessionBranches } from "../../remotes/session-branches.ts";
 import { folderRemote, folderRemoteUrl } from "./folder-remote.ts";
 import { pushLfsContent } from "./lfs-push.ts";
 import { isRebasedIn } from "./rebased-commits.ts";
-import { divergedBranch, type PushRemote, pushBranch, remoteBranches } from "./remote-branches.ts";
+import { divergedBranch, type PushRemote, pushBranch } from "./remote-branches.ts";
 import { checkSubmodules } from "./submodule-check.ts";
 
 /** Maximum duration of a push, in ms. */
 const PUSH_MS = 3 * LIMITS.cloneTimeout;
 
-export interface PusherOptions extends BranchSources, Pick<ModuleContext, "logger"> {
+export interface PusherOptions extends Pick<ModuleContext, "logger"> {
   readonly layout: Layout;
   readonly checkpoints: Pick<Checkpoints, "storeOf" | "take">;
+  readonly branches: Pick<SessionBranches, "mayWrite" | "set">;
+  readonly names: Pick<BranchNames, "follow" | "writable">;
   readonly gitAccess: Pick<GitAccess, "forGateway">;
   readonly sandboxes: Pick<GitSandboxes, "use">;
   readonly conventions: Pick<GitConventions, "of">;
@@ -35,12 +39,14 @@ export interface PusherOptions extends BranchSources, Pick<ModuleContext, "logge
 export interface PushRequest extends Omit<NewPush, "pushBack"> {
   readonly session: SessionRuntime;
   readonly remote: Remote;
-  /** For a session with `repository`: the branch to use if the session may push to it. */
+  /** The branch to use in place of the session's own one, if the session may push to it. */
   readonly preferred: string | null;
   /** For a folder: the URL and the branch, in place of the remote that its settings choose and the session's own branch. */
   readonly to?: { readonly url: string; readonly branch: string };
   /** Set if git in the session pushes. The gateway signs nothing for it. */
   readonly isOfProgram?: true;
+  /** Whether nobody waits for the answer. */
+  readonly isUnattended?: boolean;
   /** Branch that a pull request will be for. It must exist, and lack the commit. */
   readonly base?: string;
   readonly signal: AbortSignal;
@@ -55,10 +61,9 @@ export interface Pushed {
 }
 
 /** A push that has reached its server. */
-interface Attempt extends PushRequest {
+interface Attempt extends PushRequest, PlaceRefs, BranchPlace {
   readonly store: CheckpointStore;
   readonly access: PushRemote;
-  readonly branches: ReadonlyMap<string, string>;
   readonly conventions: SessionConventions | null;
 }
 
@@ -78,13 +83,15 @@ export class Pusher {
     try {
       const store = await this.#storeWith({ ...request, signal });
       const pushed = await this.#withRemote(request, store, async (access) => {
-        const branches = await remoteBranches(access, signal);
+        const refs = await listRefs(access, signal);
+        const { branches } = refs;
         const { session, remote, skipHooks = false, skipSigning = false } = request;
         const conventions = await this.#options.conventions.of(remote.tenantId, session, { skipHooks, skipSigning });
         let { commit } = request;
         if (request.isOfProgram) await conventions?.checkSigned(commit, [...branches.values()]);
         else commit = (await conventions?.signWork(commit, [...branches.values()])) ?? commit;
-        return { commit, ...(await this.#push({ ...request, commit, signal, store, access, branches, conventions })) };
+        const url = remote.kind === "folder" ? access.url : undefined;
+        return { commit, ...(await this.#push({ ...request, ...refs, url, commit, signal, store, access, conventions })) };
       });
       await this.#track(request, pushed);
       return pushed;
@@ -129,30 +136,48 @@ export class Pusher {
   }
 
   async #push(attempt: Attempt): Promise<Omit<Pushed, "commit">> {
-    const { session, remote, preferred, base, branches } = attempt;
-    const own = ownBranchOf(session.record);
+    const { session, remote, preferred, base, to, access, signal } = attempt;
+    const { names } = this.#options;
+    const own = await names.follow(remote.tenantId, session);
     if (base === own) throw invalidField("/base", "must not be the branch of the session");
     if (base !== undefined) await checkBase(attempt, base);
-    if (preferred !== null && ![own, base, session.record.repository?.ref].includes(preferred)) {
-      const exists = branches.has(preferred);
-      if (await mayPushTo(this.#options, remote.tenantId, session.record, { name: preferred, isNew: !exists })) {
-        if (exists) return this.#update(attempt, preferred);
-        if (await this.#create(attempt, preferred)) return { branch: preferred, previous: undefined };
-      }
-    }
-    return this.#update(attempt, attempt.to?.branch ?? own);
+    if (to !== undefined)
+      return attempt.isOfProgram ? ((await this.#write(attempt, to.branch)) ?? taken(to.branch)) : this.#update(attempt, to.branch);
+    const pushed = preferred === null || [own, base].includes(preferred) ? null : await this.#writePreferred(attempt, preferred);
+    if (pushed !== null) return pushed;
+    const writeOwn = async (current: Attempt) =>
+      this.#write(current, await names.writable(session, current, current, current.isUnattended));
+    return (await writeOwn(attempt)) ?? (await writeOwn({ ...attempt, ...(await listRefs(access, signal)) })) ?? taken(own);
   }
 
-  /** Returns false if somebody else was faster, or the server does not permit the name. */
+  /** Like `#write`, but also returns null if the server does not permit the name. Only a session with `repository` creates the branch. */
+  async #writePreferred(attempt: Attempt, branch: string): Promise<Omit<Pushed, "commit"> | null> {
+    const { repository } = attempt.session.record;
+    if (attempt.branches.has(branch)) return this.#write(attempt, branch);
+    if (repository === null || branch === repository.ref) return null;
+    return this.#write(attempt, branch).catch((error: unknown) => (error instanceof GitError ? null : Promise.reject(error)));
+  }
+
+  /** Returns null if the session must not write the branch, also if somebody else has just created it. */
+  async #write(attempt: Attempt, branch: string): Promise<Omit<Pushed, "commit"> | null> {
+    const { session, commit } = attempt;
+    const { branches } = this.#options;
+    if (!(await branches.mayWrite(session.record, attempt, attempt, branch))) return null;
+    const isNew = !attempt.branches.has(branch) && !isReservedFor(session.record.id, branch);
+    if (isNew && !(await this.#create(attempt, branch))) return null;
+    const pushed = isNew ? { branch, previous: undefined } : await this.#update(attempt, branch);
+    await branches.set(session.record.id, attempt, branch, commit);
+    return pushed;
+  }
+
+  /** Returns false if somebody else was faster. */
   async #create(attempt: Attempt, branch: string): Promise<boolean> {
-    const { access, commit, signal, session } = attempt;
+    const { access, commit, signal } = attempt;
     await this.#prepare(attempt, branch);
-    const isCreated = await pushBranch(access, { commit, branch, lease: "" }, signal).catch((error: unknown) => {
-      if (error instanceof GitError) return false;
+    return pushBranch(access, { commit, branch, lease: "" }, signal).catch(async (error: unknown) => {
+      if (error instanceof GitError && (await listRefs(access, signal)).branches.has(branch)) return false;
       throw error;
     });
-    if (isCreated) await this.#options.branches.add(session.record.id, [branch]);
-    return isCreated;
   }
 
   async #update(attempt: Attempt, branch: string): Promise<Omit<Pushed, "commit">> {
@@ -163,7 +188,7 @@ export class Pusher {
     const mayReplace = previous !== undefined && (replaces === previous || (await isRebasedIn(attempt.store, previous, commit)));
     const lease = mayReplace ? { lease: previous } : {};
     if (await pushBranch(access, { commit, branch, ...lease }, signal)) return { branch, previous };
-    throw divergedBranch(branch, (await remoteBranches(access, signal)).get(branch));
+    throw divergedBranch(branch, (await listRefs(access, signal)).branches.get(branch));
   }
 
   /** Runs the user's hook, and makes sure that the server has what the commit refers to. */
@@ -176,6 +201,10 @@ export class Pusher {
     if (remote.kind !== "folder") await checkSubmodules(access, { store, commit, branches, scratch, signal });
     return pushLfsContent(access, { store, mirror: remote.mirror, commit, branch, branches, folders, scratch, signal });
   }
+}
+
+function taken(branch: string): never {
+  throw new GatewayError("CONFLICT", `Somebody else has just created the branch ${branch}. Try again.`);
 }
 
 /** Rejects a pull request that the host would reject, before its branch is pushed. */

@@ -1,6 +1,6 @@
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../../core/security/error-message.ts";
-import { expectSuccess, type Git, GitError } from "../../../../sessions/git/git.ts";
+import { type Git, GitError } from "../../../../sessions/git/git.ts";
 
 /** A repository at a server, and the way to it. */
 export interface PushRemote {
@@ -9,14 +9,6 @@ export interface PushRemote {
   readonly git: Git;
   /** Returns git that reaches the URL from another repository. */
   readonly gitIn: (folder: string) => Git;
-}
-
-/** Lists the branches at a server with their commits. @throws GitError */
-export async function remoteBranches({ git, url }: PushRemote, signal: AbortSignal): Promise<Map<string, string>> {
-  const { output, ...exit } = await git.run(["ls-remote", "--heads", "--", url], { signal });
-  expectSuccess(exit, "The repository's server cannot be read.");
-  const lines = output.toString().matchAll(/^([0-9a-f]{40})\trefs\/heads\/(.+)$/gm);
-  return new Map([...lines].map(([, commit = "", name = ""]) => [name, commit]));
 }
 
 /**
@@ -35,7 +27,8 @@ export async function pushBranch(
   const options = ["--porcelain", "--no-verify", "--no-follow-tags", "--recurse-submodules=no"];
   if (lease !== undefined) options.push(`--force-with-lease=${ref}:${lease}`);
   const { exitCode, output, lines } = await git.run(["push", ...options, "--", url, `${commit}:${ref}`], { signal });
-  if (exitCode === 0) return true;
+  // Git does not check the lease of a branch that has the commit already.
+  if (exitCode === 0) return lease !== "" || !/^=\t/m.test(output.toString());
   const summary = /^!\t[^\t]*\t(.*)$/m.exec(output.toString())?.[1] ?? "";
   if (/^\[rejected\] \((non-fast-forward|fetch first|stale info)\)/.test(summary)) return false;
   // The server's own words come first, because the message may be truncated. Lines with the URL would name the proxy.

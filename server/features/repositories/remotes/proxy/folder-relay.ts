@@ -24,7 +24,7 @@ export interface FolderRelayOptions {
   readonly refresh: (remote: Remote) => Promise<void>;
   /** See `Mirrors.fetch`. */
   readonly fetch: (remote: Remote, refs: FetchedRefs) => Promise<void>;
-  /** Pushes a commit of a session to its own branch at a remote of its folder. @throws GatewayError */
+  /** Pushes a commit of a session to one of its branches at a remote of its folder. @throws GatewayError */
   readonly push: (request: ProgramPush) => Promise<void>;
 }
 
@@ -73,7 +73,7 @@ export function answerForServer(options: FolderRelayOptions, git: GitRequest, ta
 }
 
 async function serveFetch(options: FolderRelayOptions, git: GitRequest, { remote, server }: ServerTarget): Promise<void> {
-  const { action, request, response, proxyUrl, repository, suffix } = git;
+  const { action, request, response, repository } = git;
   const failureOf = (pullRequest?: number) =>
     options.fetch(remote, { server, pullRequest }).catch((error: unknown) => {
       if (error instanceof GitError) return error.message;
@@ -82,7 +82,9 @@ async function serveFetch(options: FolderRelayOptions, git: GitRequest, { remote
   const failure = action === "fetch-refs" && !repository.includes(OUTDATED) ? await failureOf() : undefined;
   if (failure !== undefined) {
     const reason = failure.match(/\w+/g)?.join("-");
-    return void response.writeHead(302, { location: `${proxyUrl}${repository}${OUTDATED}${reason}/${suffix}` }).end();
+    // Git requires the end of the URL to stay the same.
+    const location = `http://${request.headers.host}${request.url?.replace(/\/(?=info\/refs[?&]service=)/, `${OUTDATED}${reason}/`)}`;
+    return void response.writeHead(302, { location }).end();
   }
   const body = Number(request.headers["content-length"]) <= MAX_SEARCHED_BYTES ? await buffer(request) : null;
   const pullRequest = WANTED_PULL_REQUEST.exec(body?.toString() ?? "")?.[1];

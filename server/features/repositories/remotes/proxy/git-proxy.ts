@@ -11,6 +11,7 @@ import { replaceFile } from "../../../../core/util/durable-files.ts";
 import { readIfExists } from "../../../../core/util/files.ts";
 import { parsedJson } from "../../../../core/util/json.ts";
 import { GitError } from "../../../../sessions/git/git.ts";
+import { proxiedPath } from "../git-address.ts";
 import { classifyRequest, type GitRequest, Rejection } from "./git-request.ts";
 
 /** Access to the proxy for one holder. */
@@ -93,7 +94,7 @@ export class GitProxy {
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     try {
       if (this.#ownerOnly && (await peerOf(request.socket)) !== "own") throw new Rejection(403, "The proxy accepts only its own user.");
-      const { pathname, searchParams } = new URL(request.url ?? "/", "http://127.0.0.1");
+      const { pathname, searchParams } = new URL(proxiedPath(request.url ?? "/"), "http://127.0.0.1");
       const [, key, path = ""] = PATH.exec(pathname) ?? [];
       for (const [holder, { grant }] of this.#grants) if (!grant.isValid()) this.end(holder);
       const found = [...this.#grants.values()].find((each) => each.key === key);

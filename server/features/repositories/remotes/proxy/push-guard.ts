@@ -1,32 +1,37 @@
 import type { LaunchSettingsSource } from "../../../../sessions/agent/launch-settings.ts";
 import { configVariables } from "../../../../sessions/git/git.ts";
-import { type BranchHolder, type BranchSources, mayPushTo, ownBranchOf, type SessionBranches } from "../session-branches.ts";
+import { clashes, isReservedFor } from "../../../../sessions/git/session-branch.ts";
+import type { BranchHolder, BranchPlace, PlaceRefs, SessionBranches } from "../session-branches.ts";
 import type { FailedPushes } from "../session-pushes.ts";
 import { BRANCHES, isDeletion, type PushCommands, parsePushReport, type RefUpdate } from "./ref-updates.ts";
 import type { PushHooks } from "./server-relay.ts";
 
 /** Git takes this for a transport, and names it when it does not find it. */
 const READ_ONLY_TRANSPORT = "this-session-is-read-only::";
+/** Maximum number of refs in a push. Each is compared with all refs of the server. */
+const MAX_REFS = 20;
 const SERVER_PREFIXES = ["https://", "http://", "ssh://", "git://", "git@"];
 const READ_ONLY_INSTRUCTIONS = "Git is read-only in this session: you can fetch and commit, but not push.";
 
-export interface PushGuardOptions extends BranchSources {
-  readonly branches: Pick<SessionBranches, "has" | "add" | "remove">;
+export interface PushGuardOptions {
+  readonly branches: Pick<SessionBranches, "mayWrite" | "set">;
+  /** See `GitAccess.refsAt`. */
+  readonly refsAt: (place: BranchPlace) => Promise<PlaceRefs>;
   readonly failures: Pick<FailedPushes, "begin" | "set">;
   /** Called before a push of a session is passed on, because the server may report it before it answers. */
   readonly onPush: (tenantId: string, sessionId: string, updates: readonly RefUpdate[]) => Promise<unknown>;
 }
 
-/** Decides on the pushes of a session's programs, and records their outcomes. */
-export function pushGuard(options: PushGuardOptions, tenantId: string, session: BranchHolder): PushHooks {
+/** Decides on the pushes of a session's programs to one repository, and records their outcomes. */
+export function pushGuard(options: PushGuardOptions, session: BranchHolder, place: BranchPlace): PushHooks {
   const { branches, failures, onPush } = options;
-  const { id } = session;
+  const [{ id }, { tenantId }] = [session, place.remote];
   return {
     async check(commands) {
       const { updates } = commands;
       // Git tests the connection with an empty push.
       if (updates.length === 0) return null;
-      const rejection = await firstRejectedRef(options, tenantId, session, commands);
+      const rejection = await firstRejectedRef(options, session, place, commands);
       if (rejection === null) {
         await onPush(tenantId, id, updates);
         return null;
@@ -40,10 +45,9 @@ export function pushGuard(options: PushGuardOptions, tenantId: string, session: 
       if (commands === null) return failures.begin(tenantId, id, body);
       if (commands.updates.length === 0) return;
       const report = parsePushReport(commands, body);
-      const accepted = commands.updates.filter(({ ref }) => report.get(ref) === null);
-      const [created, deleted] = [accepted.filter(({ isCreation }) => isCreation), accepted.filter(isDeletion)];
-      if (session.repository !== null && created.length > 0) await branches.add(id, created.map(branchName));
-      if (session.repository !== null && deleted.length > 0) await branches.remove(id, deleted.map(branchName));
+      for (const update of commands.updates.filter(({ ref }) => report.get(ref) === null)) {
+        await branches.set(id, place, branchName(update), isDeletion(update) ? null : update.commit);
+      }
       const failed = commands.updates.find(({ ref }) => report.get(ref) !== null);
       const failure = failed && { reason: `The server did not accept ${failed.ref}: ${report.get(failed.ref) ?? "it gave no reason"}` };
       await failures.set(tenantId, id, failure ?? null);
@@ -52,15 +56,23 @@ export function pushGuard(options: PushGuardOptions, tenantId: string, session: 
 }
 
 /** Returns the first ref that a session must not push, with the reason that git shows; null if there is none. */
-async function firstRejectedRef(sources: BranchSources, tenantId: string, session: BranchHolder, { updates, capabilities }: PushCommands) {
-  const others = session.repository === null ? "" : " and branches that it creates";
-  const reason = `this session can push only its own branch${others}: git push origin HEAD:${BRANCHES}${ownBranchOf(session)}`;
-  for (const update of updates) {
-    const { ref, isCreation } = update;
+async function firstRejectedRef(options: PushGuardOptions, session: BranchHolder, place: BranchPlace, commands: PushCommands) {
+  const { updates, capabilities } = commands;
+  const reason =
+    "this session can push only its own branches, which it has created. Give yours a new name: git branch -m NAME && git push -u origin NAME";
+  let refs: PlaceRefs | undefined;
+  for (const [index, update] of updates.entries()) {
+    const [{ ref, previous, isCreation }, name] = [update, branchName(update)];
     // At GitLab, options can merge a branch without a review.
     if (capabilities.includes("push-options")) return { ref, reason: "this session cannot push with options" };
-    const branch = { name: branchName(update), isNew: isCreation };
-    if (!ref.startsWith(BRANCHES) || !(await mayPushTo(sources, tenantId, session, branch))) return { ref, reason };
+    if (index >= MAX_REFS) return { ref, reason: `this session can push at most ${MAX_REFS} branches at once` };
+    if (!ref.startsWith(BRANCHES) || clashes(name, updates.slice(0, index).map(branchName))) return { ref, reason };
+    if (isReservedFor(session.id, name)) continue;
+    refs ??= await options.refsAt(place);
+    if (!(await options.branches.mayWrite(session, place, refs, name))) return { ref, reason };
+    // The server compares this value with its ref, so nobody can create or replace the branch after the check.
+    const isAsListed = refs.branches.has(name) ? previous === refs.branches.get(name) : isCreation;
+    if (!isAsListed) return { ref, reason: "the branch has changed at the server meanwhile. Fetch it, and push again" };
   }
   return null;
 }
@@ -80,9 +92,7 @@ export const readOnlyGit: LaunchSettingsSource = async ({ session }, { environme
     environment[`GIT_CONFIG_VALUE_${index}`] ?? "",
   ]);
   // The longest prefix counts, so pushes to the remote still reach the proxy, which gives a better reason.
-  const proxied = earlier.flatMap(([key, value]): [string, string][] =>
-    key.endsWith(".insteadOf") && key !== `url.${value}.insteadOf` ? [[key.replace(/insteadOf$/, "pushInsteadOf"), value]] : [],
-  );
+  const kept = earlier.filter(([key, value]) => key !== `url.${value}.pushInsteadOf`);
   const others = SERVER_PREFIXES.map((start): [string, string] => [`url.${READ_ONLY_TRANSPORT}.pushInsteadOf`, start]);
-  return { environment: configVariables([...earlier, ...proxied, ...others]), instructions: READ_ONLY_INSTRUCTIONS };
+  return { environment: configVariables([...kept, ...others]), instructions: READ_ONLY_INSTRUCTIONS };
 };

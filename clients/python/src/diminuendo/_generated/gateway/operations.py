@@ -71,6 +71,8 @@ from .types import (
     AutomationSession,
     AutomationSteps,
     AutomationTriggers,
+    BranchName,
+    BranchPattern,
     BranchState,
     BranchUpdateReceipt,
     CatchUpPolicy,
@@ -2790,6 +2792,7 @@ class RepositoriesOperations:
         setup_command: Optional[SetupCommand] = None,
         copy_files: Optional[CopyFiles] = None,
         run_command: Optional[SetupCommand] = None,
+        branch_pattern: Optional[BranchPattern] = None,
         test_command: Optional[SetupCommand] = None,
         test_paths: Optional[TestPaths] = None,
         test_time_limit_ms: Optional[TestTimeLimit] = None,
@@ -2813,6 +2816,7 @@ class RepositoriesOperations:
         - setup_command: Command that runs in each new clone before its first turn, such as `npm ci`.
         - copy_files: Ignored files of a folder that each new clone gets, such as `.env`.
         - run_command: Command that starts the application for a preview, such as `npm run dev`.
+        - branch_pattern: Name of the branch of each new session. By default `diminuendo/{slug}-{id}`.
         - test_command: Command that runs the tests and exits with 0 if they pass, such as `npm test`.
         - test_paths: Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`.
         - test_time_limit_ms: Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes.
@@ -2840,6 +2844,7 @@ class RepositoriesOperations:
                     "setupCommand": setup_command,
                     "copyFiles": copy_files,
                     "runCommand": run_command,
+                    "branchPattern": branch_pattern,
                     "testCommand": test_command,
                     "testPaths": test_paths,
                     "testTimeLimitMs": test_time_limit_ms,
@@ -2881,6 +2886,7 @@ class RepositoriesOperations:
         setup_command: Union[Optional[SetupCommand], Unset] = UNSET,
         copy_files: Optional[CopyFiles] = None,
         run_command: Union[Optional[SetupCommand], Unset] = UNSET,
+        branch_pattern: Union[Optional[BranchPattern], Unset] = UNSET,
         test_command: Union[Optional[SetupCommand], Unset] = UNSET,
         test_paths: Optional[TestPaths] = None,
         test_time_limit_ms: Union[Optional[TestTimeLimit], Unset] = UNSET,
@@ -2905,6 +2911,7 @@ class RepositoriesOperations:
         - setup_command: New command for new clones.
         - copy_files: New list of ignored files for new clones. It may be empty.
         - run_command: New command that starts the application.
+        - branch_pattern: New pattern for the branches of new sessions.
         - test_command: New command that runs the tests.
         - test_paths: New patterns of test files. An empty list restores the default.
         - test_time_limit_ms: New time limit of a test run, in milliseconds.
@@ -2937,6 +2944,7 @@ class RepositoriesOperations:
                     "ownLogin": own_login,
                     "setupCommand": setup_command,
                     "runCommand": run_command,
+                    "branchPattern": branch_pattern,
                     "testCommand": test_command,
                     "testTimeLimitMs": test_time_limit_ms,
                 },
@@ -3963,6 +3971,44 @@ class SessionPullRequestsOperations:
         )
         answer = await self._requester.request(request)
         body: SessionPullRequest = answer.body
+        return body
+
+
+class SessionBranchNamesOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def rename(
+        self,
+        *,
+        session_id: SessionId,
+        name: GitReference,
+    ) -> BranchName:
+        """Renames the session's branch, in its clone and in `source.branch`. What was pushed or delivered before keeps its name, and pushes go to
+        the branch of an open pull request until that is merged or closed. Fails with `INVALID_STATE` if the session has no `source`.
+
+        A name is taken if it is that of the base, the default branch, a tag, or a branch that the session has not created, in any case of its
+        letters. This request then fails with `CONFLICT`, as do a push, a proposal and the delivery of a branch. The message of the detail for
+        `/body/freeBranch` is a name to use instead.
+
+        `PUT /api/v1/sessions/{sessionId}/branch/name`. Requires `session:write`.
+
+        Arguments:
+
+        - name: Name under which the session's work is pushed, proposed and delivered.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/sessions/{sessionId}/branch/name",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            body={
+                "name": name,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: BranchName = answer.body
         return body
 
 
@@ -12766,6 +12812,7 @@ class GatewayOperations:
         self.session_drafts = SessionDraftsOperations(requester)
         self.session_branch = SessionBranchOperations(requester)
         self.session_pull_requests = SessionPullRequestsOperations(requester)
+        self.session_branch_names = SessionBranchNamesOperations(requester)
         self.comparisons = ComparisonsOperations(requester)
         self.files = FilesOperations(requester)
         self.file_links = FileLinksOperations(requester)

@@ -70,6 +70,8 @@ from .types import (
     AutomationSession,
     AutomationSteps,
     AutomationTriggers,
+    BranchName,
+    BranchPattern,
     BranchState,
     BranchUpdateReceipt,
     CatchUpPolicy,
@@ -2789,6 +2791,7 @@ class SyncRepositoriesOperations:
         setup_command: Optional[SetupCommand] = None,
         copy_files: Optional[CopyFiles] = None,
         run_command: Optional[SetupCommand] = None,
+        branch_pattern: Optional[BranchPattern] = None,
         test_command: Optional[SetupCommand] = None,
         test_paths: Optional[TestPaths] = None,
         test_time_limit_ms: Optional[TestTimeLimit] = None,
@@ -2812,6 +2815,7 @@ class SyncRepositoriesOperations:
         - setup_command: Command that runs in each new clone before its first turn, such as `npm ci`.
         - copy_files: Ignored files of a folder that each new clone gets, such as `.env`.
         - run_command: Command that starts the application for a preview, such as `npm run dev`.
+        - branch_pattern: Name of the branch of each new session. By default `diminuendo/{slug}-{id}`.
         - test_command: Command that runs the tests and exits with 0 if they pass, such as `npm test`.
         - test_paths: Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`.
         - test_time_limit_ms: Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes.
@@ -2839,6 +2843,7 @@ class SyncRepositoriesOperations:
                     "setupCommand": setup_command,
                     "copyFiles": copy_files,
                     "runCommand": run_command,
+                    "branchPattern": branch_pattern,
                     "testCommand": test_command,
                     "testPaths": test_paths,
                     "testTimeLimitMs": test_time_limit_ms,
@@ -2880,6 +2885,7 @@ class SyncRepositoriesOperations:
         setup_command: Union[Optional[SetupCommand], Unset] = UNSET,
         copy_files: Optional[CopyFiles] = None,
         run_command: Union[Optional[SetupCommand], Unset] = UNSET,
+        branch_pattern: Union[Optional[BranchPattern], Unset] = UNSET,
         test_command: Union[Optional[SetupCommand], Unset] = UNSET,
         test_paths: Optional[TestPaths] = None,
         test_time_limit_ms: Union[Optional[TestTimeLimit], Unset] = UNSET,
@@ -2904,6 +2910,7 @@ class SyncRepositoriesOperations:
         - setup_command: New command for new clones.
         - copy_files: New list of ignored files for new clones. It may be empty.
         - run_command: New command that starts the application.
+        - branch_pattern: New pattern for the branches of new sessions.
         - test_command: New command that runs the tests.
         - test_paths: New patterns of test files. An empty list restores the default.
         - test_time_limit_ms: New time limit of a test run, in milliseconds.
@@ -2936,6 +2943,7 @@ class SyncRepositoriesOperations:
                     "ownLogin": own_login,
                     "setupCommand": setup_command,
                     "runCommand": run_command,
+                    "branchPattern": branch_pattern,
                     "testCommand": test_command,
                     "testTimeLimitMs": test_time_limit_ms,
                 },
@@ -3962,6 +3970,44 @@ class SyncSessionPullRequestsOperations:
         )
         answer = self._requester.request(request)
         body: SessionPullRequest = answer.body
+        return body
+
+
+class SyncSessionBranchNamesOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def rename(
+        self,
+        *,
+        session_id: SessionId,
+        name: GitReference,
+    ) -> BranchName:
+        """Renames the session's branch, in its clone and in `source.branch`. What was pushed or delivered before keeps its name, and pushes go to
+        the branch of an open pull request until that is merged or closed. Fails with `INVALID_STATE` if the session has no `source`.
+
+        A name is taken if it is that of the base, the default branch, a tag, or a branch that the session has not created, in any case of its
+        letters. This request then fails with `CONFLICT`, as do a push, a proposal and the delivery of a branch. The message of the detail for
+        `/body/freeBranch` is a name to use instead.
+
+        `PUT /api/v1/sessions/{sessionId}/branch/name`. Requires `session:write`.
+
+        Arguments:
+
+        - name: Name under which the session's work is pushed, proposed and delivered.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/sessions/{sessionId}/branch/name",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            body={
+                "name": name,
+            },
+        )
+        answer = self._requester.request(request)
+        body: BranchName = answer.body
         return body
 
 
@@ -12765,6 +12811,7 @@ class SyncGatewayOperations:
         self.session_drafts = SyncSessionDraftsOperations(requester)
         self.session_branch = SyncSessionBranchOperations(requester)
         self.session_pull_requests = SyncSessionPullRequestsOperations(requester)
+        self.session_branch_names = SyncSessionBranchNamesOperations(requester)
         self.comparisons = SyncComparisonsOperations(requester)
         self.files = SyncFilesOperations(requester)
         self.file_links = SyncFileLinksOperations(requester)

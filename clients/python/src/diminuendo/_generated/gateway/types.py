@@ -374,7 +374,11 @@ class SessionSource(TypedDict):
     head: NotRequired[GitReference]
     """Branch of `remote` that the session began from, which `pushBack` writes. Absent for the default branch, and for a fork's pull request."""
     branch: GitReference
-    """The session's own branch. Its programs can push no other one."""
+    """The session's own branch, under whose name its work is pushed, proposed and delivered. It follows the branch that is checked out in the
+    clone, unless that is the base or a copy of somebody else's branch.
+    """
+    isRenamed: NotRequired[bool]
+    """True once a person or an agent has named `branch`. Until then, the gateway appends a number if the name is taken."""
     includeUncommitted: bool
     """Whether the session began with the uncommitted files of the folder."""
     state: Literal["cloning", "ready", "failed"]
@@ -2550,6 +2554,19 @@ class BranchComparison(TypedDict):
     """Number of its commits that the session lacks."""
     conflicts: NotRequired[list[WorkspacePath]]
     """Files that a merge would conflict in, committed or not, at most 100. Absent if git is too old to find that out: before 2.38."""
+
+
+class BranchName(TypedDict):
+    """The name of a session's branch."""
+
+    name: GitReference
+    """Name under which the session's work is pushed, proposed and delivered."""
+
+
+BranchPattern: TypeAlias = str
+"""Name of a branch with placeholders. `{user}` is the part of the creator's email address before the `@`, `{slug}` words of the session's
+name or task, and `{id}` the first 8 characters of its ID.
+"""
 
 
 class UnfinishedOperation(TypedDict):
@@ -6548,6 +6565,8 @@ class NewRepository(TypedDict):
     """Ignored files of a folder that each new clone gets, such as `.env`."""
     runCommand: NotRequired[SetupCommand]
     """Command that starts the application for a preview, such as `npm run dev`."""
+    branchPattern: NotRequired[BranchPattern]
+    """Name of the branch of each new session. By default `diminuendo/{slug}-{id}`."""
     testCommand: NotRequired[SetupCommand]
     """Command that runs the tests and exits with 0 if they pass, such as `npm test`."""
     testPaths: NotRequired[TestPaths]
@@ -7445,6 +7464,8 @@ class Repository(TypedDict):
     """Ignored files of a folder that each new clone gets, such as `.env`."""
     runCommand: NotRequired[SetupCommand]
     """Command that starts the application for a preview, such as `npm run dev`."""
+    branchPattern: NotRequired[BranchPattern]
+    """Name of the branch of each new session. By default `diminuendo/{slug}-{id}`."""
     testCommand: NotRequired[SetupCommand]
     """Command that runs the tests and exits with 0 if they pass, such as `npm test`."""
     testPaths: NotRequired[TestPaths]
@@ -7517,6 +7538,8 @@ class RepositoryPatch(TypedDict):
     """New list of ignored files for new clones. It may be empty."""
     runCommand: NotRequired[Optional[SetupCommand]]
     """New command that starts the application."""
+    branchPattern: NotRequired[Optional[BranchPattern]]
+    """New pattern for the branches of new sessions."""
     testCommand: NotRequired[Optional[SetupCommand]]
     """New command that runs the tests."""
     testPaths: NotRequired[TestPaths]
@@ -7536,6 +7559,8 @@ class RepositorySetup(TypedDict):
     """Ignored files of a folder that each new clone gets, such as `.env`."""
     runCommand: NotRequired[SetupCommand]
     """Command that starts the application for a preview, such as `npm run dev`."""
+    branchPattern: NotRequired[BranchPattern]
+    """Name of the branch of each new session. By default `diminuendo/{slug}-{id}`."""
     testCommand: NotRequired[SetupCommand]
     """Command that runs the tests and exits with 0 if they pass, such as `npm test`."""
     testPaths: NotRequired[TestPaths]
