@@ -64,6 +64,7 @@ import "./rest/permission-rules.tsp";
 import "./rest/session-changes.tsp";
 import "./rest/session-drafts.tsp";
 import "./rest/session-branch.tsp";
+import "./rest/session-discards.tsp";
 import "./rest/session-pull-requests.tsp";
 import "./rest/session-branch-names.tsp";
 import "./rest/comparisons.tsp";

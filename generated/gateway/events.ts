@@ -15,6 +15,8 @@ import type {
   AutomationRun,
   BranchUpdated,
   ChangeQueuedTurn,
+  ChangesDiscarded,
+  ChangesRestored,
   CheckpointCreated,
   CheckpointFailed,
   CommandsUpdated,
@@ -229,6 +231,8 @@ export type AnyServerEvent =
   | FilesSkipped
   | CheckpointCreated
   | CheckpointFailed
+  | ChangesDiscarded
+  | ChangesRestored
   | CommitCreated
   | BranchUpdated
   | CommitDelivered
@@ -307,6 +311,8 @@ export const DURABLE_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   "files_skipped",
   "checkpoint.created",
   "checkpoint.failed",
+  "changes.discarded",
+  "changes.restored",
   "commit.created",
   "branch.updated",
   "commit.delivered",

@@ -73,6 +73,8 @@ export const SCALARS = {
   Decimal: { pattern: "^-?\\d{1,18}(\\.\\d{1,18})?$" },
   /** Device ID, chosen by the client. Unique among the devices of a user. */
   DeviceId: { pattern: "^[A-Za-z0-9][A-Za-z0-9:._@|-]*$", minLength: 1, maxLength: 128 },
+  /** ID of a discard, assigned by the gateway. */
+  DiscardId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** Email address. */
   EmailAddress: { pattern: "^[^@\\s]+@[^@\\s]+$", maxLength: 320 },
   /** Name of a key that encrypts secrets. */

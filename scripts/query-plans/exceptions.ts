@@ -121,6 +121,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/changes/checkpoint-history.ts: AS moment",
       "server/sessions/changes/checkpoint-history.ts: 'commit.created'",
       "server/sessions/changes/checkpoint-history.ts: 'commit.delivered'",
+      "server/sessions/history/discards.ts: '$.discardId'",
       "server/sessions/history/history.ts: SELECT count(*) AS messages",
       "server/sessions/history/history.ts: WHERE type = 'session_rewound'",
       "server/sessions/restoring/rewind-queries.ts: WITH earlier",

@@ -9,6 +9,7 @@ import { ActivityOperations, ActivityService } from "./api/activity-service.ts";
 import { type BackgroundSessions, type BackgroundSessionsOptions, backgroundSessions } from "./api/background/background-sessions.ts";
 import { EventStreams } from "./api/event-streams.ts";
 import { SessionForker } from "./api/forking/session-forker.ts";
+import { SessionFoldersOperations } from "./api/session-folders-operations.ts";
 import { SessionsOperations } from "./api/sessions-operations.ts";
 import { SessionsService, type SessionsServiceOptions } from "./api/sessions-service.ts";
 import { SessionSettingsOperations, SettingsService } from "./api/settings-service.ts";
@@ -198,6 +199,7 @@ export function sessionsModule({ storage, gateways, config, logger, now }: Modul
       mcpServers: new TenantMcpServersOperations(tenantServers),
       sessionRewinds: new RewindsOperations(rewinds),
       sessionFiles: new SessionFilesOperations(files, new FileSaver(layout)),
+      sessionFolders: new SessionFoldersOperations(layout, config.devMode),
       agentSignIns: new AgentSignInsOperations(signIns, { isPersonal: false }),
       personalSignIns: new AgentSignInsOperations(signIns, { isPersonal: true }),
       agents: new AgentsOperations({

@@ -319,6 +319,66 @@ model CheckpointFailed {
   message: ErrorMessage;
 }
 
+/** ID of a discard, assigned by the gateway. */
+scalar DiscardId extends Uuid;
+
+/** Position of a hunk in the two versions of a file. */
+model HunkRange {
+  /** Number of its first line in the earlier file. */
+  oldStart: Count;
+
+  /** Number of its lines in the earlier file. */
+  oldLines: Count;
+
+  /** Number of its first line in the new file. */
+  newStart: Count;
+
+  /** Number of its lines in the new file. */
+  newLines: Count;
+}
+
+/** A user has discarded changes of a file. */
+@event
+@durable
+@chapter("Git")
+model ChangesDiscarded {
+  ...SessionEvent<"changes.discarded">;
+  discardId: DiscardId;
+
+  /** Path of the file in the review. */
+  path: WorkspacePath;
+
+  /** Path to which a renamed file has returned. */
+  oldPath?: WorkspacePath;
+
+  /** Present if only this hunk was discarded. */
+  hunk?: HunkRange;
+
+  /** Checkpoint before the discard. */
+  before: GitObjectId;
+
+  /** Checkpoint after the discard. */
+  after: GitObjectId;
+
+  /** User who discarded the changes. */
+  userId: UserId;
+}
+
+/** A user has undone a discard. */
+@event
+@durable
+@chapter("Git")
+model ChangesRestored {
+  ...SessionEvent<"changes.restored">;
+  discardId: DiscardId;
+
+  /** Path of the file, as in `changes.discarded`. */
+  path: WorkspacePath;
+
+  /** User who undid the discard. */
+  userId: UserId;
+}
+
 /** A user has committed files of the workspace. */
 @event
 @durable

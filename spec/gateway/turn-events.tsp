@@ -649,6 +649,8 @@ union DurableEvent {
   SessionRewound,
   CheckpointCreated,
   CheckpointFailed,
+  ChangesDiscarded,
+  ChangesRestored,
   CommitCreated,
   CommitDelivered,
   BranchUpdated,

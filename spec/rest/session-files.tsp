@@ -207,3 +207,23 @@ enum PathSearchRules {
   /** A search by path returns files and folders of the workspace that match the query, and no others. It may omit ignored folders. */
   `REST-PATHS-1`,
 }
+
+/** Location of a session's workspace. */
+model SessionFolder {
+  /**
+   * Absolute path of the workspace, for an editor on the gateway's machine. Null unless that is the caller's own, as it is for a single
+   * gateway in development mode, and while the workspace does not exist.
+   */
+  path: string | null;
+}
+
+@route("/api/v1/sessions/{sessionId}/folder")
+@tag("Session files")
+interface SessionFolders {
+  /** Returns the path of the workspace. */
+  @get
+  @permission(Permission.sessionRead)
+  @sessionScoped
+  @raises(ErrorCode.SESSION_NOT_FOUND)
+  read(@path sessionId: SessionId): SessionFolder | Problem;
+}

@@ -147,6 +147,10 @@ function eventLines(event: SessionItem, { activeTurn: turn, context }: Pick<Sess
       return event.exitCode === 0 ? "" : style("red", `  The command failed: ${harmless(event.message ?? `exit code ${event.exitCode}`)}`);
     case "checkpoint.failed":
       return style("yellow", `No checkpoint was stored. ${harmless(event.message)}`);
+    case "changes.discarded":
+      return style("dim", `  ${harmless(`${event.userId} discarded changes of ${event.path} (${event.discardId})`)}`);
+    case "changes.restored":
+      return style("dim", `  ${harmless(`${event.userId} restored the changes of ${event.path}`)}`);
     case "commit.created":
       return style("dim", `  ${harmless(event.userId)} committed ${event.commit.slice(0, 7)} ${oneLine(event.subject, TITLE_LENGTH)}`);
     case "branch.updated":

@@ -55,6 +55,9 @@ export const CHANGE_MUTANTS: readonly Mutant[] = [
     request: (request) =>
       request.path.endsWith("/commits") ? replacedInBody(request, "{", '{"paths":["CLAUDE.local.md","notes"],') : request,
   })),
+  onHttp({ name: "discard-of-another-file", rule: "REST-DISCARD-1", about: "Discards another file than the named one." }, () => ({
+    request: (request) => (request.path.endsWith("/discards") ? replacedInBody(request, '"notes"', '"plans"') : request),
+  })),
 ];
 
 /** Servers that violate the requirements for registering repositories. */

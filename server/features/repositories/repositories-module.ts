@@ -11,6 +11,7 @@ import type { WorkspaceFiller } from "./clones/workspace-filler.ts";
 import { baseRemotes } from "./deliveries/base-remotes.ts";
 import { CommitsOperations } from "./deliveries/commits-operations.ts";
 import { GitConventions } from "./deliveries/git-conventions.ts";
+import { DiscardsOperations } from "./discards/discards-operations.ts";
 import { DraftsOperations } from "./drafts/drafts-operations.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { FoldersOperations } from "./folders/folders-operations.ts";
@@ -85,6 +86,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
       permissionRules,
       sessionChanges: changes.operations,
       sessionCommits: commits,
+      sessionDiscards: new DiscardsOperations(context.storage, parts.git),
       sessionDrafts: new DraftsOperations({ ...context, diffs: changes.diffs, questions }),
       sessionBranch: new BranchOperations({ ...context, ...parts, remotes, mirrors, conventions, diffs: changes.diffs }),
       sessionBranchNames: names,

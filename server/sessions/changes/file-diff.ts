@@ -42,7 +42,7 @@ export async function pathDiff(git: Git, from: string, to: string, { path, oldPa
 }
 
 /** Compares two versions of a file. Null stands for a file that does not exist. */
-export async function fileDiff(git: Git, before: TreeFile | null, after: TreeFile | null): Promise<FileDiff> {
+export async function fileDiff(git: Git, before: TreeFile | null, after: TreeFile | null, ignoresWhitespace = false): Promise<FileDiff> {
   const versions = await Promise.all([before, after].map((file) => file && readVersion(git, file)));
   const binary = versions.some((version) => version?.bytes.subarray(0, SNIFFED_BYTES).includes(0));
   if (versions.some((version) => version?.isTooLarge)) return { hunks: [], binary, tooLarge: true };
@@ -52,7 +52,9 @@ export async function fileDiff(git: Git, before: TreeFile | null, after: TreeFil
   const hunks =
     before === null || after === null || before.mode === SUBMODULE || after.mode === SUBMODULE
       ? replacement(oldContent ?? "", newContent ?? "")
-      : await parseHunks(await git.bytes(["diff", "--no-ext-diff", "--no-textconv", "--text", before.id, after.id]));
+      : await parseHunks(
+          await git.bytes(["diff", "--no-ext-diff", "--no-textconv", "--text", ...(ignoresWhitespace ? ["-w"] : []), before.id, after.id]),
+        );
   await pauseIfLarge({ length: (oldContent?.length ?? 0) + (newContent?.length ?? 0) });
   return { hunks, binary, ...omitUndefined({ oldContent, newContent }) };
 }

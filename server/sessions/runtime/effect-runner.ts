@@ -62,7 +62,7 @@ export class EffectRunner {
     this.#waiting = new AbortController();
     const waiting = active.phase === "stopping" ? null : workspace.beforeTurn(turn, this.#waiting.signal);
     if (waiting === null) this.#send(turn);
-    else void waiting.then(() => this.#send(turn));
+    else void waiting.then((prepared) => this.#send(prepared));
   }
 
   /** Sends a turn to the agent, unless the turn was stopped meanwhile. */

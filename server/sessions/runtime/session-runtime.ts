@@ -82,6 +82,8 @@ export class SessionRuntime {
   recovering: Promise<void> | null = null;
   /** Whether a terminal may have changed files since the last turn has begun. */
   hadProcesses = false;
+  /** False if the agent is known to have been informed of all discards, so that a turn need not read the log. */
+  mayHaveDiscards: boolean;
   readonly #services: SessionServices;
   readonly #logger: Logger;
   /** The agent if it runs in the gateway; null if it runs in an agent host. */
@@ -107,6 +109,7 @@ export class SessionRuntime {
     const logger = services.logger.child({ tenantId, sessionId });
     this.record = record;
     this.log = log;
+    this.mayHaveDiscards = !isNew;
     this.#services = services;
     this.#logger = logger;
     // The agents of a tenant can change while a session is loaded. All of them outlive the gateway.
@@ -351,6 +354,7 @@ export class SessionRuntime {
     for (const event of events) {
       this.#projection.apply(event, this.log.append(event));
       this.lastSettings.apply(event);
+      this.mayHaveDiscards ||= event.type === "session_rewound" || event.type.startsWith("changes.");
     }
   }
 

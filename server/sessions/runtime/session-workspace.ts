@@ -10,14 +10,16 @@ import { NO_CHOICES, type WantedSetting, wantedSettings } from "../agent/setting
 import type { LastSettings } from "../agent/settings/last-settings.ts";
 import { readChoices } from "../agent/settings/read-choices.ts";
 import type { CheckpointedSession } from "../git/checkpoints.ts";
+import { discardNote, unreportedDiscards } from "../history/discards.ts";
 import { EarlierConversation } from "../history/earlier-conversation.ts";
+import { upToDateQuery } from "../history/history.ts";
 import { workspaceOf } from "../session-record.ts";
 import type { SessionServices } from "../session-services.ts";
 import type { SessionLoop } from "./session-loop.ts";
 
 export interface SessionWorkspaceOptions {
   readonly services: SessionServices;
-  readonly session: CheckpointedSession & { hadProcesses: boolean };
+  readonly session: CheckpointedSession & { hadProcesses: boolean; mayHaveDiscards: boolean };
   readonly loop: SessionLoop;
   readonly files: FileVersions;
   readonly lastSettings: LastSettings;
@@ -62,18 +64,33 @@ export class SessionWorkspace {
   }
 
   /**
-   * Takes the checkpoint before a turn, and stores what users have edited since the last one. Resolves when the agent may get the turn;
-   * null if it may at once.
+   * Takes the checkpoint before a turn, and stores what users have edited since the last one. Resolves to the turn as the agent gets
+   * it, when it may; null if it may at once.
    */
-  beforeTurn(turn: AcceptedTurn, stop: AbortSignal): Promise<void> | null {
+  beforeTurn(turn: AcceptedTurn, stop: AbortSignal): Promise<AcceptedTurn> | null {
     const { services, session, files, logger } = this.#options;
     const { record, log } = session;
-    const taken = services.checkpoints.beforeTurn(log.tenantId, session, turn, stop);
+    const taken = services.checkpoints.beforeTurn(log.tenantId, session, turn, stop)?.then(() => this.#withDiscards(turn)) ?? null;
     const hasProcesses = services.hosts.processesOf(record.id) !== undefined;
     if ((record.inPlaceFolder === null && !hasProcesses && !session.hadProcesses) || turn.startedBy === "agent") return taken;
     session.hadProcesses = hasProcesses;
     const stored = files.captureUsersEdits(stop).catch((error: unknown) => logger.warn({ error }, "storing the user's edits failed"));
-    return Promise.all([taken, stored]).then(() => undefined);
+    return Promise.all([taken, stored]).then(([prepared]) => prepared ?? turn);
+  }
+
+  /** Informs the agent of the changes that users have discarded since its last prompt. Never rejects. */
+  async #withDiscards(turn: AcceptedTurn): Promise<AcceptedTurn> {
+    const { services, session, logger } = this.#options;
+    // Agents expect a command at the start of the prompt.
+    if (!session.mayHaveDiscards || turn.text.startsWith("/")) return turn;
+    try {
+      const note = discardNote(await unreportedDiscards(await upToDateQuery(services.storage, session.record.id), turn.turnId));
+      session.mayHaveDiscards = false;
+      return note === null ? turn : { ...turn, text: `${note}\n\n${turn.text}` };
+    } catch (error) {
+      logger.warn({ error }, "reading the discards failed");
+      return turn;
+    }
   }
 
   /** Stores the version of a file that the agent has written during a turn. */

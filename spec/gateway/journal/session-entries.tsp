@@ -69,6 +69,18 @@ model SessionEntries {
     iteration: Iteration;
   };
 
+  /** A user discarded changes of a file in the workspace. */
+  @withoutContent
+  `session.changes_discarded`: {
+    discardId: DiscardId;
+  };
+
+  /** A user undid a discard. */
+  @withoutContent
+  `session.changes_restored`: {
+    discardId: DiscardId;
+  };
+
   /** A user committed files of the workspace. */
   @withoutContent
   `session.committed`: {

@@ -1,4 +1,5 @@
 import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
 import { CommandError } from "../../errors.ts";
@@ -17,6 +18,20 @@ export const COMMANDS = [
       const entries = await collect(rest.sessionFiles.list({ sessionId, path }));
       if (entries.length === 0) return { json: entries, note: "No files." };
       return { json: entries, text: formatFiles(entries, styleOf(process.stdout)) };
+    },
+  }),
+  command({
+    name: "files path",
+    about: "print the path of a session's workspace, or of a file in it, on your own machine",
+    example: "diminuendo files path $ID src/main.ts",
+    arguments: [SESSION, { name: "PATH", isOptional: true }],
+    options: COMMON,
+    async run({ args: [sessionId, file = ""], rest }) {
+      const { path: folder } = (await rest.sessionFolders.read({ sessionId })).body;
+      if (folder === null)
+        throw new CommandError("The session has no workspace on your own machine. Read its files with: diminuendo files get");
+      const path = join(folder, file);
+      return { json: { path }, text: path };
     },
   }),
   command({

@@ -97,7 +97,7 @@ export function CopyButton({ content, label = "Copy", variant = "quiet" }: CopyB
 }
 
 /** Returns whether the text was copied. */
-async function writeToClipboard(content: string): Promise<boolean> {
+export async function writeToClipboard(content: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(content);
     return true;

@@ -16,7 +16,7 @@ import { showsSharing } from "../shell/features-in-use.ts";
 import { Button } from "../ui/button.tsx";
 import { EditField } from "../ui/edit-field.tsx";
 import { Icon } from "../ui/icon.tsx";
-import { Lazy } from "../ui/lazy.tsx";
+import { Lazy, lazy } from "../ui/lazy.tsx";
 import { Link } from "../ui/link.tsx";
 import { Menu, MenuItem } from "../ui/menu.tsx";
 import { hasRepository, RepositoryLine } from "./repository-parts.ts";
@@ -24,6 +24,7 @@ import { Elapsed } from "./turn.tsx";
 
 const loadSkills = async () => (await import("../skills/session-skills.tsx")).SessionSkills;
 const loadSharing = async () => (await import("../sharing/sharing-dialog.tsx")).SharingDialog;
+const EditorItems = lazy(async () => (await import("../files/editor-items.tsx")).EditorItems, true);
 const loadMcp = async () => (await import("../mcp/mcp-dialog.tsx")).McpDialog;
 
 interface HeaderProps {
@@ -79,6 +80,7 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
         </nav>
       )}
       <Menu label="More actions" icon="more">
+        {hasRepository(session) && <EditorItems sessionId={sessionId} revision={session.source?.state} />}
         {may("session:write") && <MenuItem onClick={() => setRenaming(true)}>Rename</MenuItem>}
         {(showsSharing.value || session.visibility === "private") && <MenuItem onClick={() => setSharing(true)}>Who can see it</MenuItem>}
         {may("skill:read") && <MenuItem onClick={() => setShowingSkills(true)}>Skills</MenuItem>}

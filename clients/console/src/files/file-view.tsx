@@ -12,9 +12,11 @@ import { Failure } from "../ui/failure.tsx";
 import { useAction } from "../ui/form.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
+import { Menu } from "../ui/menu.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { Switch } from "../ui/switch.tsx";
 import { Editing } from "./editing.tsx";
+import { EditorItems } from "./editor-items.tsx";
 import { FileContent, isHtml, isMarkdown } from "./file-content.tsx";
 import { baseName } from "./tree-rows.ts";
 import { Versions } from "./versions.tsx";
@@ -83,6 +85,11 @@ export function FileView({ file, view, query, isChangeable }: FileViewProps): JS
           </Button>
         )}
         {present !== null && <DownloadButton file={file} />}
+        {present !== null && (
+          <Menu label="Actions for this file" icon="more">
+            <EditorItems sessionId={sessionId} path={path} line={line} />
+          </Menu>
+        )}
       </header>
       {problem !== null && <Failure message={problem} onRetry={() => void file.reload()} />}
       {mode === "versions" ? (

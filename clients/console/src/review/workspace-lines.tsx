@@ -10,6 +10,7 @@ import { duration } from "../page/format.ts";
 import { Icon } from "../ui/icon.tsx";
 import { memo } from "../ui/memo.ts";
 import { Dot } from "../ui/status.tsx";
+import { DiscardLine } from "./discarding/discard-line.tsx";
 import { GitIcon } from "./git-icons.tsx";
 import { HostLink } from "./pull-request.tsx";
 import { shortHash } from "./session-origin.ts";
@@ -22,17 +23,23 @@ interface WorkspaceLinesProps {
   readonly next: TurnView | undefined;
 }
 
-/** The set-up command, commits and deliveries between two turns. */
+/** The set-up command, discards, commits and deliveries between two turns. */
 export const WorkspaceLines = memo(({ events, previous, next }: WorkspaceLinesProps) => (
   <div class="workspace-lines">
     {eventsBetween(events, previous, next).map((event) =>
-      event.type === "process.started" ? <Process key={event.seq} start={event} events={events} /> : <Line key={event.seq} event={event} />,
+      event.type === "process.started" ? (
+        <Process key={event.seq} start={event} events={events} />
+      ) : (
+        <Line key={event.seq} event={event} events={events} />
+      ),
     )}
   </div>
 ));
 
-function Line({ event }: { event: Exclude<ShownEvent, ProcessStarted> }): JSX.Element {
+function Line({ event, events }: { event: Exclude<ShownEvent, ProcessStarted>; events: readonly WorkspaceEvent[] }): JSX.Element {
   switch (event.type) {
+    case "changes.discarded":
+      return <DiscardLine discard={event} events={events} />;
     case "checkpoint.failed":
       return (
         <p class="note">
@@ -121,7 +128,7 @@ function deliveryText(name: string, how: "branch" | "merge" | "apply" | "push", 
 type TurnLimits = Pick<TurnView, "start" | "end"> | undefined;
 
 /** An event that gets a line in the conversation. */
-type ShownEvent = Exclude<WorkspaceEvent, { type: "process.output" | "process.exited" }>;
+type ShownEvent = Exclude<WorkspaceEvent, { type: "process.output" | "process.exited" | "changes.restored" }>;
 
 /**
  * Returns the events that are shown between two turns. One that happened during a turn follows it, except for the start of a process,
@@ -132,7 +139,7 @@ function eventsBetween(events: readonly WorkspaceEvent[], previous: TurnLimits, 
   const endOf = (turn: TurnLimits, absent: number) => (turn === undefined ? absent : (turn.end?.seq ?? Number.POSITIVE_INFINITY));
   let known = "";
   return events.filter((event): event is ShownEvent => {
-    if (event.type === "process.output" || event.type === "process.exited") return false;
+    if (event.type === "process.output" || event.type === "process.exited" || event.type === "changes.restored") return false;
     if (event.type === "pull_request.updated") {
       const state = `${event.pullRequest.number} ${event.pullRequest.state}`;
       if (state === known) return false;

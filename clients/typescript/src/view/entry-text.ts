@@ -33,6 +33,8 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "session.rewound": "rewound the session",
   "session.file_restored": "restored a file in the session",
   "session.file_saved": "saved a file in the session",
+  "session.changes_discarded": "discarded changes in the session",
+  "session.changes_restored": "undid a discard in the session",
   "session.committed": "committed files in the session",
   "session.process_started": "opened a terminal in the session",
   "session.process_removed": "closed a terminal in the session",

@@ -33,6 +33,7 @@ type EventWithoutItems = Extract<
       | "queue.updated"
       | "file_restored"
       | "file_saved"
+      | `changes.${string}`
       | `checkpoint.${string}`
       | `commit.${string}`
       | "pull_request.updated"

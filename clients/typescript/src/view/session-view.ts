@@ -4,6 +4,8 @@ import type {
   AgentStarting,
   ApprovalResolved,
   BranchUpdated,
+  ChangesDiscarded,
+  ChangesRestored,
   CheckpointCreated,
   CheckpointFailed,
   CommitCreated,
@@ -105,8 +107,10 @@ export interface SessionView {
   readonly rewoundTo: number | null;
 }
 
-/** A commit, a delivery, a change of the pull request, a failed checkpoint, or an event of a command that the gateway runs. */
+/** A discard, a commit, a delivery, a change of the pull request, a failed checkpoint, or an event of a command that the gateway runs. */
 export type WorkspaceEvent =
+  | ChangesDiscarded
+  | ChangesRestored
   | CheckpointFailed
   | CommitCreated
   | CommitDelivered

@@ -107,6 +107,8 @@ export class ViewDraft {
       case "checkpoint.created":
         this.#set({ checkpoint: event });
         return;
+      case "changes.discarded":
+      case "changes.restored":
       case "checkpoint.failed":
       case "commit.created":
       case "commit.delivered":
@@ -191,7 +193,7 @@ export class ViewDraft {
     // A turn without its start began before the view.
     this.#turns = this.#allTurns.filter(({ start }) => (start?.seq ?? firstSeq) <= afterSeq);
     this.#workspaceEvents = this.#allWorkspaceEvents.filter(
-      ({ type, seq }) => seq <= afterSeq || (type !== "commit.created" && type !== "branch.updated"),
+      ({ type, seq }) => seq <= afterSeq || !/^(commit\.created|branch\.updated|changes\.)/.test(type),
     );
     if (this.#view.checkpoint !== undefined) this.#set({ checkpoint: undefined });
     if (this.#view.context !== undefined) this.#set({ context: undefined });

@@ -22,6 +22,8 @@ const RECORDED = new Set<string>([
   "session_rewound",
   "file_restored",
   "file_saved",
+  "changes.discarded",
+  "changes.restored",
   "commit.created",
   "commit.delivered",
   "branch.updated",
@@ -141,6 +143,12 @@ function toEventEntry(event: DurableEvent): EventEntry | null {
     case "file_restored": {
       const { iteration, size, hash, userId } = event;
       return { type: `session.${event.type}`, data: { iteration }, before: null, after: { iteration, size, hash }, userId };
+    }
+    case "changes.discarded":
+    case "changes.restored": {
+      const data = { discardId: event.discardId };
+      const type = event.type === "changes.discarded" ? "session.changes_discarded" : "session.changes_restored";
+      return { type, data, before: null, after: data, userId: event.userId };
     }
     case "commit.created":
     case "branch.updated": {

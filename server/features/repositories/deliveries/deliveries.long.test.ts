@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { CommitReceipt, DeliveryReceipt } from "../../../../generated/gateway/types.ts";
+import type { CommitReceipt, DeliveryReceipt, DiscardReceipt, FileDiff } from "../../../../generated/gateway/types.ts";
 import { testWith } from "../../../../scripts/test/needs.ts";
 import { createRepository } from "../../../test/fixtures/git-repository.ts";
 import { fingerprint } from "../clones/testing/test-clones.ts";
@@ -142,4 +142,24 @@ testWith("git-lfs")("files of LFS arrive with their content", async () => {
   expect(await sh(folder, "cat a.bin; git checkout -q a.bin")).toBe("new");
   await deliver("merge", commit);
   expect(await sh(folder, "git status --porcelain; cat a.bin; git show HEAD:a.bin")).toMatch(/^new\nversion https/);
+});
+
+test("a discard and its undo keep later edits, and destroy nothing that no checkpoint has", async () => {
+  const folder = await createRepository();
+  await sh(folder, "seq 30 > a; echo key > secret; git add .; git commit -qm Base");
+  const { session, call, changes, work } = await startReview(folder);
+  await work("sed -i -e s/^2$/two/ -e s/^29$/last/ a; git rm -q --cached secret; git add a; echo secret > .gitignore; echo new > secret");
+  const { from, to } = await changes("scope=uncommitted");
+  const [hunk] = (await call<FileDiff>("GET", `/changes/diff?from=${from}&to=${to}&path=a`)).hunks.map(({ lines: _, ...range }) => range);
+  const discard = (fields: object) => call<DiscardReceipt>("POST", "/discards", { from, to, ...fields });
+  expect(await discard({ path: "secret" })).toMatchObject({ code: "INVALID_STATE" });
+  await work("sed -i s/^15$/later/ a");
+  const { discardId } = await discard({ path: "a", hunk });
+  expect(await work("grep '[a-z]' a; cat secret; git diff")).toBe("later\nlast\nnew");
+  await work("sed -i s/^2$/mine/ a");
+  const undo = (body: object) => call("POST", `/discards/${discardId}/undo`, body);
+  expect(await undo({})).toMatchObject({ code: "CONFLICT", details: [{ path: "/body/overwrite" }] });
+  expect(await undo({ overwrite: true })).toEqual({ discardId });
+  expect(await work("grep '[a-z]' a")).toBe("two\nlater\nlast");
+  expect(await call("GET", "/folder")).toEqual({ path: await sh(session.workspace, "pwd -P") });
 });

@@ -29,6 +29,15 @@ export default {
       return { path, query: { from, to } };
     },
     "SessionDrafts.create": async (tenant) => ({ path: (await shared(tenant)).path, body: { paths: ["a.txt"] } }),
+    "SessionDiscards.create": async (tenant) => {
+      const { path, from, to } = await changed(tenant);
+      return { path, body: { from, to, path: "b.txt" } };
+    },
+    "SessionDiscards.undo": async (tenant) => {
+      const { path, from, to } = await changed(tenant);
+      const { discardId } = await tenant.call("SessionDiscards.create", { path, body: { from, to, path: "b.txt" } });
+      return { path: { ...path, discardId } };
+    },
     "SessionCommits.create": async (tenant) => {
       const { path, to } = await changed(tenant);
       return { path, body: { tree: to } };
