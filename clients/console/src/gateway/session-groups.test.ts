@@ -52,6 +52,16 @@ test("repositories of the same name stay apart, and keep their places while agen
   expect(outline([...others, working])).toEqual([...rest, "shop: a"]);
 });
 
+test("attempts follow their session in the order of their start, and lift it while they work; a kept one stands alone", () => {
+  const at = (number: number, attemptOf?: string) => ({ createdAt: day(number), updatedAt: day(number), ...(attemptOf && { attemptOf }) });
+  const [task, first, other] = [entry("task", {}, at(1)), entry("A", {}, at(2, "task")), entry("other", {}, at(4))];
+  expect(outline([first, other, entry("B", { activeTurn: { turnId: "t", startedAt: 1 } }, at(3, "task")), task])).toEqual([
+    "undefined: task A B other",
+  ]);
+  expect(groupSessions([task, first, entry("B", asked(1), at(3, "task"))]).attempts).toEqual(new Set(["A", "B"]));
+  expect(outline([task, first, other, entry("B", {}, { ...at(3, "task"), archived: true })])).toEqual(["undefined: other A task"]);
+});
+
 test("sessions that were changed at the same time have one order, however they arrive", () => {
   const entries = ["a", "c", "b"].map((name) => entry(name));
   for (const arrived of [entries, entries.toReversed()]) expect(names(groupSessions(arrived).recent)).toEqual(["c", "b", "a"]);

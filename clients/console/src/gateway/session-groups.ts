@@ -19,8 +19,13 @@ export interface SessionGroups {
   readonly working: readonly SessionActivity[];
   /** All other sessions, most recently changed first. */
   readonly recent: readonly SessionActivity[];
-  /** `working`, then `recent`, by repository. The repository of the newest session is first, so that no turn moves a whole group. */
+  /**
+   * `working`, then `recent`, by repository. The repository of the newest session is first, so that no turn moves a whole group. Attempts
+   * follow their session.
+   */
   readonly byRepository: readonly RepositoryGroup[];
+  /** IDs of the attempts that have a rival. One that was kept is a session like any other. */
+  readonly attempts: ReadonlySet<string>;
   /** Archived sessions, most recently changed first. */
   readonly archived: readonly SessionActivity[];
 }
@@ -32,8 +37,14 @@ export function groupSessions(entries: readonly SessionActivity[]): SessionGroup
   const isWorking = (entry: SessionActivity) => !isWaiting(entry) && entry.activeTurn !== null;
   const working = shown.filter(isWorking).sort((one, other) => startedAt(other) - startedAt(one) || byId(one, other));
   const recent = shown.filter((entry) => !isWaiting(entry) && !isWorking(entry)).sort(byChange);
-  const listed = Map.groupBy([...working, ...recent], groupKey);
-  const newestFirst = shown.toSorted((one, other) => descending(one.session.createdAt, other.session.createdAt) || byId(one, other));
+  const rivals = Map.groupBy(shown, ({ session }) => session.attemptOf ?? session);
+  const attempts = new Set([...rivals.values()].flatMap((same) => (same.length > 1 ? same.map(({ session }) => session.id) : [])));
+  const families = Map.groupBy([...working, ...recent], ({ session }) => (attempts.has(session.id) ? session.attemptOf : session.id));
+  const listed = Map.groupBy(
+    [...families.values()].flatMap((family) => family.sort((one, other) => byCreation(other, one))),
+    groupKey,
+  );
+  const newestFirst = shown.toSorted(byCreation);
   return {
     needsYou: shown.filter(isWaiting).sort((one, other) => askedAt(one) - askedAt(other) || byId(one, other)),
     working,
@@ -42,6 +53,7 @@ export function groupSessions(entries: readonly SessionActivity[]): SessionGroup
       const members = listed.get(key);
       return members === undefined || newest === undefined ? [] : [{ place: sessionPlace(newest.session), entries: members }];
     }),
+    attempts,
     archived: entries.filter(({ session }) => session.archived).sort(byChange),
   };
 }
@@ -63,6 +75,10 @@ export function isUnread({ session, activeTurn }: SessionActivity, seenAt: numbe
 
 function groupKey({ session }: SessionActivity): string {
   return sessionPlace(session)?.key ?? "";
+}
+
+function byCreation(one: SessionActivity, other: SessionActivity): number {
+  return descending(one.session.createdAt, other.session.createdAt) || byId(one, other);
 }
 
 function byChange(one: SessionActivity, other: SessionActivity): number {

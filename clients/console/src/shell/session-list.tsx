@@ -111,7 +111,10 @@ function Repository({ group }: { group: RepositoryGroup }): JSX.Element {
   );
 }
 
+/** Without places, the rows are those of a repository, in which attempts are listed below their session. */
 function Rows({ entries, hasPlaces }: { entries: readonly SessionActivity[]; hasPlaces: boolean }): JSX.Element {
+  const originOf = ({ session: { id, attemptOf } }: SessionActivity) =>
+    !hasPlaces && groups.value.attempts.has(id) ? entries.find(({ session }) => session.id === attemptOf)?.session.name : undefined;
   return (
     <ul>
       {entries.map((entry) => (
@@ -122,6 +125,7 @@ function Rows({ entries, hasPlaces }: { entries: readonly SessionActivity[]; has
           isUnread={unreadSessions.value.has(entry.session.id)}
           comparison={openComparisons.value.find(({ sessionId }) => sessionId === entry.session.id)}
           hasPlace={hasPlaces}
+          origin={originOf(entry)}
         />
       ))}
     </ul>
@@ -193,16 +197,18 @@ interface SessionRowProps {
   readonly hasPlace: boolean;
   /** Open comparison that began in the session. The row leads to it while the session itself is idle. */
   readonly comparison: Comparison | undefined;
+  /** Name of the session below which this attempt is listed. */
+  readonly origin: string | undefined;
 }
 
 /** A session in the list: its state, name and age, and below them its agent, the size of its changes and its pull request. */
-const SessionRow = memo(({ entry, isCurrent, isUnread, hasPlace, comparison }: SessionRowProps) => {
+const SessionRow = memo(({ entry, isCurrent, isUnread, hasPlace, comparison, origin }: SessionRowProps) => {
   const { session, pendingRequests, activeTurn } = entry;
   const [state, word] = rowState(entry, isUnread);
   const isWaiting = state === "needs-you";
   const shown = state === "idle" || state === "unread" ? comparison : undefined;
   return (
-    <li>
+    <li class={origin && "attempt-row"}>
       <Link
         to={shown ? { page: "comparison", comparisonId: shown.id } : { page: "conversation", sessionId: session.id }}
         class="row"
@@ -210,7 +216,8 @@ const SessionRow = memo(({ entry, isCurrent, isUnread, hasPlace, comparison }: S
       >
         <Dot state={shown && isActive(shown) ? "working" : state} />
         <span class="cut name" dir="auto" title={session.name}>
-          {session.name}
+          {origin && <span class="unseen">Attempt of {origin}: </span>}
+          {(origin && /\(((?:[^()]|\([^()]*\))+)\)$/.exec(session.name)?.[1]) || session.name}
         </span>
         <time>{ago(pendingRequests[0]?.ts ?? activeTurn?.startedAt ?? Date.parse(session.updatedAt), now.value)}</time>
         <span class="row-details">
