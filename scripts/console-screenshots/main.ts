@@ -45,7 +45,7 @@ async function sessionUntil(client: DiminuendoClient, prompt: string, until: str
 async function review(page: Page): Promise<void> {
   const click = (role: "link" | "button", name: string) => page.locator(".pane").getByRole(role, { name }).first().click();
   await click("link", "Preview");
-  await click("button", "Start with npm run dev");
+  await click("button", "Start");
   await page.frameLocator("iframe").getByText("€37.50").waitFor();
   await click("button", "Show Preview below");
   await click("link", "Terminal");

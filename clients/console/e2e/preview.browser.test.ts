@@ -25,7 +25,15 @@ test("Vite starts from the preview and updates a module in it, HTML is rendered,
   await button("Save").waitFor({ state: "detached" });
   await page.goto(`${gateway.url}/s/${id}/preview`);
   const heading = page.frameLocator("iframe:visible").getByRole("heading");
-  await button("Start with npm run -s dev").click();
+  await expect.poll(() => page.getByLabel("Run command").inputValue()).toBe("npm run -s dev");
+  await page.getByLabel("Run command").fill("echo No such script; exit 3");
+  await button("Start").click();
+  await page.getByText("It exited with code 3.").waitFor();
+  await page.getByText("No such script", { exact: true }).waitFor();
+  await page.reload();
+  await expect.poll(() => page.getByLabel("Run command").inputValue()).toBe("echo No such script; exit 3");
+  await page.getByLabel("Run command").fill("npm run -s dev");
+  await button("Start").click();
   await heading.getByText("Two mugs at /").waitFor();
   const port = await page.getByLabel("Port", { exact: true }).inputValue();
 

@@ -72,7 +72,8 @@ test("a newcomer connects a provider, runs a task, sees its preview, comments on
   await page.getByRole("button", { name: "Allow all edits" }).click();
   await button("Rewind").waitFor();
   await link("Preview").click();
-  await button("Start with npm run dev").click();
+  await expect.poll(() => page.getByLabel("Run command").inputValue()).toBe("npm run dev");
+  await button("Start").click();
   const preview = page.frameLocator("iframe");
   await preview.getByText("Hello at /").waitFor();
   await button("Show Preview below").click();

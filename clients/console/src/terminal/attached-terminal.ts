@@ -24,6 +24,9 @@ const QUERIES = [
   { prefix: "?", intermediates: "$", final: "p" },
 ];
 
+/** The preview and the tab of terminals can show one process, and share its attachment. */
+const shown = new Set<AttachedTerminal>();
+
 interface AttachedTerminalOptions {
   readonly sessionId: string;
   readonly processId: string;
@@ -92,6 +95,7 @@ export class AttachedTerminal {
         if (state !== "open") this.isAttached.value = false;
       }),
     ];
+    shown.add(this);
     this.attach();
   }
 
@@ -109,7 +113,10 @@ export class AttachedTerminal {
     for (const stop of this.#stops) stop();
     clearTimeout(this.#resizing);
     this.xterm.dispose();
-    if (client.state === "open") client.detachProcess(this.#target).catch(() => undefined);
+    shown.delete(this);
+    const other = [...shown].find((terminal) => terminal.#target.processId === this.#target.processId);
+    if (other !== undefined) other.#claimSize();
+    else if (client.state === "open") client.detachProcess(this.#target).catch(() => undefined);
   }
 
   #draw({ data, columns, rows, snapshot = false }: ProcessScreen): void {

@@ -1,6 +1,3 @@
-import { Button } from "../ui/button.tsx";
-import "@xterm/xterm/css/xterm.css";
-import "../styles/terminal.css";
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Session, SessionProcess } from "#sdk";
@@ -8,6 +5,7 @@ import { mayChange } from "../gateway/may-change.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { route } from "../page/router.ts";
+import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { ProcessNotices } from "./process-notices.tsx";

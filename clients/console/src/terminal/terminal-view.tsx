@@ -1,3 +1,5 @@
+import "@xterm/xterm/css/xterm.css";
+import "../styles/terminal.css";
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { SessionProcess } from "#sdk";
