@@ -24,6 +24,8 @@ export declare const SessionCommitsCreate_body: Validator;
 export declare const SessionCommitsDeliver_body: Validator;
 export declare const SessionDraftsCreate_body: Validator;
 export declare const SessionBranchUpdate_body: Validator;
+export declare const SessionDiscardsCreate_body: Validator;
+export declare const SessionDiscardsUndo_body: Validator;
 export declare const SessionPullRequestsPush_body: Validator;
 export declare const SessionPullRequestsPropose_body: Validator;
 export declare const SessionPullRequestsSendFeedback_body: Validator;

@@ -23,6 +23,8 @@ export const SessionCommitsCreate_body = validate_whole_NewCommit;
 export const SessionCommitsDeliver_body = validate_whole_NewDelivery;
 export const SessionDraftsCreate_body = validate_whole_NewDraft;
 export const SessionBranchUpdate_body = validate_whole_NewBranchUpdate;
+export const SessionDiscardsCreate_body = validate_whole_NewDiscard;
+export const SessionDiscardsUndo_body = validate_whole_NewUndo;
 export const SessionPullRequestsPush_body = validate_whole_NewPush;
 export const SessionPullRequestsPropose_body = validate_whole_PullRequestProposal;
 export const SessionPullRequestsSendFeedback_body = validate_whole_FeedbackSelection;
@@ -2716,6 +2718,118 @@ return false;
 }
 }
 validate_type_GroupRole.errors = vErrors;
+return errors === 0;
+}
+
+function validate_type_HunkRange(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((((data.oldStart === undefined) && (missing0 = "oldStart")) || ((data.oldLines === undefined) && (missing0 = "oldLines"))) || ((data.newStart === undefined) && (missing0 = "newStart"))) || ((data.newLines === undefined) && (missing0 = "newLines"))){
+validate_type_HunkRange.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.oldStart !== undefined){
+let data0 = data.oldStart;
+const _errs1 = errors;
+const _errs2 = errors;
+if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
+validate_type_HunkRange.errors = [{instancePath:instancePath+"/oldStart",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs2){
+if((typeof data0 == "number") && (isFinite(data0))){
+if(data0 < 0 || isNaN(data0)){
+validate_type_HunkRange.errors = [{instancePath:instancePath+"/oldStart",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.oldLines !== undefined){
+let data1 = data.oldLines;
+const _errs4 = errors;
+const _errs5 = errors;
+if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
+validate_type_HunkRange.errors = [{instancePath:instancePath+"/oldLines",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs5){
+if((typeof data1 == "number") && (isFinite(data1))){
+if(data1 < 0 || isNaN(data1)){
+validate_type_HunkRange.errors = [{instancePath:instancePath+"/oldLines",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.newStart !== undefined){
+let data2 = data.newStart;
+const _errs7 = errors;
+const _errs8 = errors;
+if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+validate_type_HunkRange.errors = [{instancePath:instancePath+"/newStart",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs8){
+if((typeof data2 == "number") && (isFinite(data2))){
+if(data2 < 0 || isNaN(data2)){
+validate_type_HunkRange.errors = [{instancePath:instancePath+"/newStart",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.newLines !== undefined){
+let data3 = data.newLines;
+const _errs10 = errors;
+const _errs11 = errors;
+if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+validate_type_HunkRange.errors = [{instancePath:instancePath+"/newLines",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs11){
+if((typeof data3 == "number") && (isFinite(data3))){
+if(data3 < 0 || isNaN(data3)){
+validate_type_HunkRange.errors = [{instancePath:instancePath+"/newLines",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+else {
+validate_type_HunkRange.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_HunkRange.errors = vErrors;
 return errors === 0;
 }
 
@@ -11033,6 +11147,152 @@ validate_whole_NewDevice.errors = vErrors;
 return errors === 0;
 }
 
+function validate_whole_NewDiscard(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.ignoreWhitespace === undefined){
+data.ignoreWhitespace = false;
+}
+let missing0;
+if((((data.from === undefined) && (missing0 = "from")) || ((data.to === undefined) && (missing0 = "to"))) || ((data.path === undefined) && (missing0 = "path"))){
+validate_whole_NewDiscard.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.from !== undefined){
+let data0 = data.from;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_b58c01431745.test(data0)){
+validate_whole_NewDiscard.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+return false;
+}
+}
+else {
+validate_whole_NewDiscard.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.to !== undefined){
+let data1 = data.to;
+const _errs4 = errors;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(!pattern_b58c01431745.test(data1)){
+validate_whole_NewDiscard.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+return false;
+}
+}
+else {
+validate_whole_NewDiscard.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.path !== undefined){
+let data2 = data.path;
+const _errs7 = errors;
+if(errors === _errs7){
+if(typeof data2 === "string"){
+if(data2.length > 4096 && func_0044e423799d(data2) > 4096){
+validate_whole_NewDiscard.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+return false;
+}
+else {
+if(data2.length < 1){
+validate_whole_NewDiscard.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_NewDiscard.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.oldPath !== undefined){
+let data3 = data.oldPath;
+const _errs9 = errors;
+if(errors === _errs9){
+if(typeof data3 === "string"){
+if(data3.length > 4096 && func_0044e423799d(data3) > 4096){
+validate_whole_NewDiscard.errors = [{instancePath:instancePath+"/oldPath",schemaPath:"#/properties/oldPath/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+return false;
+}
+else {
+if(data3.length < 1){
+validate_whole_NewDiscard.errors = [{instancePath:instancePath+"/oldPath",schemaPath:"#/properties/oldPath/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_NewDiscard.errors = [{instancePath:instancePath+"/oldPath",schemaPath:"#/properties/oldPath/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.hunk !== undefined){
+const _errs11 = errors;
+if(!(validate_type_HunkRange(data.hunk, {instancePath:instancePath+"/hunk",parentData:data,parentDataProperty:"hunk",rootData}))){
+vErrors = vErrors === null ? validate_type_HunkRange.errors : vErrors.concat(validate_type_HunkRange.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs12 = errors;
+if(typeof data.ignoreWhitespace !== "boolean"){
+validate_whole_NewDiscard.errors = [{instancePath:instancePath+"/ignoreWhitespace",schemaPath:"#/properties/ignoreWhitespace/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs12 === errors;
+}
+}
+}
+}
+}
+}
+}
+else {
+validate_whole_NewDiscard.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_NewDiscard.errors = vErrors;
+return errors === 0;
+}
+
 function validate_whole_NewDraft(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -14353,6 +14613,28 @@ return false;
 }
 }
 validate_whole_NewTurn.errors = vErrors;
+return errors === 0;
+}
+
+function validate_whole_NewUndo(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.overwrite === undefined){
+data.overwrite = false;
+}
+if(typeof data.overwrite !== "boolean"){
+validate_whole_NewUndo.errors = [{instancePath:instancePath+"/overwrite",schemaPath:"#/properties/overwrite/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+}
+else {
+validate_whole_NewUndo.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_NewUndo.errors = vErrors;
 return errors === 0;
 }
 

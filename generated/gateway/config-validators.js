@@ -71,6 +71,8 @@ const schema_5186f2189363 = {"type":"object","properties":{"runtime":{"type":"st
 
 const schema_5696378187a1 = {"type":"string","enum":["INVALID_JSON","INVALID_MESSAGE","INVALID_REQUEST","METHOD_NOT_FOUND","REQUEST_CANCELLED","MESSAGE_TOO_LARGE","UNAUTHENTICATED","AUTH_FAILED","AUTH_TIMEOUT","AUTH_RATE_LIMITED","FORBIDDEN","STEP_UP_REQUIRED","RATE_LIMITED","PROTOCOL_VERSION_MISMATCH","SESSION_NOT_FOUND","SESSION_ARCHIVED","INVALID_STATE","TURN_IN_PROGRESS","NO_ACTIVE_TURN","QUESTION_NOT_FOUND","FILE_NOT_FOUND","ITERATION_NOT_FOUND","PATH_OUTSIDE_WORKSPACE","FILE_TOO_LARGE","RANGE_NOT_SATISFIABLE","QUOTA_EXCEEDED","UNSUPPORTED_MEDIA_TYPE","OBJECTS_UNAVAILABLE","QUEUE_FULL","TURN_NOT_QUEUED","TURN_STOPPED","TURN_TIMED_OUT","OUTPUT_INVALID","AGENT_NOT_FOUND","AGENT_UNAVAILABLE","AGENT_FAILED","UPSTREAM_TIMEOUT","GATEWAY_RESTARTED","INSUFFICIENT_CREDITS","BUDGET_EXCEEDED","ROOM_NOT_FOUND","ROOM_EXISTS","ROOM_FULL","JOIN_DENIED","EVENT_NOT_ALLOWED","VALIDATION_FAILED","MEMBER_NOT_FOUND","LAST_OWNER","TENANT_SUSPENDED","TENANT_ARCHIVED","NOT_FOUND","CONFLICT","VERSION_CONFLICT","PRECONDITION_FAILED","INTEGRATION_NOT_CONNECTED","INTEGRATION_REFUSED","INTEGRATION_UNAVAILABLE","CONFIG_UNAVAILABLE","COMPACTED","SLOW_CONSUMER","SHUTTING_DOWN","OWNER_UNAVAILABLE","OUTCOME_UNKNOWN","INTERNAL"]};
 
+const schema_6c2e482daeee = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"type":"string"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","pull_request.proposed","pull_request.merged","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","member.erased","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
+
 const schema_74e1672dc6ad = {"type":"object","properties":{"runtime":{"type":"string","const":"ensemble"},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"startMs":{"type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"type":"boolean","default":false},"outlivesGateway":{"type":"boolean","default":true},"sandbox":{"anyOf":[{"$ref":"spec://protocol/#/$defs/AgentSandboxSettings"},{"type":"boolean"}]},"api":{"type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"$ref":"spec://protocol/#/$defs/AgentModelName"},"deployment":{"type":"string","minLength":1,"maxLength":200},"contextTokens":{"type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"type":"string","maxLength":200,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"},"headers":{"type":"object","additionalProperties":{"type":"string"}},"secretHeaders":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"mcpServers":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}},"instructions":{"type":"string","maxLength":10000},"namesSessions":{"type":"boolean","default":false}},"required":["runtime","api","model"]};
 
 const schema_816e742f8b89 = {"type":"object","required":["type"],"properties":{"type":{"enum":["start","command","call","result","taken","committed","client","resume","discard","end","permit","process_call"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/StartHostedAgent"},{"$ref":"spec://protocol/#/$defs/HostCommand"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostTaken"},{"$ref":"spec://protocol/#/$defs/HostCommitted"},{"$ref":"spec://protocol/#/$defs/HostClient"},{"$ref":"spec://protocol/#/$defs/ResumeHostedAgent"},{"$ref":"spec://protocol/#/$defs/DiscardHostedAgent"},{"$ref":"spec://protocol/#/$defs/EndHost"},{"$ref":"spec://protocol/#/$defs/HostPermit"},{"$ref":"spec://protocol/#/$defs/HostProcessCall"}]};
@@ -80,8 +82,6 @@ const schema_8a67a9fc4e37 = {"type":"string","enum":["tenant","sessions","sessio
 const schema_8fa8a6399e2a = {"type":"object","required":["type"],"properties":{"type":{"enum":["hello","input","call","abort","result","warn","health","processes","screen","process_result"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/HostHello"},{"$ref":"spec://protocol/#/$defs/HostInput"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostAbort"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostWarning"},{"$ref":"spec://protocol/#/$defs/HostHealth"},{"$ref":"spec://protocol/#/$defs/HostedProcesses"},{"$ref":"spec://protocol/#/$defs/HostedScreen"},{"$ref":"spec://protocol/#/$defs/HostProcessResult"}]};
 
 const schema_a1c15f938a10 = {"type":"string","enum":["merge","squash","rebase","fastForward"]};
-
-const schema_ae50ec5b486c = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"type":"string"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.file_saved","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","pull_request.proposed","pull_request.merged","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","member.erased","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
 
 const schema_c8a92a794c5b = {"type":"object","required":["runtime"],"properties":{"runtime":{"enum":["demo","acp","ensemble","podium"]}},"discriminator":{"propertyName":"runtime"},"oneOf":[{"$ref":"spec://protocol/#/$defs/DemoAgent"},{"$ref":"spec://protocol/#/$defs/AcpAgent"},{"$ref":"spec://protocol/#/$defs/EnsembleAgent"},{"$ref":"spec://protocol/#/$defs/PodiumAgent"}]};
 
@@ -9637,7 +9637,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.access_changed"] === undefined) && (missing0 = "session.access_changed"))) || ((data["session.opened"] === undefined) && (missing0 = "session.opened"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.file_saved"] === undefined) && (missing0 = "session.file_saved"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.branch_updated"] === undefined) && (missing0 = "session.branch_updated"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["session.process_started"] === undefined) && (missing0 = "session.process_started"))) || ((data["session.process_removed"] === undefined) && (missing0 = "session.process_removed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["permission_rule.created"] === undefined) && (missing0 = "permission_rule.created"))) || ((data["permission_rule.applied"] === undefined) && (missing0 = "permission_rule.applied"))) || ((data["permission_rule.deleted"] === undefined) && (missing0 = "permission_rule.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["pull_request.merged"] === undefined) && (missing0 = "pull_request.merged"))) || ((data["branch.renamed"] === undefined) && (missing0 = "branch.renamed"))) || ((data["comparison.created"] === undefined) && (missing0 = "comparison.created"))) || ((data["comparison.ready"] === undefined) && (missing0 = "comparison.ready"))) || ((data["comparison.feedback_sent"] === undefined) && (missing0 = "comparison.feedback_sent"))) || ((data["comparison.retested"] === undefined) && (missing0 = "comparison.retested"))) || ((data["comparison.kept"] === undefined) && (missing0 = "comparison.kept"))) || ((data["comparison.stopped"] === undefined) && (missing0 = "comparison.stopped"))) || ((data["agent.changed"] === undefined) && (missing0 = "agent.changed"))) || ((data["agent.deleted"] === undefined) && (missing0 = "agent.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["member.erased"] === undefined) && (missing0 = "member.erased"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["directory_user.created"] === undefined) && (missing0 = "directory_user.created"))) || ((data["directory_user.changed"] === undefined) && (missing0 = "directory_user.changed"))) || ((data["directory_user.deleted"] === undefined) && (missing0 = "directory_user.deleted"))) || ((data["directory_group.created"] === undefined) && (missing0 = "directory_group.created"))) || ((data["directory_group.changed"] === undefined) && (missing0 = "directory_group.changed"))) || ((data["directory_group.deleted"] === undefined) && (missing0 = "directory_group.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.held"] === undefined) && (missing0 = "automation_run.held"))) || ((data["automation_run.released"] === undefined) && (missing0 = "automation_run.released"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.posted"] === undefined) && (missing0 = "automation_run.posted"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
+if((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.access_changed"] === undefined) && (missing0 = "session.access_changed"))) || ((data["session.opened"] === undefined) && (missing0 = "session.opened"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.file_saved"] === undefined) && (missing0 = "session.file_saved"))) || ((data["session.changes_discarded"] === undefined) && (missing0 = "session.changes_discarded"))) || ((data["session.changes_restored"] === undefined) && (missing0 = "session.changes_restored"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.branch_updated"] === undefined) && (missing0 = "session.branch_updated"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["session.process_started"] === undefined) && (missing0 = "session.process_started"))) || ((data["session.process_removed"] === undefined) && (missing0 = "session.process_removed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["permission_rule.created"] === undefined) && (missing0 = "permission_rule.created"))) || ((data["permission_rule.applied"] === undefined) && (missing0 = "permission_rule.applied"))) || ((data["permission_rule.deleted"] === undefined) && (missing0 = "permission_rule.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["pull_request.merged"] === undefined) && (missing0 = "pull_request.merged"))) || ((data["branch.renamed"] === undefined) && (missing0 = "branch.renamed"))) || ((data["comparison.created"] === undefined) && (missing0 = "comparison.created"))) || ((data["comparison.ready"] === undefined) && (missing0 = "comparison.ready"))) || ((data["comparison.feedback_sent"] === undefined) && (missing0 = "comparison.feedback_sent"))) || ((data["comparison.retested"] === undefined) && (missing0 = "comparison.retested"))) || ((data["comparison.kept"] === undefined) && (missing0 = "comparison.kept"))) || ((data["comparison.stopped"] === undefined) && (missing0 = "comparison.stopped"))) || ((data["agent.changed"] === undefined) && (missing0 = "agent.changed"))) || ((data["agent.deleted"] === undefined) && (missing0 = "agent.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["member.erased"] === undefined) && (missing0 = "member.erased"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["directory_user.created"] === undefined) && (missing0 = "directory_user.created"))) || ((data["directory_user.changed"] === undefined) && (missing0 = "directory_user.changed"))) || ((data["directory_user.deleted"] === undefined) && (missing0 = "directory_user.deleted"))) || ((data["directory_group.created"] === undefined) && (missing0 = "directory_group.created"))) || ((data["directory_group.changed"] === undefined) && (missing0 = "directory_group.changed"))) || ((data["directory_group.deleted"] === undefined) && (missing0 = "directory_group.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.held"] === undefined) && (missing0 = "automation_run.held"))) || ((data["automation_run.released"] === undefined) && (missing0 = "automation_run.released"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.posted"] === undefined) && (missing0 = "automation_run.posted"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
 validate_whole_JournalData.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -10072,23 +10072,109 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["session.committed"] !== undefined){
-let data20 = data["session.committed"];
+if(data["session.changes_discarded"] !== undefined){
+let data20 = data["session.changes_discarded"];
 const _errs50 = errors;
 if(errors === _errs50){
 if(data20 && typeof data20 == "object" && !Array.isArray(data20)){
 let missing8;
-if((data20.commit === undefined) && (missing8 = "commit")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.committed",schemaPath:"#/properties/session.committed/required",keyword:"required",params:{missingProperty: missing8},message:"must have required property '"+missing8+"'"}];
+if((data20.discardId === undefined) && (missing8 = "discardId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.changes_discarded",schemaPath:"#/properties/session.changes_discarded/required",keyword:"required",params:{missingProperty: missing8},message:"must have required property '"+missing8+"'"}];
 return false;
 }
 else {
-if(data20.commit !== undefined){
-let data21 = data20.commit;
+if(data20.discardId !== undefined){
+let data21 = data20.discardId;
 const _errs53 = errors;
+if(typeof data21 === "string"){
+func_223810ecdb56(data21, data20, "discardId");
+}
 if(errors === _errs53){
 if(typeof data21 === "string"){
-if(!pattern_1401a3e7c43e.test(data21)){
+if(!pattern_7048d6116204.test(data21)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.changes_discarded/discardId",schemaPath:"spec://protocol/#/$defs/DiscardId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.changes_discarded/discardId",schemaPath:"spec://protocol/#/$defs/DiscardId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.changes_discarded",schemaPath:"#/properties/session.changes_discarded/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs50 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["session.changes_restored"] !== undefined){
+let data22 = data["session.changes_restored"];
+const _errs55 = errors;
+if(errors === _errs55){
+if(data22 && typeof data22 == "object" && !Array.isArray(data22)){
+let missing9;
+if((data22.discardId === undefined) && (missing9 = "discardId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.changes_restored",schemaPath:"#/properties/session.changes_restored/required",keyword:"required",params:{missingProperty: missing9},message:"must have required property '"+missing9+"'"}];
+return false;
+}
+else {
+if(data22.discardId !== undefined){
+let data23 = data22.discardId;
+const _errs58 = errors;
+if(typeof data23 === "string"){
+func_223810ecdb56(data23, data22, "discardId");
+}
+if(errors === _errs58){
+if(typeof data23 === "string"){
+if(!pattern_7048d6116204.test(data23)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.changes_restored/discardId",schemaPath:"spec://protocol/#/$defs/DiscardId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.changes_restored/discardId",schemaPath:"spec://protocol/#/$defs/DiscardId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.changes_restored",schemaPath:"#/properties/session.changes_restored/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs55 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["session.committed"] !== undefined){
+let data24 = data["session.committed"];
+const _errs60 = errors;
+if(errors === _errs60){
+if(data24 && typeof data24 == "object" && !Array.isArray(data24)){
+let missing10;
+if((data24.commit === undefined) && (missing10 = "commit")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.committed",schemaPath:"#/properties/session.committed/required",keyword:"required",params:{missingProperty: missing10},message:"must have required property '"+missing10+"'"}];
+return false;
+}
+else {
+if(data24.commit !== undefined){
+let data25 = data24.commit;
+const _errs63 = errors;
+if(errors === _errs63){
+if(typeof data25 === "string"){
+if(!pattern_1401a3e7c43e.test(data25)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.committed/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -10106,29 +10192,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.commit
 return false;
 }
 }
-var valid0 = _errs50 === errors;
+var valid0 = _errs60 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.branch_updated"] !== undefined){
-let data22 = data["session.branch_updated"];
-const _errs55 = errors;
-if(errors === _errs55){
-if(data22 && typeof data22 == "object" && !Array.isArray(data22)){
-let missing9;
-if((data22.commit === undefined) && (missing9 = "commit")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.branch_updated",schemaPath:"#/properties/session.branch_updated/required",keyword:"required",params:{missingProperty: missing9},message:"must have required property '"+missing9+"'"}];
+let data26 = data["session.branch_updated"];
+const _errs65 = errors;
+if(errors === _errs65){
+if(data26 && typeof data26 == "object" && !Array.isArray(data26)){
+let missing11;
+if((data26.commit === undefined) && (missing11 = "commit")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.branch_updated",schemaPath:"#/properties/session.branch_updated/required",keyword:"required",params:{missingProperty: missing11},message:"must have required property '"+missing11+"'"}];
 return false;
 }
 else {
-if(data22.commit !== undefined){
-let data23 = data22.commit;
-const _errs58 = errors;
-if(errors === _errs58){
-if(typeof data23 === "string"){
-if(!pattern_1401a3e7c43e.test(data23)){
+if(data26.commit !== undefined){
+let data27 = data26.commit;
+const _errs68 = errors;
+if(errors === _errs68){
+if(typeof data27 === "string"){
+if(!pattern_1401a3e7c43e.test(data27)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.branch_updated/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -10146,30 +10232,30 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.branch
 return false;
 }
 }
-var valid0 = _errs55 === errors;
+var valid0 = _errs65 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.delivered"] !== undefined){
-let data24 = data["session.delivered"];
-const _errs60 = errors;
-if(errors === _errs60){
-if(data24 && typeof data24 == "object" && !Array.isArray(data24)){
-let missing10;
-if(((data24.commit === undefined) && (missing10 = "commit")) || ((data24.how === undefined) && (missing10 = "how"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered",schemaPath:"#/properties/session.delivered/required",keyword:"required",params:{missingProperty: missing10},message:"must have required property '"+missing10+"'"}];
+let data28 = data["session.delivered"];
+const _errs70 = errors;
+if(errors === _errs70){
+if(data28 && typeof data28 == "object" && !Array.isArray(data28)){
+let missing12;
+if(((data28.commit === undefined) && (missing12 = "commit")) || ((data28.how === undefined) && (missing12 = "how"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered",schemaPath:"#/properties/session.delivered/required",keyword:"required",params:{missingProperty: missing12},message:"must have required property '"+missing12+"'"}];
 return false;
 }
 else {
-if(data24.commit !== undefined){
-let data25 = data24.commit;
-const _errs62 = errors;
-const _errs63 = errors;
-if(errors === _errs63){
-if(typeof data25 === "string"){
-if(!pattern_1401a3e7c43e.test(data25)){
+if(data28.commit !== undefined){
+let data29 = data28.commit;
+const _errs72 = errors;
+const _errs73 = errors;
+if(errors === _errs73){
+if(typeof data29 === "string"){
+if(!pattern_1401a3e7c43e.test(data29)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -10179,27 +10265,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delive
 return false;
 }
 }
-var valid21 = _errs62 === errors;
+var valid25 = _errs72 === errors;
 }
 else {
-var valid21 = true;
+var valid25 = true;
 }
-if(valid21){
-if(data24.how !== undefined){
-let data26 = data24.how;
-const _errs65 = errors;
-if(typeof data26 !== "string"){
+if(valid25){
+if(data28.how !== undefined){
+let data30 = data28.how;
+const _errs75 = errors;
+if(typeof data30 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((data26 === "branch") || (data26 === "merge")) || (data26 === "apply")) || (data26 === "push"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_ae50ec5b486c.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
+if(!((((data30 === "branch") || (data30 === "merge")) || (data30 === "apply")) || (data30 === "push"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_6c2e482daeee.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid21 = _errs65 === errors;
+var valid25 = _errs75 === errors;
 }
 else {
-var valid21 = true;
+var valid25 = true;
 }
 }
 }
@@ -10209,153 +10295,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delive
 return false;
 }
 }
-var valid0 = _errs60 === errors;
+var valid0 = _errs70 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.settings_changed"] !== undefined){
-let data27 = data["session.settings_changed"];
-const _errs67 = errors;
-if(errors === _errs67){
-if(!(data27 && typeof data27 == "object" && !Array.isArray(data27))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.settings_changed",schemaPath:"#/properties/session.settings_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs67 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["session.queue_changed"] !== undefined){
-let data28 = data["session.queue_changed"];
-const _errs69 = errors;
-if(errors === _errs69){
-if(data28 && typeof data28 == "object" && !Array.isArray(data28)){
-if(data28.turnId !== undefined){
-let data29 = data28.turnId;
-const _errs71 = errors;
-const _errs72 = errors;
-if(typeof data29 === "string"){
-func_223810ecdb56(data29, data28, "turnId");
-}
-if(errors === _errs72){
-if(typeof data29 === "string"){
-if(!pattern_7048d6116204.test(data29)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
-return false;
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid23 = _errs71 === errors;
-}
-else {
-var valid23 = true;
-}
-if(valid23){
-if(data28.textLength !== undefined){
-let data30 = data28.textLength;
-const _errs74 = errors;
-const _errs75 = errors;
-if(!(((typeof data30 == "number") && (!(data30 % 1) && !isNaN(data30))) && (isFinite(data30)))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs75){
-if((typeof data30 == "number") && (isFinite(data30))){
-if(data30 < 0 || isNaN(data30)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
-return false;
-}
-}
-}
-var valid23 = _errs74 === errors;
-}
-else {
-var valid23 = true;
-}
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed",schemaPath:"#/properties/session.queue_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs69 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["turn.started"] !== undefined){
-let data31 = data["turn.started"];
+let data31 = data["session.settings_changed"];
 const _errs77 = errors;
 if(errors === _errs77){
-if(data31 && typeof data31 == "object" && !Array.isArray(data31)){
-let missing11;
-if(((data31.turnId === undefined) && (missing11 = "turnId")) || ((data31.textLength === undefined) && (missing11 = "textLength"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started",schemaPath:"#/properties/turn.started/required",keyword:"required",params:{missingProperty: missing11},message:"must have required property '"+missing11+"'"}];
-return false;
-}
-else {
-if(data31.turnId !== undefined){
-let data32 = data31.turnId;
-const _errs79 = errors;
-const _errs80 = errors;
-if(typeof data32 === "string"){
-func_223810ecdb56(data32, data31, "turnId");
-}
-if(errors === _errs80){
-if(typeof data32 === "string"){
-if(!pattern_7048d6116204.test(data32)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
-return false;
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid26 = _errs79 === errors;
-}
-else {
-var valid26 = true;
-}
-if(valid26){
-if(data31.textLength !== undefined){
-let data33 = data31.textLength;
-const _errs82 = errors;
-const _errs83 = errors;
-if(!(((typeof data33 == "number") && (!(data33 % 1) && !isNaN(data33))) && (isFinite(data33)))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs83){
-if((typeof data33 == "number") && (isFinite(data33))){
-if(data33 < 0 || isNaN(data33)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
-return false;
-}
-}
-}
-var valid26 = _errs82 === errors;
-}
-else {
-var valid26 = true;
-}
-}
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started",schemaPath:"#/properties/turn.started/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data31 && typeof data31 == "object" && !Array.isArray(data31))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.settings_changed",schemaPath:"#/properties/session.settings_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -10365,27 +10316,162 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["turn.steered"] !== undefined){
-let data34 = data["turn.steered"];
+if(data["session.queue_changed"] !== undefined){
+let data32 = data["session.queue_changed"];
+const _errs79 = errors;
+if(errors === _errs79){
+if(data32 && typeof data32 == "object" && !Array.isArray(data32)){
+if(data32.turnId !== undefined){
+let data33 = data32.turnId;
+const _errs81 = errors;
+const _errs82 = errors;
+if(typeof data33 === "string"){
+func_223810ecdb56(data33, data32, "turnId");
+}
+if(errors === _errs82){
+if(typeof data33 === "string"){
+if(!pattern_7048d6116204.test(data33)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid27 = _errs81 === errors;
+}
+else {
+var valid27 = true;
+}
+if(valid27){
+if(data32.textLength !== undefined){
+let data34 = data32.textLength;
+const _errs84 = errors;
 const _errs85 = errors;
+if(!(((typeof data34 == "number") && (!(data34 % 1) && !isNaN(data34))) && (isFinite(data34)))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
 if(errors === _errs85){
-if(data34 && typeof data34 == "object" && !Array.isArray(data34)){
-let missing12;
-if(((data34.turnId === undefined) && (missing12 = "turnId")) || ((data34.textLength === undefined) && (missing12 = "textLength"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered",schemaPath:"#/properties/turn.steered/required",keyword:"required",params:{missingProperty: missing12},message:"must have required property '"+missing12+"'"}];
+if((typeof data34 == "number") && (isFinite(data34))){
+if(data34 < 0 || isNaN(data34)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid27 = _errs84 === errors;
+}
+else {
+var valid27 = true;
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.queue_changed",schemaPath:"#/properties/session.queue_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs79 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["turn.started"] !== undefined){
+let data35 = data["turn.started"];
+const _errs87 = errors;
+if(errors === _errs87){
+if(data35 && typeof data35 == "object" && !Array.isArray(data35)){
+let missing13;
+if(((data35.turnId === undefined) && (missing13 = "turnId")) || ((data35.textLength === undefined) && (missing13 = "textLength"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started",schemaPath:"#/properties/turn.started/required",keyword:"required",params:{missingProperty: missing13},message:"must have required property '"+missing13+"'"}];
 return false;
 }
 else {
-if(data34.turnId !== undefined){
-let data35 = data34.turnId;
-const _errs87 = errors;
-const _errs88 = errors;
-if(typeof data35 === "string"){
-func_223810ecdb56(data35, data34, "turnId");
+if(data35.turnId !== undefined){
+let data36 = data35.turnId;
+const _errs89 = errors;
+const _errs90 = errors;
+if(typeof data36 === "string"){
+func_223810ecdb56(data36, data35, "turnId");
 }
-if(errors === _errs88){
-if(typeof data35 === "string"){
-if(!pattern_7048d6116204.test(data35)){
+if(errors === _errs90){
+if(typeof data36 === "string"){
+if(!pattern_7048d6116204.test(data36)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid30 = _errs89 === errors;
+}
+else {
+var valid30 = true;
+}
+if(valid30){
+if(data35.textLength !== undefined){
+let data37 = data35.textLength;
+const _errs92 = errors;
+const _errs93 = errors;
+if(!(((typeof data37 == "number") && (!(data37 % 1) && !isNaN(data37))) && (isFinite(data37)))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs93){
+if((typeof data37 == "number") && (isFinite(data37))){
+if(data37 < 0 || isNaN(data37)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid30 = _errs92 === errors;
+}
+else {
+var valid30 = true;
+}
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.started",schemaPath:"#/properties/turn.started/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs87 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["turn.steered"] !== undefined){
+let data38 = data["turn.steered"];
+const _errs95 = errors;
+if(errors === _errs95){
+if(data38 && typeof data38 == "object" && !Array.isArray(data38)){
+let missing14;
+if(((data38.turnId === undefined) && (missing14 = "turnId")) || ((data38.textLength === undefined) && (missing14 = "textLength"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered",schemaPath:"#/properties/turn.steered/required",keyword:"required",params:{missingProperty: missing14},message:"must have required property '"+missing14+"'"}];
+return false;
+}
+else {
+if(data38.turnId !== undefined){
+let data39 = data38.turnId;
+const _errs97 = errors;
+const _errs98 = errors;
+if(typeof data39 === "string"){
+func_223810ecdb56(data39, data38, "turnId");
+}
+if(errors === _errs98){
+if(typeof data39 === "string"){
+if(!pattern_7048d6116204.test(data39)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10395,32 +10481,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered/t
 return false;
 }
 }
-var valid29 = _errs87 === errors;
+var valid33 = _errs97 === errors;
 }
 else {
-var valid29 = true;
+var valid33 = true;
 }
-if(valid29){
-if(data34.textLength !== undefined){
-let data36 = data34.textLength;
-const _errs90 = errors;
-const _errs91 = errors;
-if(!(((typeof data36 == "number") && (!(data36 % 1) && !isNaN(data36))) && (isFinite(data36)))){
+if(valid33){
+if(data38.textLength !== undefined){
+let data40 = data38.textLength;
+const _errs100 = errors;
+const _errs101 = errors;
+if(!(((typeof data40 == "number") && (!(data40 % 1) && !isNaN(data40))) && (isFinite(data40)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs91){
-if((typeof data36 == "number") && (isFinite(data36))){
-if(data36 < 0 || isNaN(data36)){
+if(errors === _errs101){
+if((typeof data40 == "number") && (isFinite(data40))){
+if(data40 < 0 || isNaN(data40)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid29 = _errs90 === errors;
+var valid33 = _errs100 === errors;
 }
 else {
-var valid29 = true;
+var valid33 = true;
 }
 }
 }
@@ -10430,33 +10516,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.steered",
 return false;
 }
 }
-var valid0 = _errs85 === errors;
+var valid0 = _errs95 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.completed"] !== undefined){
-let data37 = data["turn.completed"];
-const _errs93 = errors;
-if(errors === _errs93){
-if(data37 && typeof data37 == "object" && !Array.isArray(data37)){
-let missing13;
-if((((data37.turnId === undefined) && (missing13 = "turnId")) || ((data37.stopReason === undefined) && (missing13 = "stopReason"))) || ((data37.usage === undefined) && (missing13 = "usage"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed",schemaPath:"#/properties/turn.completed/required",keyword:"required",params:{missingProperty: missing13},message:"must have required property '"+missing13+"'"}];
+let data41 = data["turn.completed"];
+const _errs103 = errors;
+if(errors === _errs103){
+if(data41 && typeof data41 == "object" && !Array.isArray(data41)){
+let missing15;
+if((((data41.turnId === undefined) && (missing15 = "turnId")) || ((data41.stopReason === undefined) && (missing15 = "stopReason"))) || ((data41.usage === undefined) && (missing15 = "usage"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed",schemaPath:"#/properties/turn.completed/required",keyword:"required",params:{missingProperty: missing15},message:"must have required property '"+missing15+"'"}];
 return false;
 }
 else {
-if(data37.turnId !== undefined){
-let data38 = data37.turnId;
-const _errs95 = errors;
-const _errs96 = errors;
-if(typeof data38 === "string"){
-func_223810ecdb56(data38, data37, "turnId");
+if(data41.turnId !== undefined){
+let data42 = data41.turnId;
+const _errs105 = errors;
+const _errs106 = errors;
+if(typeof data42 === "string"){
+func_223810ecdb56(data42, data41, "turnId");
 }
-if(errors === _errs96){
-if(typeof data38 === "string"){
-if(!pattern_7048d6116204.test(data38)){
+if(errors === _errs106){
+if(typeof data42 === "string"){
+if(!pattern_7048d6116204.test(data42)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10466,39 +10552,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed
 return false;
 }
 }
-var valid32 = _errs95 === errors;
+var valid36 = _errs105 === errors;
 }
 else {
-var valid32 = true;
+var valid36 = true;
 }
-if(valid32){
-if(data37.stopReason !== undefined){
-let data39 = data37.stopReason;
-const _errs98 = errors;
-if(typeof data39 !== "string"){
+if(valid36){
+if(data41.stopReason !== undefined){
+let data43 = data41.stopReason;
+const _errs108 = errors;
+if(typeof data43 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((data39 === "end_turn") || (data39 === "max_tokens")) || (data39 === "max_turn_requests")) || (data39 === "refusal"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_ae50ec5b486c.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
+if(!((((data43 === "end_turn") || (data43 === "max_tokens")) || (data43 === "max_turn_requests")) || (data43 === "refusal"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_6c2e482daeee.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid32 = _errs98 === errors;
+var valid36 = _errs108 === errors;
 }
 else {
-var valid32 = true;
+var valid36 = true;
 }
-if(valid32){
-if(data37.usage !== undefined){
-const _errs100 = errors;
-if(!(validate_type_TurnUsage(data37.usage, {instancePath:instancePath+"/turn.completed/usage",parentData:data37,parentDataProperty:"usage",rootData}))){
+if(valid36){
+if(data41.usage !== undefined){
+const _errs110 = errors;
+if(!(validate_type_TurnUsage(data41.usage, {instancePath:instancePath+"/turn.completed/usage",parentData:data41,parentDataProperty:"usage",rootData}))){
 vErrors = vErrors === null ? validate_type_TurnUsage.errors : vErrors.concat(validate_type_TurnUsage.errors);
 errors = vErrors.length;
 }
-var valid32 = _errs100 === errors;
+var valid36 = _errs110 === errors;
 }
 else {
-var valid32 = true;
+var valid36 = true;
 }
 }
 }
@@ -10509,33 +10595,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed
 return false;
 }
 }
-var valid0 = _errs93 === errors;
+var valid0 = _errs103 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.stopped"] !== undefined){
-let data41 = data["turn.stopped"];
-const _errs101 = errors;
-if(errors === _errs101){
-if(data41 && typeof data41 == "object" && !Array.isArray(data41)){
-let missing14;
-if(((data41.turnId === undefined) && (missing14 = "turnId")) || ((data41.usage === undefined) && (missing14 = "usage"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped",schemaPath:"#/properties/turn.stopped/required",keyword:"required",params:{missingProperty: missing14},message:"must have required property '"+missing14+"'"}];
+let data45 = data["turn.stopped"];
+const _errs111 = errors;
+if(errors === _errs111){
+if(data45 && typeof data45 == "object" && !Array.isArray(data45)){
+let missing16;
+if(((data45.turnId === undefined) && (missing16 = "turnId")) || ((data45.usage === undefined) && (missing16 = "usage"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped",schemaPath:"#/properties/turn.stopped/required",keyword:"required",params:{missingProperty: missing16},message:"must have required property '"+missing16+"'"}];
 return false;
 }
 else {
-if(data41.turnId !== undefined){
-let data42 = data41.turnId;
-const _errs103 = errors;
-const _errs104 = errors;
-if(typeof data42 === "string"){
-func_223810ecdb56(data42, data41, "turnId");
+if(data45.turnId !== undefined){
+let data46 = data45.turnId;
+const _errs113 = errors;
+const _errs114 = errors;
+if(typeof data46 === "string"){
+func_223810ecdb56(data46, data45, "turnId");
 }
-if(errors === _errs104){
-if(typeof data42 === "string"){
-if(!pattern_7048d6116204.test(data42)){
+if(errors === _errs114){
+if(typeof data46 === "string"){
+if(!pattern_7048d6116204.test(data46)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10545,22 +10631,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped/t
 return false;
 }
 }
-var valid34 = _errs103 === errors;
+var valid38 = _errs113 === errors;
 }
 else {
-var valid34 = true;
+var valid38 = true;
 }
-if(valid34){
-if(data41.usage !== undefined){
-const _errs106 = errors;
-if(!(validate_type_TurnUsage(data41.usage, {instancePath:instancePath+"/turn.stopped/usage",parentData:data41,parentDataProperty:"usage",rootData}))){
+if(valid38){
+if(data45.usage !== undefined){
+const _errs116 = errors;
+if(!(validate_type_TurnUsage(data45.usage, {instancePath:instancePath+"/turn.stopped/usage",parentData:data45,parentDataProperty:"usage",rootData}))){
 vErrors = vErrors === null ? validate_type_TurnUsage.errors : vErrors.concat(validate_type_TurnUsage.errors);
 errors = vErrors.length;
 }
-var valid34 = _errs106 === errors;
+var valid38 = _errs116 === errors;
 }
 else {
-var valid34 = true;
+var valid38 = true;
 }
 }
 }
@@ -10570,32 +10656,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.stopped",
 return false;
 }
 }
-var valid0 = _errs101 === errors;
+var valid0 = _errs111 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.withdrawn"] !== undefined){
-let data44 = data["turn.withdrawn"];
-const _errs107 = errors;
-if(errors === _errs107){
-if(data44 && typeof data44 == "object" && !Array.isArray(data44)){
-let missing15;
-if((data44.turnId === undefined) && (missing15 = "turnId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn",schemaPath:"#/properties/turn.withdrawn/required",keyword:"required",params:{missingProperty: missing15},message:"must have required property '"+missing15+"'"}];
+let data48 = data["turn.withdrawn"];
+const _errs117 = errors;
+if(errors === _errs117){
+if(data48 && typeof data48 == "object" && !Array.isArray(data48)){
+let missing17;
+if((data48.turnId === undefined) && (missing17 = "turnId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn",schemaPath:"#/properties/turn.withdrawn/required",keyword:"required",params:{missingProperty: missing17},message:"must have required property '"+missing17+"'"}];
 return false;
 }
 else {
-if(data44.turnId !== undefined){
-let data45 = data44.turnId;
-const _errs110 = errors;
-if(typeof data45 === "string"){
-func_223810ecdb56(data45, data44, "turnId");
+if(data48.turnId !== undefined){
+let data49 = data48.turnId;
+const _errs120 = errors;
+if(typeof data49 === "string"){
+func_223810ecdb56(data49, data48, "turnId");
 }
-if(errors === _errs110){
-if(typeof data45 === "string"){
-if(!pattern_7048d6116204.test(data45)){
+if(errors === _errs120){
+if(typeof data49 === "string"){
+if(!pattern_7048d6116204.test(data49)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10613,33 +10699,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.withdrawn
 return false;
 }
 }
-var valid0 = _errs107 === errors;
+var valid0 = _errs117 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.failed"] !== undefined){
-let data46 = data["turn.failed"];
-const _errs112 = errors;
-if(errors === _errs112){
-if(data46 && typeof data46 == "object" && !Array.isArray(data46)){
-let missing16;
-if(((data46.turnId === undefined) && (missing16 = "turnId")) || ((data46.code === undefined) && (missing16 = "code"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed",schemaPath:"#/properties/turn.failed/required",keyword:"required",params:{missingProperty: missing16},message:"must have required property '"+missing16+"'"}];
+let data50 = data["turn.failed"];
+const _errs122 = errors;
+if(errors === _errs122){
+if(data50 && typeof data50 == "object" && !Array.isArray(data50)){
+let missing18;
+if(((data50.turnId === undefined) && (missing18 = "turnId")) || ((data50.code === undefined) && (missing18 = "code"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed",schemaPath:"#/properties/turn.failed/required",keyword:"required",params:{missingProperty: missing18},message:"must have required property '"+missing18+"'"}];
 return false;
 }
 else {
-if(data46.turnId !== undefined){
-let data47 = data46.turnId;
-const _errs114 = errors;
-const _errs115 = errors;
-if(typeof data47 === "string"){
-func_223810ecdb56(data47, data46, "turnId");
+if(data50.turnId !== undefined){
+let data51 = data50.turnId;
+const _errs124 = errors;
+const _errs125 = errors;
+if(typeof data51 === "string"){
+func_223810ecdb56(data51, data50, "turnId");
 }
-if(errors === _errs115){
-if(typeof data47 === "string"){
-if(!pattern_7048d6116204.test(data47)){
+if(errors === _errs125){
+if(typeof data51 === "string"){
+if(!pattern_7048d6116204.test(data51)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10649,27 +10735,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/tu
 return false;
 }
 }
-var valid38 = _errs114 === errors;
+var valid42 = _errs124 === errors;
 }
 else {
-var valid38 = true;
+var valid42 = true;
 }
-if(valid38){
-if(data46.code !== undefined){
-let data48 = data46.code;
-const _errs117 = errors;
-if(typeof data48 !== "string"){
+if(valid42){
+if(data50.code !== undefined){
+let data52 = data50.code;
+const _errs127 = errors;
+if(typeof data52 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data48 === "INVALID_JSON") || (data48 === "INVALID_MESSAGE")) || (data48 === "INVALID_REQUEST")) || (data48 === "METHOD_NOT_FOUND")) || (data48 === "REQUEST_CANCELLED")) || (data48 === "MESSAGE_TOO_LARGE")) || (data48 === "UNAUTHENTICATED")) || (data48 === "AUTH_FAILED")) || (data48 === "AUTH_TIMEOUT")) || (data48 === "AUTH_RATE_LIMITED")) || (data48 === "FORBIDDEN")) || (data48 === "STEP_UP_REQUIRED")) || (data48 === "RATE_LIMITED")) || (data48 === "PROTOCOL_VERSION_MISMATCH")) || (data48 === "SESSION_NOT_FOUND")) || (data48 === "SESSION_ARCHIVED")) || (data48 === "INVALID_STATE")) || (data48 === "TURN_IN_PROGRESS")) || (data48 === "NO_ACTIVE_TURN")) || (data48 === "QUESTION_NOT_FOUND")) || (data48 === "FILE_NOT_FOUND")) || (data48 === "ITERATION_NOT_FOUND")) || (data48 === "PATH_OUTSIDE_WORKSPACE")) || (data48 === "FILE_TOO_LARGE")) || (data48 === "RANGE_NOT_SATISFIABLE")) || (data48 === "QUOTA_EXCEEDED")) || (data48 === "UNSUPPORTED_MEDIA_TYPE")) || (data48 === "OBJECTS_UNAVAILABLE")) || (data48 === "QUEUE_FULL")) || (data48 === "TURN_NOT_QUEUED")) || (data48 === "TURN_STOPPED")) || (data48 === "TURN_TIMED_OUT")) || (data48 === "OUTPUT_INVALID")) || (data48 === "AGENT_NOT_FOUND")) || (data48 === "AGENT_UNAVAILABLE")) || (data48 === "AGENT_FAILED")) || (data48 === "UPSTREAM_TIMEOUT")) || (data48 === "GATEWAY_RESTARTED")) || (data48 === "INSUFFICIENT_CREDITS")) || (data48 === "BUDGET_EXCEEDED")) || (data48 === "ROOM_NOT_FOUND")) || (data48 === "ROOM_EXISTS")) || (data48 === "ROOM_FULL")) || (data48 === "JOIN_DENIED")) || (data48 === "EVENT_NOT_ALLOWED")) || (data48 === "VALIDATION_FAILED")) || (data48 === "MEMBER_NOT_FOUND")) || (data48 === "LAST_OWNER")) || (data48 === "TENANT_SUSPENDED")) || (data48 === "TENANT_ARCHIVED")) || (data48 === "NOT_FOUND")) || (data48 === "CONFLICT")) || (data48 === "VERSION_CONFLICT")) || (data48 === "PRECONDITION_FAILED")) || (data48 === "INTEGRATION_NOT_CONNECTED")) || (data48 === "INTEGRATION_REFUSED")) || (data48 === "INTEGRATION_UNAVAILABLE")) || (data48 === "CONFIG_UNAVAILABLE")) || (data48 === "COMPACTED")) || (data48 === "SLOW_CONSUMER")) || (data48 === "SHUTTING_DOWN")) || (data48 === "OWNER_UNAVAILABLE")) || (data48 === "OUTCOME_UNKNOWN")) || (data48 === "INTERNAL"))){
+if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data52 === "INVALID_JSON") || (data52 === "INVALID_MESSAGE")) || (data52 === "INVALID_REQUEST")) || (data52 === "METHOD_NOT_FOUND")) || (data52 === "REQUEST_CANCELLED")) || (data52 === "MESSAGE_TOO_LARGE")) || (data52 === "UNAUTHENTICATED")) || (data52 === "AUTH_FAILED")) || (data52 === "AUTH_TIMEOUT")) || (data52 === "AUTH_RATE_LIMITED")) || (data52 === "FORBIDDEN")) || (data52 === "STEP_UP_REQUIRED")) || (data52 === "RATE_LIMITED")) || (data52 === "PROTOCOL_VERSION_MISMATCH")) || (data52 === "SESSION_NOT_FOUND")) || (data52 === "SESSION_ARCHIVED")) || (data52 === "INVALID_STATE")) || (data52 === "TURN_IN_PROGRESS")) || (data52 === "NO_ACTIVE_TURN")) || (data52 === "QUESTION_NOT_FOUND")) || (data52 === "FILE_NOT_FOUND")) || (data52 === "ITERATION_NOT_FOUND")) || (data52 === "PATH_OUTSIDE_WORKSPACE")) || (data52 === "FILE_TOO_LARGE")) || (data52 === "RANGE_NOT_SATISFIABLE")) || (data52 === "QUOTA_EXCEEDED")) || (data52 === "UNSUPPORTED_MEDIA_TYPE")) || (data52 === "OBJECTS_UNAVAILABLE")) || (data52 === "QUEUE_FULL")) || (data52 === "TURN_NOT_QUEUED")) || (data52 === "TURN_STOPPED")) || (data52 === "TURN_TIMED_OUT")) || (data52 === "OUTPUT_INVALID")) || (data52 === "AGENT_NOT_FOUND")) || (data52 === "AGENT_UNAVAILABLE")) || (data52 === "AGENT_FAILED")) || (data52 === "UPSTREAM_TIMEOUT")) || (data52 === "GATEWAY_RESTARTED")) || (data52 === "INSUFFICIENT_CREDITS")) || (data52 === "BUDGET_EXCEEDED")) || (data52 === "ROOM_NOT_FOUND")) || (data52 === "ROOM_EXISTS")) || (data52 === "ROOM_FULL")) || (data52 === "JOIN_DENIED")) || (data52 === "EVENT_NOT_ALLOWED")) || (data52 === "VALIDATION_FAILED")) || (data52 === "MEMBER_NOT_FOUND")) || (data52 === "LAST_OWNER")) || (data52 === "TENANT_SUSPENDED")) || (data52 === "TENANT_ARCHIVED")) || (data52 === "NOT_FOUND")) || (data52 === "CONFLICT")) || (data52 === "VERSION_CONFLICT")) || (data52 === "PRECONDITION_FAILED")) || (data52 === "INTEGRATION_NOT_CONNECTED")) || (data52 === "INTEGRATION_REFUSED")) || (data52 === "INTEGRATION_UNAVAILABLE")) || (data52 === "CONFIG_UNAVAILABLE")) || (data52 === "COMPACTED")) || (data52 === "SLOW_CONSUMER")) || (data52 === "SHUTTING_DOWN")) || (data52 === "OWNER_UNAVAILABLE")) || (data52 === "OUTCOME_UNKNOWN")) || (data52 === "INTERNAL"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema_5696378187a1.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid38 = _errs117 === errors;
+var valid42 = _errs127 === errors;
 }
 else {
-var valid38 = true;
+var valid42 = true;
 }
 }
 }
@@ -10679,122 +10765,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.failed",s
 return false;
 }
 }
-var valid0 = _errs112 === errors;
+var valid0 = _errs122 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["question.asked"] !== undefined){
-const _errs120 = errors;
+const _errs130 = errors;
 if(!(validate_type_RequestData(data["question.asked"], {instancePath:instancePath+"/question.asked",parentData:data,parentDataProperty:"question.asked",rootData}))){
 vErrors = vErrors === null ? validate_type_RequestData.errors : vErrors.concat(validate_type_RequestData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs120 === errors;
+var valid0 = _errs130 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["question.answered"] !== undefined){
-let data50 = data["question.answered"];
-const _errs121 = errors;
-if(errors === _errs121){
-if(data50 && typeof data50 == "object" && !Array.isArray(data50)){
-let missing17;
-if((((data50.turnId === undefined) && (missing17 = "turnId")) || ((data50.requestId === undefined) && (missing17 = "requestId"))) || ((data50.dismissed === undefined) && (missing17 = "dismissed"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered",schemaPath:"#/properties/question.answered/required",keyword:"required",params:{missingProperty: missing17},message:"must have required property '"+missing17+"'"}];
-return false;
-}
-else {
-if(data50.turnId !== undefined){
-let data51 = data50.turnId;
-const _errs123 = errors;
-const _errs124 = errors;
-if(typeof data51 === "string"){
-func_223810ecdb56(data51, data50, "turnId");
-}
-if(errors === _errs124){
-if(typeof data51 === "string"){
-if(!pattern_7048d6116204.test(data51)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
-return false;
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid41 = _errs123 === errors;
-}
-else {
-var valid41 = true;
-}
-if(valid41){
-if(data50.requestId !== undefined){
-let data52 = data50.requestId;
-const _errs126 = errors;
-const _errs127 = errors;
-if(errors === _errs127){
-if(typeof data52 === "string"){
-if(data52.length > 128 && func_0044e423799d(data52) > 128){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
-return false;
-}
-else {
-if(data52.length < 1){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid41 = _errs126 === errors;
-}
-else {
-var valid41 = true;
-}
-if(valid41){
-if(data50.dismissed !== undefined){
-const _errs129 = errors;
-if(typeof data50.dismissed !== "boolean"){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/dismissed",schemaPath:"#/properties/question.answered/properties/dismissed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
-var valid41 = _errs129 === errors;
-}
-else {
-var valid41 = true;
-}
-}
-}
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered",schemaPath:"#/properties/question.answered/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs121 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["permission.asked"] !== undefined){
-let data54 = data["permission.asked"];
+let data54 = data["question.answered"];
 const _errs131 = errors;
 if(errors === _errs131){
 if(data54 && typeof data54 == "object" && !Array.isArray(data54)){
-let missing18;
-if(((data54.turnId === undefined) && (missing18 = "turnId")) || ((data54.requestId === undefined) && (missing18 = "requestId"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked",schemaPath:"#/properties/permission.asked/required",keyword:"required",params:{missingProperty: missing18},message:"must have required property '"+missing18+"'"}];
+let missing19;
+if((((data54.turnId === undefined) && (missing19 = "turnId")) || ((data54.requestId === undefined) && (missing19 = "requestId"))) || ((data54.dismissed === undefined) && (missing19 = "dismissed"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered",schemaPath:"#/properties/question.answered/required",keyword:"required",params:{missingProperty: missing19},message:"must have required property '"+missing19+"'"}];
 return false;
 }
 else {
@@ -10808,6 +10804,96 @@ func_223810ecdb56(data55, data54, "turnId");
 if(errors === _errs134){
 if(typeof data55 === "string"){
 if(!pattern_7048d6116204.test(data55)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid45 = _errs133 === errors;
+}
+else {
+var valid45 = true;
+}
+if(valid45){
+if(data54.requestId !== undefined){
+let data56 = data54.requestId;
+const _errs136 = errors;
+const _errs137 = errors;
+if(errors === _errs137){
+if(typeof data56 === "string"){
+if(data56.length > 128 && func_0044e423799d(data56) > 128){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
+return false;
+}
+else {
+if(data56.length < 1){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid45 = _errs136 === errors;
+}
+else {
+var valid45 = true;
+}
+if(valid45){
+if(data54.dismissed !== undefined){
+const _errs139 = errors;
+if(typeof data54.dismissed !== "boolean"){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered/dismissed",schemaPath:"#/properties/question.answered/properties/dismissed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid45 = _errs139 === errors;
+}
+else {
+var valid45 = true;
+}
+}
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/question.answered",schemaPath:"#/properties/question.answered/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs131 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["permission.asked"] !== undefined){
+let data58 = data["permission.asked"];
+const _errs141 = errors;
+if(errors === _errs141){
+if(data58 && typeof data58 == "object" && !Array.isArray(data58)){
+let missing20;
+if(((data58.turnId === undefined) && (missing20 = "turnId")) || ((data58.requestId === undefined) && (missing20 = "requestId"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked",schemaPath:"#/properties/permission.asked/required",keyword:"required",params:{missingProperty: missing20},message:"must have required property '"+missing20+"'"}];
+return false;
+}
+else {
+if(data58.turnId !== undefined){
+let data59 = data58.turnId;
+const _errs143 = errors;
+const _errs144 = errors;
+if(typeof data59 === "string"){
+func_223810ecdb56(data59, data58, "turnId");
+}
+if(errors === _errs144){
+if(typeof data59 === "string"){
+if(!pattern_7048d6116204.test(data59)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10817,24 +10903,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ask
 return false;
 }
 }
-var valid44 = _errs133 === errors;
+var valid48 = _errs143 === errors;
 }
 else {
-var valid44 = true;
+var valid48 = true;
 }
-if(valid44){
-if(data54.requestId !== undefined){
-let data56 = data54.requestId;
-const _errs136 = errors;
-const _errs137 = errors;
-if(errors === _errs137){
-if(typeof data56 === "string"){
-if(data56.length > 128 && func_0044e423799d(data56) > 128){
+if(valid48){
+if(data58.requestId !== undefined){
+let data60 = data58.requestId;
+const _errs146 = errors;
+const _errs147 = errors;
+if(errors === _errs147){
+if(typeof data60 === "string"){
+if(data60.length > 128 && func_0044e423799d(data60) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data56.length < 1){
+if(data60.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -10845,27 +10931,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ask
 return false;
 }
 }
-var valid44 = _errs136 === errors;
+var valid48 = _errs146 === errors;
 }
 else {
-var valid44 = true;
+var valid48 = true;
 }
-if(valid44){
-if(data54.kind !== undefined){
-let data57 = data54.kind;
-const _errs139 = errors;
-if(typeof data57 !== "string"){
+if(valid48){
+if(data58.kind !== undefined){
+let data61 = data58.kind;
+const _errs149 = errors;
+if(typeof data61 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((data57 === "read") || (data57 === "edit")) || (data57 === "delete")) || (data57 === "move")) || (data57 === "search")) || (data57 === "execute")) || (data57 === "think")) || (data57 === "fetch")) || (data57 === "switch_mode")) || (data57 === "other"))){
+if(!((((((((((data61 === "read") || (data61 === "edit")) || (data61 === "delete")) || (data61 === "move")) || (data61 === "search")) || (data61 === "execute")) || (data61 === "think")) || (data61 === "fetch")) || (data61 === "switch_mode")) || (data61 === "other"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema_f6ee9c5be26c.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid44 = _errs139 === errors;
+var valid48 = _errs149 === errors;
 }
 else {
-var valid44 = true;
+var valid48 = true;
 }
 }
 }
@@ -10876,33 +10962,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ask
 return false;
 }
 }
-var valid0 = _errs131 === errors;
+var valid0 = _errs141 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission.answered"] !== undefined){
-let data58 = data["permission.answered"];
-const _errs142 = errors;
-if(errors === _errs142){
-if(data58 && typeof data58 == "object" && !Array.isArray(data58)){
-let missing19;
-if((((data58.turnId === undefined) && (missing19 = "turnId")) || ((data58.requestId === undefined) && (missing19 = "requestId"))) || ((data58.approved === undefined) && (missing19 = "approved"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered",schemaPath:"#/properties/permission.answered/required",keyword:"required",params:{missingProperty: missing19},message:"must have required property '"+missing19+"'"}];
+let data62 = data["permission.answered"];
+const _errs152 = errors;
+if(errors === _errs152){
+if(data62 && typeof data62 == "object" && !Array.isArray(data62)){
+let missing21;
+if((((data62.turnId === undefined) && (missing21 = "turnId")) || ((data62.requestId === undefined) && (missing21 = "requestId"))) || ((data62.approved === undefined) && (missing21 = "approved"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered",schemaPath:"#/properties/permission.answered/required",keyword:"required",params:{missingProperty: missing21},message:"must have required property '"+missing21+"'"}];
 return false;
 }
 else {
-if(data58.turnId !== undefined){
-let data59 = data58.turnId;
-const _errs144 = errors;
-const _errs145 = errors;
-if(typeof data59 === "string"){
-func_223810ecdb56(data59, data58, "turnId");
+if(data62.turnId !== undefined){
+let data63 = data62.turnId;
+const _errs154 = errors;
+const _errs155 = errors;
+if(typeof data63 === "string"){
+func_223810ecdb56(data63, data62, "turnId");
 }
-if(errors === _errs145){
-if(typeof data59 === "string"){
-if(!pattern_7048d6116204.test(data59)){
+if(errors === _errs155){
+if(typeof data63 === "string"){
+if(!pattern_7048d6116204.test(data63)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10912,24 +10998,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ans
 return false;
 }
 }
-var valid48 = _errs144 === errors;
+var valid52 = _errs154 === errors;
 }
 else {
-var valid48 = true;
+var valid52 = true;
 }
-if(valid48){
-if(data58.requestId !== undefined){
-let data60 = data58.requestId;
-const _errs147 = errors;
-const _errs148 = errors;
-if(errors === _errs148){
-if(typeof data60 === "string"){
-if(data60.length > 128 && func_0044e423799d(data60) > 128){
+if(valid52){
+if(data62.requestId !== undefined){
+let data64 = data62.requestId;
+const _errs157 = errors;
+const _errs158 = errors;
+if(errors === _errs158){
+if(typeof data64 === "string"){
+if(data64.length > 128 && func_0044e423799d(data64) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data60.length < 1){
+if(data64.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -10940,22 +11026,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ans
 return false;
 }
 }
-var valid48 = _errs147 === errors;
+var valid52 = _errs157 === errors;
 }
 else {
-var valid48 = true;
+var valid52 = true;
 }
-if(valid48){
-if(data58.approved !== undefined){
-const _errs150 = errors;
-if(typeof data58.approved !== "boolean"){
+if(valid52){
+if(data62.approved !== undefined){
+const _errs160 = errors;
+if(typeof data62.approved !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.answered/approved",schemaPath:"#/properties/permission.answered/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid48 = _errs150 === errors;
+var valid52 = _errs160 === errors;
 }
 else {
-var valid48 = true;
+var valid52 = true;
 }
 }
 }
@@ -10966,95 +11052,95 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission.ans
 return false;
 }
 }
-var valid0 = _errs142 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.joined"] !== undefined){
-const _errs152 = errors;
-if(!(validate_type_MemberData(data["member.joined"], {instancePath:instancePath+"/member.joined",parentData:data,parentDataProperty:"member.joined",rootData}))){
-vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs152 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["member.joined"] !== undefined){
+const _errs162 = errors;
+if(!(validate_type_MemberData(data["member.joined"], {instancePath:instancePath+"/member.joined",parentData:data,parentDataProperty:"member.joined",rootData}))){
+vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs162 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["member.added"] !== undefined){
-const _errs153 = errors;
+const _errs163 = errors;
 if(!(validate_type_MemberData(data["member.added"], {instancePath:instancePath+"/member.added",parentData:data,parentDataProperty:"member.added",rootData}))){
 vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs153 === errors;
+var valid0 = _errs163 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.role_changed"] !== undefined){
-const _errs154 = errors;
+const _errs164 = errors;
 if(!(validate_type_MemberData(data["member.role_changed"], {instancePath:instancePath+"/member.role_changed",parentData:data,parentDataProperty:"member.role_changed",rootData}))){
 vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs154 === errors;
+var valid0 = _errs164 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.email_changed"] !== undefined){
-let data65 = data["member.email_changed"];
-const _errs155 = errors;
-if(errors === _errs155){
-if(!(data65 && typeof data65 == "object" && !Array.isArray(data65))){
+let data69 = data["member.email_changed"];
+const _errs165 = errors;
+if(errors === _errs165){
+if(!(data69 && typeof data69 == "object" && !Array.isArray(data69))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.email_changed",schemaPath:"#/properties/member.email_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs155 === errors;
+var valid0 = _errs165 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.removed"] !== undefined){
-let data66 = data["member.removed"];
-const _errs157 = errors;
-if(errors === _errs157){
-if(!(data66 && typeof data66 == "object" && !Array.isArray(data66))){
+let data70 = data["member.removed"];
+const _errs167 = errors;
+if(errors === _errs167){
+if(!(data70 && typeof data70 == "object" && !Array.isArray(data70))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.removed",schemaPath:"#/properties/member.removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs157 === errors;
+var valid0 = _errs167 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.signed_in"] !== undefined){
-let data67 = data["member.signed_in"];
-const _errs159 = errors;
-if(errors === _errs159){
-if(data67 && typeof data67 == "object" && !Array.isArray(data67)){
-let missing20;
-if(((data67.signInId === undefined) && (missing20 = "signInId")) || ((data67.secondFactor === undefined) && (missing20 = "secondFactor"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in",schemaPath:"#/properties/member.signed_in/required",keyword:"required",params:{missingProperty: missing20},message:"must have required property '"+missing20+"'"}];
+let data71 = data["member.signed_in"];
+const _errs169 = errors;
+if(errors === _errs169){
+if(data71 && typeof data71 == "object" && !Array.isArray(data71)){
+let missing22;
+if(((data71.signInId === undefined) && (missing22 = "signInId")) || ((data71.secondFactor === undefined) && (missing22 = "secondFactor"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in",schemaPath:"#/properties/member.signed_in/required",keyword:"required",params:{missingProperty: missing22},message:"must have required property '"+missing22+"'"}];
 return false;
 }
 else {
-if(data67.signInId !== undefined){
-let data68 = data67.signInId;
-const _errs161 = errors;
-if(errors === _errs161){
-if(typeof data68 === "string"){
-if(data68.length > 64 && func_0044e423799d(data68) > 64){
+if(data71.signInId !== undefined){
+let data72 = data71.signInId;
+const _errs171 = errors;
+if(errors === _errs171){
+if(typeof data72 === "string"){
+if(data72.length > 64 && func_0044e423799d(data72) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/signInId",schemaPath:"#/properties/member.signed_in/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11064,31 +11150,31 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid51 = _errs161 === errors;
+var valid55 = _errs171 === errors;
 }
 else {
-var valid51 = true;
+var valid55 = true;
 }
-if(valid51){
-if(data67.secondFactor !== undefined){
-const _errs163 = errors;
-if(typeof data67.secondFactor !== "boolean"){
+if(valid55){
+if(data71.secondFactor !== undefined){
+const _errs173 = errors;
+if(typeof data71.secondFactor !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/secondFactor",schemaPath:"#/properties/member.signed_in/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid51 = _errs163 === errors;
+var valid55 = _errs173 === errors;
 }
 else {
-var valid51 = true;
+var valid55 = true;
 }
-if(valid51){
-if(data67.method !== undefined){
-let data70 = data67.method;
-const _errs165 = errors;
-const _errs166 = errors;
-if(errors === _errs166){
-if(typeof data70 === "string"){
-if(data70.length > 64 && func_0044e423799d(data70) > 64){
+if(valid55){
+if(data71.method !== undefined){
+let data74 = data71.method;
+const _errs175 = errors;
+const _errs176 = errors;
+if(errors === _errs176){
+if(typeof data74 === "string"){
+if(data74.length > 64 && func_0044e423799d(data74) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/method",schemaPath:"spec://protocol/#/$defs/SignInMethod/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11098,18 +11184,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid51 = _errs165 === errors;
+var valid55 = _errs175 === errors;
 }
 else {
-var valid51 = true;
+var valid55 = true;
 }
-if(valid51){
-if(data67.provider !== undefined){
-let data71 = data67.provider;
-const _errs168 = errors;
-if(errors === _errs168){
-if(typeof data71 === "string"){
-if(data71.length > 64 && func_0044e423799d(data71) > 64){
+if(valid55){
+if(data71.provider !== undefined){
+let data75 = data71.provider;
+const _errs178 = errors;
+if(errors === _errs178){
+if(typeof data75 === "string"){
+if(data75.length > 64 && func_0044e423799d(data75) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_in/provider",schemaPath:"#/properties/member.signed_in/properties/provider/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11119,10 +11205,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid51 = _errs168 === errors;
+var valid55 = _errs178 === errors;
 }
 else {
-var valid51 = true;
+var valid55 = true;
 }
 }
 }
@@ -11134,30 +11220,30 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid0 = _errs159 === errors;
+var valid0 = _errs169 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.signed_out"] !== undefined){
-let data72 = data["member.signed_out"];
-const _errs170 = errors;
-const _errs171 = errors;
-if(errors === _errs171){
-if(data72 && typeof data72 == "object" && !Array.isArray(data72)){
-let missing21;
-if((data72.signInId === undefined) && (missing21 = "signInId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_out",schemaPath:"spec://protocol/#/$defs/SignInData/required",keyword:"required",params:{missingProperty: missing21},message:"must have required property '"+missing21+"'"}];
+let data76 = data["member.signed_out"];
+const _errs180 = errors;
+const _errs181 = errors;
+if(errors === _errs181){
+if(data76 && typeof data76 == "object" && !Array.isArray(data76)){
+let missing23;
+if((data76.signInId === undefined) && (missing23 = "signInId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_out",schemaPath:"spec://protocol/#/$defs/SignInData/required",keyword:"required",params:{missingProperty: missing23},message:"must have required property '"+missing23+"'"}];
 return false;
 }
 else {
-if(data72.signInId !== undefined){
-let data73 = data72.signInId;
-const _errs173 = errors;
-if(errors === _errs173){
-if(typeof data73 === "string"){
-if(data73.length > 64 && func_0044e423799d(data73) > 64){
+if(data76.signInId !== undefined){
+let data77 = data76.signInId;
+const _errs183 = errors;
+if(errors === _errs183){
+if(typeof data77 === "string"){
+if(data77.length > 64 && func_0044e423799d(data77) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_out/signInId",schemaPath:"spec://protocol/#/$defs/SignInData/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -11175,25 +11261,25 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.signed_
 return false;
 }
 }
-var valid0 = _errs170 === errors;
+var valid0 = _errs180 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.sign_in_failed"] !== undefined){
-let data74 = data["member.sign_in_failed"];
-const _errs175 = errors;
-if(errors === _errs175){
-if(data74 && typeof data74 == "object" && !Array.isArray(data74)){
-let missing22;
-if((data74.secondFactor === undefined) && (missing22 = "secondFactor")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in_failed",schemaPath:"#/properties/member.sign_in_failed/required",keyword:"required",params:{missingProperty: missing22},message:"must have required property '"+missing22+"'"}];
+let data78 = data["member.sign_in_failed"];
+const _errs185 = errors;
+if(errors === _errs185){
+if(data78 && typeof data78 == "object" && !Array.isArray(data78)){
+let missing24;
+if((data78.secondFactor === undefined) && (missing24 = "secondFactor")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in_failed",schemaPath:"#/properties/member.sign_in_failed/required",keyword:"required",params:{missingProperty: missing24},message:"must have required property '"+missing24+"'"}];
 return false;
 }
 else {
-if(data74.secondFactor !== undefined){
-if(typeof data74.secondFactor !== "boolean"){
+if(data78.secondFactor !== undefined){
+if(typeof data78.secondFactor !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in_failed/secondFactor",schemaPath:"#/properties/member.sign_in_failed/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
@@ -11205,92 +11291,20 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.sign_in
 return false;
 }
 }
-var valid0 = _errs175 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.password_changed"] !== undefined){
-let data76 = data["member.password_changed"];
-const _errs179 = errors;
-if(errors === _errs179){
-if(!(data76 && typeof data76 == "object" && !Array.isArray(data76))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.password_changed",schemaPath:"#/properties/member.password_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs179 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.passkey_added"] !== undefined){
-let data77 = data["member.passkey_added"];
-const _errs181 = errors;
-if(errors === _errs181){
-if(!(data77 && typeof data77 == "object" && !Array.isArray(data77))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.passkey_added",schemaPath:"#/properties/member.passkey_added/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs181 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.passkey_removed"] !== undefined){
-let data78 = data["member.passkey_removed"];
-const _errs183 = errors;
-if(errors === _errs183){
-if(!(data78 && typeof data78 == "object" && !Array.isArray(data78))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.passkey_removed",schemaPath:"#/properties/member.passkey_removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs183 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.two_factor_enabled"] !== undefined){
-let data79 = data["member.two_factor_enabled"];
-const _errs185 = errors;
-if(errors === _errs185){
-if(!(data79 && typeof data79 == "object" && !Array.isArray(data79))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_enabled",schemaPath:"#/properties/member.two_factor_enabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs185 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["member.two_factor_disabled"] !== undefined){
-let data80 = data["member.two_factor_disabled"];
-const _errs187 = errors;
-if(errors === _errs187){
+if(data["member.password_changed"] !== undefined){
+let data80 = data["member.password_changed"];
+const _errs189 = errors;
+if(errors === _errs189){
 if(!(data80 && typeof data80 == "object" && !Array.isArray(data80))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_disabled",schemaPath:"#/properties/member.two_factor_disabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.password_changed",schemaPath:"#/properties/member.password_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs187 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["invitation.created"] !== undefined){
-const _errs189 = errors;
-if(!(validate_type_MemberData(data["invitation.created"], {instancePath:instancePath+"/invitation.created",parentData:data,parentDataProperty:"invitation.created",rootData}))){
-vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs189 === errors;
 }
@@ -11298,24 +11312,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["invitation.accepted"] !== undefined){
-const _errs190 = errors;
-if(!(validate_type_InvitationAcceptedData(data["invitation.accepted"], {instancePath:instancePath+"/invitation.accepted",parentData:data,parentDataProperty:"invitation.accepted",rootData}))){
-vErrors = vErrors === null ? validate_type_InvitationAcceptedData.errors : vErrors.concat(validate_type_InvitationAcceptedData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs190 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["invitation.deleted"] !== undefined){
-let data83 = data["invitation.deleted"];
+if(data["member.passkey_added"] !== undefined){
+let data81 = data["member.passkey_added"];
 const _errs191 = errors;
 if(errors === _errs191){
-if(!(data83 && typeof data83 == "object" && !Array.isArray(data83))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/invitation.deleted",schemaPath:"#/properties/invitation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data81 && typeof data81 == "object" && !Array.isArray(data81))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.passkey_added",schemaPath:"#/properties/member.passkey_added/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -11325,11 +11327,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["setting.changed"] !== undefined){
+if(data["member.passkey_removed"] !== undefined){
+let data82 = data["member.passkey_removed"];
 const _errs193 = errors;
-if(!(validate_type_ConfigurationData(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
+if(errors === _errs193){
+if(!(data82 && typeof data82 == "object" && !Array.isArray(data82))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.passkey_removed",schemaPath:"#/properties/member.passkey_removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs193 === errors;
 }
@@ -11337,23 +11342,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["setting.deleted"] !== undefined){
-const _errs194 = errors;
-if(!(validate_type_ConfigurationData(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs194 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["project.changed"] !== undefined){
+if(data["member.two_factor_enabled"] !== undefined){
+let data83 = data["member.two_factor_enabled"];
 const _errs195 = errors;
-if(!(validate_type_ConfigurationData(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
+if(errors === _errs195){
+if(!(data83 && typeof data83 == "object" && !Array.isArray(data83))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_enabled",schemaPath:"#/properties/member.two_factor_enabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs195 === errors;
 }
@@ -11361,23 +11357,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["project.deleted"] !== undefined){
-const _errs196 = errors;
-if(!(validate_type_ConfigurationData(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs196 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["skill.changed"] !== undefined){
+if(data["member.two_factor_disabled"] !== undefined){
+let data84 = data["member.two_factor_disabled"];
 const _errs197 = errors;
-if(!(validate_type_ConfigurationData(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
+if(errors === _errs197){
+if(!(data84 && typeof data84 == "object" && !Array.isArray(data84))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.two_factor_disabled",schemaPath:"#/properties/member.two_factor_disabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs197 === errors;
 }
@@ -11385,22 +11372,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["skill.deleted"] !== undefined){
-const _errs198 = errors;
-if(!(validate_type_ConfigurationData(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs198 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["device.changed"] !== undefined){
+if(data["invitation.created"] !== undefined){
 const _errs199 = errors;
-if(!(validate_type_ConfigurationData(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+if(!(validate_type_MemberData(data["invitation.created"], {instancePath:instancePath+"/invitation.created",parentData:data,parentDataProperty:"invitation.created",rootData}))){
+vErrors = vErrors === null ? validate_type_MemberData.errors : vErrors.concat(validate_type_MemberData.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs199 === errors;
@@ -11409,10 +11384,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["device.deleted"] !== undefined){
+if(data["invitation.accepted"] !== undefined){
 const _errs200 = errors;
-if(!(validate_type_ConfigurationData(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+if(!(validate_type_InvitationAcceptedData(data["invitation.accepted"], {instancePath:instancePath+"/invitation.accepted",parentData:data,parentDataProperty:"invitation.accepted",rootData}))){
+vErrors = vErrors === null ? validate_type_InvitationAcceptedData.errors : vErrors.concat(validate_type_InvitationAcceptedData.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs200 === errors;
@@ -11421,11 +11396,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.changed"] !== undefined){
+if(data["invitation.deleted"] !== undefined){
+let data87 = data["invitation.deleted"];
 const _errs201 = errors;
-if(!(validate_type_ConfigurationData(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
+if(errors === _errs201){
+if(!(data87 && typeof data87 == "object" && !Array.isArray(data87))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/invitation.deleted",schemaPath:"#/properties/invitation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs201 === errors;
 }
@@ -11433,71 +11411,179 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["setting.changed"] !== undefined){
+const _errs203 = errors;
+if(!(validate_type_ConfigurationData(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs203 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["setting.deleted"] !== undefined){
+const _errs204 = errors;
+if(!(validate_type_ConfigurationData(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs204 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["project.changed"] !== undefined){
+const _errs205 = errors;
+if(!(validate_type_ConfigurationData(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs205 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["project.deleted"] !== undefined){
+const _errs206 = errors;
+if(!(validate_type_ConfigurationData(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs206 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["skill.changed"] !== undefined){
+const _errs207 = errors;
+if(!(validate_type_ConfigurationData(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs207 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["skill.deleted"] !== undefined){
+const _errs208 = errors;
+if(!(validate_type_ConfigurationData(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs208 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["device.changed"] !== undefined){
+const _errs209 = errors;
+if(!(validate_type_ConfigurationData(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs209 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["device.deleted"] !== undefined){
+const _errs210 = errors;
+if(!(validate_type_ConfigurationData(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs210 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.changed"] !== undefined){
+const _errs211 = errors;
+if(!(validate_type_ConfigurationData(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs211 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["configuration.deleted"] !== undefined){
-const _errs202 = errors;
+const _errs212 = errors;
 if(!(validate_type_ConfigurationData(data["configuration.deleted"], {instancePath:instancePath+"/configuration.deleted",parentData:data,parentDataProperty:"configuration.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs202 === errors;
+var valid0 = _errs212 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["configuration.skipped"] !== undefined){
-let data94 = data["configuration.skipped"];
-const _errs203 = errors;
-if(errors === _errs203){
-if(data94 && typeof data94 == "object" && !Array.isArray(data94)){
-let missing23;
-if(((data94.afterRevision === undefined) && (missing23 = "afterRevision")) || ((data94.untilRevision === undefined) && (missing23 = "untilRevision"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/required",keyword:"required",params:{missingProperty: missing23},message:"must have required property '"+missing23+"'"}];
+let data98 = data["configuration.skipped"];
+const _errs213 = errors;
+if(errors === _errs213){
+if(data98 && typeof data98 == "object" && !Array.isArray(data98)){
+let missing25;
+if(((data98.afterRevision === undefined) && (missing25 = "afterRevision")) || ((data98.untilRevision === undefined) && (missing25 = "untilRevision"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/required",keyword:"required",params:{missingProperty: missing25},message:"must have required property '"+missing25+"'"}];
 return false;
 }
 else {
-if(data94.afterRevision !== undefined){
-let data95 = data94.afterRevision;
-const _errs205 = errors;
-const _errs206 = errors;
-if(!(((typeof data95 == "number") && (!(data95 % 1) && !isNaN(data95))) && (isFinite(data95)))){
+if(data98.afterRevision !== undefined){
+let data99 = data98.afterRevision;
+const _errs215 = errors;
+const _errs216 = errors;
+if(!(((typeof data99 == "number") && (!(data99 % 1) && !isNaN(data99))) && (isFinite(data99)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs206){
-if((typeof data95 == "number") && (isFinite(data95))){
-if(data95 < 0 || isNaN(data95)){
+if(errors === _errs216){
+if((typeof data99 == "number") && (isFinite(data99))){
+if(data99 < 0 || isNaN(data99)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid56 = _errs205 === errors;
+var valid60 = _errs215 === errors;
 }
 else {
-var valid56 = true;
+var valid60 = true;
 }
-if(valid56){
-if(data94.untilRevision !== undefined){
-let data96 = data94.untilRevision;
-const _errs208 = errors;
-const _errs209 = errors;
-if(!(((typeof data96 == "number") && (!(data96 % 1) && !isNaN(data96))) && (isFinite(data96)))){
+if(valid60){
+if(data98.untilRevision !== undefined){
+let data100 = data98.untilRevision;
+const _errs218 = errors;
+const _errs219 = errors;
+if(!(((typeof data100 == "number") && (!(data100 % 1) && !isNaN(data100))) && (isFinite(data100)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs209){
-if((typeof data96 == "number") && (isFinite(data96))){
-if(data96 < 0 || isNaN(data96)){
+if(errors === _errs219){
+if((typeof data100 == "number") && (isFinite(data100))){
+if(data100 < 0 || isNaN(data100)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid56 = _errs208 === errors;
+var valid60 = _errs218 === errors;
 }
 else {
-var valid56 = true;
+var valid60 = true;
 }
 }
 }
@@ -11507,29 +11593,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/configuration.
 return false;
 }
 }
-var valid0 = _errs203 === errors;
+var valid0 = _errs213 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.uploaded"] !== undefined){
-let data97 = data["file.uploaded"];
-const _errs211 = errors;
-if(errors === _errs211){
-if(data97 && typeof data97 == "object" && !Array.isArray(data97)){
-let missing24;
-if((((data97.mimeType === undefined) && (missing24 = "mimeType")) || ((data97.size === undefined) && (missing24 = "size"))) || ((data97.hash === undefined) && (missing24 = "hash"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/properties/file.uploaded/required",keyword:"required",params:{missingProperty: missing24},message:"must have required property '"+missing24+"'"}];
+let data101 = data["file.uploaded"];
+const _errs221 = errors;
+if(errors === _errs221){
+if(data101 && typeof data101 == "object" && !Array.isArray(data101)){
+let missing26;
+if((((data101.mimeType === undefined) && (missing26 = "mimeType")) || ((data101.size === undefined) && (missing26 = "size"))) || ((data101.hash === undefined) && (missing26 = "hash"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/properties/file.uploaded/required",keyword:"required",params:{missingProperty: missing26},message:"must have required property '"+missing26+"'"}];
 return false;
 }
 else {
-if(data97.mimeType !== undefined){
-let data98 = data97.mimeType;
-const _errs213 = errors;
-if(errors === _errs213){
-if(typeof data98 === "string"){
-if(data98.length > 127 && func_0044e423799d(data98) > 127){
+if(data101.mimeType !== undefined){
+let data102 = data101.mimeType;
+const _errs223 = errors;
+if(errors === _errs223){
+if(typeof data102 === "string"){
+if(data102.length > 127 && func_0044e423799d(data102) > 127){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/mimeType",schemaPath:"#/properties/file.uploaded/properties/mimeType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 127 characters"}];
 return false;
 }
@@ -11539,41 +11625,41 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/
 return false;
 }
 }
-var valid59 = _errs213 === errors;
+var valid63 = _errs223 === errors;
 }
 else {
-var valid59 = true;
+var valid63 = true;
 }
-if(valid59){
-if(data97.size !== undefined){
-let data99 = data97.size;
-const _errs215 = errors;
-const _errs216 = errors;
-if(!(((typeof data99 == "number") && (!(data99 % 1) && !isNaN(data99))) && (isFinite(data99)))){
+if(valid63){
+if(data101.size !== undefined){
+let data103 = data101.size;
+const _errs225 = errors;
+const _errs226 = errors;
+if(!(((typeof data103 == "number") && (!(data103 % 1) && !isNaN(data103))) && (isFinite(data103)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs216){
-if((typeof data99 == "number") && (isFinite(data99))){
-if(data99 < 0 || isNaN(data99)){
+if(errors === _errs226){
+if((typeof data103 == "number") && (isFinite(data103))){
+if(data103 < 0 || isNaN(data103)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid59 = _errs215 === errors;
+var valid63 = _errs225 === errors;
 }
 else {
-var valid59 = true;
+var valid63 = true;
 }
-if(valid59){
-if(data97.hash !== undefined){
-let data100 = data97.hash;
-const _errs218 = errors;
-const _errs219 = errors;
-if(errors === _errs219){
-if(typeof data100 === "string"){
-if(!pattern_c55edb89f249.test(data100)){
+if(valid63){
+if(data101.hash !== undefined){
+let data104 = data101.hash;
+const _errs228 = errors;
+const _errs229 = errors;
+if(errors === _errs229){
+if(typeof data104 === "string"){
+if(!pattern_c55edb89f249.test(data104)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/hash",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{64}$\""}];
 return false;
 }
@@ -11583,10 +11669,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded/
 return false;
 }
 }
-var valid59 = _errs218 === errors;
+var valid63 = _errs228 === errors;
 }
 else {
-var valid59 = true;
+var valid63 = true;
 }
 }
 }
@@ -11597,74 +11683,74 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.uploaded"
 return false;
 }
 }
-var valid0 = _errs211 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["file.deleted"] !== undefined){
-let data101 = data["file.deleted"];
-const _errs221 = errors;
-if(errors === _errs221){
-if(!(data101 && typeof data101 == "object" && !Array.isArray(data101))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.deleted",schemaPath:"#/properties/file.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs221 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["file.deleted"] !== undefined){
+let data105 = data["file.deleted"];
+const _errs231 = errors;
+if(errors === _errs231){
+if(!(data105 && typeof data105 == "object" && !Array.isArray(data105))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.deleted",schemaPath:"#/properties/file.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs231 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["file.restored"] !== undefined){
-let data102 = data["file.restored"];
-const _errs223 = errors;
-if(errors === _errs223){
-if(!(data102 && typeof data102 == "object" && !Array.isArray(data102))){
+let data106 = data["file.restored"];
+const _errs233 = errors;
+if(errors === _errs233){
+if(!(data106 && typeof data106 == "object" && !Array.isArray(data106))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.restored",schemaPath:"#/properties/file.restored/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs223 === errors;
+var valid0 = _errs233 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.purged"] !== undefined){
-let data103 = data["file.purged"];
-const _errs225 = errors;
-if(errors === _errs225){
-if(!(data103 && typeof data103 == "object" && !Array.isArray(data103))){
+let data107 = data["file.purged"];
+const _errs235 = errors;
+if(errors === _errs235){
+if(!(data107 && typeof data107 == "object" && !Array.isArray(data107))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.purged",schemaPath:"#/properties/file.purged/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs225 === errors;
+var valid0 = _errs235 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.signed"] !== undefined){
-let data104 = data["file.signed"];
-const _errs227 = errors;
-if(errors === _errs227){
-if(data104 && typeof data104 == "object" && !Array.isArray(data104)){
-let missing25;
-if((data104.expiresAt === undefined) && (missing25 = "expiresAt")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/properties/file.signed/required",keyword:"required",params:{missingProperty: missing25},message:"must have required property '"+missing25+"'"}];
+let data108 = data["file.signed"];
+const _errs237 = errors;
+if(errors === _errs237){
+if(data108 && typeof data108 == "object" && !Array.isArray(data108)){
+let missing27;
+if((data108.expiresAt === undefined) && (missing27 = "expiresAt")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/properties/file.signed/required",keyword:"required",params:{missingProperty: missing27},message:"must have required property '"+missing27+"'"}];
 return false;
 }
 else {
-if(data104.expiresAt !== undefined){
-let data105 = data104.expiresAt;
-const _errs230 = errors;
-if(errors === _errs230){
-if(typeof data105 === "string"){
-if(!pattern_f1b6aacfe57f.test(data105)){
+if(data108.expiresAt !== undefined){
+let data109 = data108.expiresAt;
+const _errs240 = errors;
+if(errors === _errs240){
+if(typeof data109 === "string"){
+if(!pattern_f1b6aacfe57f.test(data109)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -11682,33 +11768,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/file.signed",s
 return false;
 }
 }
-var valid0 = _errs227 === errors;
+var valid0 = _errs237 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.spent"] !== undefined){
-let data106 = data["credits.spent"];
-const _errs232 = errors;
-if(errors === _errs232){
-if(data106 && typeof data106 == "object" && !Array.isArray(data106)){
-let missing26;
-if(((data106.turnId === undefined) && (missing26 = "turnId")) || ((data106.amount === undefined) && (missing26 = "amount"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/properties/credits.spent/required",keyword:"required",params:{missingProperty: missing26},message:"must have required property '"+missing26+"'"}];
+let data110 = data["credits.spent"];
+const _errs242 = errors;
+if(errors === _errs242){
+if(data110 && typeof data110 == "object" && !Array.isArray(data110)){
+let missing28;
+if(((data110.turnId === undefined) && (missing28 = "turnId")) || ((data110.amount === undefined) && (missing28 = "amount"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/properties/credits.spent/required",keyword:"required",params:{missingProperty: missing28},message:"must have required property '"+missing28+"'"}];
 return false;
 }
 else {
-if(data106.turnId !== undefined){
-let data107 = data106.turnId;
-const _errs234 = errors;
-const _errs235 = errors;
-if(typeof data107 === "string"){
-func_223810ecdb56(data107, data106, "turnId");
+if(data110.turnId !== undefined){
+let data111 = data110.turnId;
+const _errs244 = errors;
+const _errs245 = errors;
+if(typeof data111 === "string"){
+func_223810ecdb56(data111, data110, "turnId");
 }
-if(errors === _errs235){
-if(typeof data107 === "string"){
-if(!pattern_7048d6116204.test(data107)){
+if(errors === _errs245){
+if(typeof data111 === "string"){
+if(!pattern_7048d6116204.test(data111)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11718,19 +11804,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/
 return false;
 }
 }
-var valid64 = _errs234 === errors;
+var valid68 = _errs244 === errors;
 }
 else {
-var valid64 = true;
+var valid68 = true;
 }
-if(valid64){
-if(data106.amount !== undefined){
-let data108 = data106.amount;
-const _errs237 = errors;
-const _errs238 = errors;
-if(errors === _errs238){
-if(typeof data108 === "string"){
-if(!pattern_be135fba95f1.test(data108)){
+if(valid68){
+if(data110.amount !== undefined){
+let data112 = data110.amount;
+const _errs247 = errors;
+const _errs248 = errors;
+if(errors === _errs248){
+if(typeof data112 === "string"){
+if(!pattern_be135fba95f1.test(data112)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -11740,10 +11826,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent/
 return false;
 }
 }
-var valid64 = _errs237 === errors;
+var valid68 = _errs247 === errors;
 }
 else {
-var valid64 = true;
+var valid68 = true;
 }
 }
 }
@@ -11753,29 +11839,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.spent"
 return false;
 }
 }
-var valid0 = _errs232 === errors;
+var valid0 = _errs242 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["access.denied"] !== undefined){
-let data109 = data["access.denied"];
-const _errs240 = errors;
-if(errors === _errs240){
-if(data109 && typeof data109 == "object" && !Array.isArray(data109)){
-let missing27;
-if(((data109.action === undefined) && (missing27 = "action")) || ((data109.count === undefined) && (missing27 = "count"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/properties/access.denied/required",keyword:"required",params:{missingProperty: missing27},message:"must have required property '"+missing27+"'"}];
+let data113 = data["access.denied"];
+const _errs250 = errors;
+if(errors === _errs250){
+if(data113 && typeof data113 == "object" && !Array.isArray(data113)){
+let missing29;
+if(((data113.action === undefined) && (missing29 = "action")) || ((data113.count === undefined) && (missing29 = "count"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/properties/access.denied/required",keyword:"required",params:{missingProperty: missing29},message:"must have required property '"+missing29+"'"}];
 return false;
 }
 else {
-if(data109.action !== undefined){
-let data110 = data109.action;
-const _errs242 = errors;
-if(errors === _errs242){
-if(typeof data110 === "string"){
-if(data110.length > 128 && func_0044e423799d(data110) > 128){
+if(data113.action !== undefined){
+let data114 = data113.action;
+const _errs252 = errors;
+if(errors === _errs252){
+if(typeof data114 === "string"){
+if(data114.length > 128 && func_0044e423799d(data114) > 128){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/action",schemaPath:"#/properties/access.denied/properties/action/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -11785,32 +11871,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/
 return false;
 }
 }
-var valid67 = _errs242 === errors;
+var valid71 = _errs252 === errors;
 }
 else {
-var valid67 = true;
+var valid71 = true;
 }
-if(valid67){
-if(data109.count !== undefined){
-let data111 = data109.count;
-const _errs244 = errors;
-const _errs245 = errors;
-if(!(((typeof data111 == "number") && (!(data111 % 1) && !isNaN(data111))) && (isFinite(data111)))){
+if(valid71){
+if(data113.count !== undefined){
+let data115 = data113.count;
+const _errs254 = errors;
+const _errs255 = errors;
+if(!(((typeof data115 == "number") && (!(data115 % 1) && !isNaN(data115))) && (isFinite(data115)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs245){
-if((typeof data111 == "number") && (isFinite(data111))){
-if(data111 < 0 || isNaN(data111)){
+if(errors === _errs255){
+if((typeof data115 == "number") && (isFinite(data115))){
+if(data115 < 0 || isNaN(data115)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid67 = _errs244 === errors;
+var valid71 = _errs254 === errors;
 }
 else {
-var valid67 = true;
+var valid71 = true;
 }
 }
 }
@@ -11820,68 +11906,68 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/access.denied"
 return false;
 }
 }
-var valid0 = _errs240 === errors;
+var valid0 = _errs250 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.created"] !== undefined){
-const _errs247 = errors;
+const _errs257 = errors;
 if(!(validate_type_NotificationData(data["notification.created"], {instancePath:instancePath+"/notification.created",parentData:data,parentDataProperty:"notification.created",rootData}))){
 vErrors = vErrors === null ? validate_type_NotificationData.errors : vErrors.concat(validate_type_NotificationData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs247 === errors;
+var valid0 = _errs257 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.read"] !== undefined){
-const _errs248 = errors;
+const _errs258 = errors;
 if(!(validate_type_NotificationData(data["notification.read"], {instancePath:instancePath+"/notification.read",parentData:data,parentDataProperty:"notification.read",rootData}))){
 vErrors = vErrors === null ? validate_type_NotificationData.errors : vErrors.concat(validate_type_NotificationData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs248 === errors;
+var valid0 = _errs258 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.all_read"] !== undefined){
-let data114 = data["notification.all_read"];
-const _errs249 = errors;
-if(errors === _errs249){
-if(!(data114 && typeof data114 == "object" && !Array.isArray(data114))){
+let data118 = data["notification.all_read"];
+const _errs259 = errors;
+if(errors === _errs259){
+if(!(data118 && typeof data118 == "object" && !Array.isArray(data118))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.all_read",schemaPath:"#/properties/notification.all_read/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs249 === errors;
+var valid0 = _errs259 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.closed"] !== undefined){
-let data115 = data["notification.closed"];
-const _errs251 = errors;
-if(errors === _errs251){
-if(data115 && typeof data115 == "object" && !Array.isArray(data115)){
-let missing28;
-if((data115.key === undefined) && (missing28 = "key")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.closed",schemaPath:"#/properties/notification.closed/required",keyword:"required",params:{missingProperty: missing28},message:"must have required property '"+missing28+"'"}];
+let data119 = data["notification.closed"];
+const _errs261 = errors;
+if(errors === _errs261){
+if(data119 && typeof data119 == "object" && !Array.isArray(data119)){
+let missing30;
+if((data119.key === undefined) && (missing30 = "key")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.closed",schemaPath:"#/properties/notification.closed/required",keyword:"required",params:{missingProperty: missing30},message:"must have required property '"+missing30+"'"}];
 return false;
 }
 else {
-if(data115.key !== undefined){
-let data116 = data115.key;
-const _errs253 = errors;
-if(errors === _errs253){
-if(typeof data116 === "string"){
-if(data116.length > 512 && func_0044e423799d(data116) > 512){
+if(data119.key !== undefined){
+let data120 = data119.key;
+const _errs263 = errors;
+if(errors === _errs263){
+if(typeof data120 === "string"){
+if(data120.length > 512 && func_0044e423799d(data120) > 512){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.closed/key",schemaPath:"#/properties/notification.closed/properties/key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
@@ -11899,32 +11985,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/notification.c
 return false;
 }
 }
-var valid0 = _errs251 === errors;
+var valid0 = _errs261 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.process_started"] !== undefined){
-let data117 = data["session.process_started"];
-const _errs255 = errors;
-if(errors === _errs255){
-if(data117 && typeof data117 == "object" && !Array.isArray(data117)){
-let missing29;
-if((data117.processId === undefined) && (missing29 = "processId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_started",schemaPath:"#/properties/session.process_started/required",keyword:"required",params:{missingProperty: missing29},message:"must have required property '"+missing29+"'"}];
+let data121 = data["session.process_started"];
+const _errs265 = errors;
+if(errors === _errs265){
+if(data121 && typeof data121 == "object" && !Array.isArray(data121)){
+let missing31;
+if((data121.processId === undefined) && (missing31 = "processId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_started",schemaPath:"#/properties/session.process_started/required",keyword:"required",params:{missingProperty: missing31},message:"must have required property '"+missing31+"'"}];
 return false;
 }
 else {
-if(data117.processId !== undefined){
-let data118 = data117.processId;
-const _errs258 = errors;
-if(typeof data118 === "string"){
-func_223810ecdb56(data118, data117, "processId");
+if(data121.processId !== undefined){
+let data122 = data121.processId;
+const _errs268 = errors;
+if(typeof data122 === "string"){
+func_223810ecdb56(data122, data121, "processId");
 }
-if(errors === _errs258){
-if(typeof data118 === "string"){
-if(!pattern_7048d6116204.test(data118)){
+if(errors === _errs268){
+if(typeof data122 === "string"){
+if(!pattern_7048d6116204.test(data122)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_started/processId",schemaPath:"spec://protocol/#/$defs/ProcessId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11942,32 +12028,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.proces
 return false;
 }
 }
-var valid0 = _errs255 === errors;
+var valid0 = _errs265 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.process_removed"] !== undefined){
-let data119 = data["session.process_removed"];
-const _errs260 = errors;
-if(errors === _errs260){
-if(data119 && typeof data119 == "object" && !Array.isArray(data119)){
-let missing30;
-if((data119.processId === undefined) && (missing30 = "processId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_removed",schemaPath:"#/properties/session.process_removed/required",keyword:"required",params:{missingProperty: missing30},message:"must have required property '"+missing30+"'"}];
+let data123 = data["session.process_removed"];
+const _errs270 = errors;
+if(errors === _errs270){
+if(data123 && typeof data123 == "object" && !Array.isArray(data123)){
+let missing32;
+if((data123.processId === undefined) && (missing32 = "processId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_removed",schemaPath:"#/properties/session.process_removed/required",keyword:"required",params:{missingProperty: missing32},message:"must have required property '"+missing32+"'"}];
 return false;
 }
 else {
-if(data119.processId !== undefined){
-let data120 = data119.processId;
-const _errs263 = errors;
-if(typeof data120 === "string"){
-func_223810ecdb56(data120, data119, "processId");
+if(data123.processId !== undefined){
+let data124 = data123.processId;
+const _errs273 = errors;
+if(typeof data124 === "string"){
+func_223810ecdb56(data124, data123, "processId");
 }
-if(errors === _errs263){
-if(typeof data120 === "string"){
-if(!pattern_7048d6116204.test(data120)){
+if(errors === _errs273){
+if(typeof data124 === "string"){
+if(!pattern_7048d6116204.test(data124)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.process_removed/processId",schemaPath:"spec://protocol/#/$defs/ProcessId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11985,77 +12071,77 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.proces
 return false;
 }
 }
-var valid0 = _errs260 === errors;
+var valid0 = _errs270 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["repository.created"] !== undefined){
-let data121 = data["repository.created"];
-const _errs265 = errors;
-if(errors === _errs265){
-if(!(data121 && typeof data121 == "object" && !Array.isArray(data121))){
+let data125 = data["repository.created"];
+const _errs275 = errors;
+if(errors === _errs275){
+if(!(data125 && typeof data125 == "object" && !Array.isArray(data125))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.created",schemaPath:"#/properties/repository.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs265 === errors;
+var valid0 = _errs275 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["repository.changed"] !== undefined){
-let data122 = data["repository.changed"];
-const _errs267 = errors;
-if(errors === _errs267){
-if(!(data122 && typeof data122 == "object" && !Array.isArray(data122))){
+let data126 = data["repository.changed"];
+const _errs277 = errors;
+if(errors === _errs277){
+if(!(data126 && typeof data126 == "object" && !Array.isArray(data126))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.changed",schemaPath:"#/properties/repository.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs267 === errors;
+var valid0 = _errs277 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["repository.deleted"] !== undefined){
-let data123 = data["repository.deleted"];
-const _errs269 = errors;
-if(errors === _errs269){
-if(!(data123 && typeof data123 == "object" && !Array.isArray(data123))){
+let data127 = data["repository.deleted"];
+const _errs279 = errors;
+if(errors === _errs279){
+if(!(data127 && typeof data127 == "object" && !Array.isArray(data127))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/repository.deleted",schemaPath:"#/properties/repository.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs269 === errors;
+var valid0 = _errs279 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission_rule.created"] !== undefined){
-let data124 = data["permission_rule.created"];
-const _errs271 = errors;
-if(errors === _errs271){
-if(data124 && typeof data124 == "object" && !Array.isArray(data124)){
-let missing31;
-if((data124.ruleId === undefined) && (missing31 = "ruleId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.created",schemaPath:"#/properties/permission_rule.created/required",keyword:"required",params:{missingProperty: missing31},message:"must have required property '"+missing31+"'"}];
+let data128 = data["permission_rule.created"];
+const _errs281 = errors;
+if(errors === _errs281){
+if(data128 && typeof data128 == "object" && !Array.isArray(data128)){
+let missing33;
+if((data128.ruleId === undefined) && (missing33 = "ruleId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.created",schemaPath:"#/properties/permission_rule.created/required",keyword:"required",params:{missingProperty: missing33},message:"must have required property '"+missing33+"'"}];
 return false;
 }
 else {
-if(data124.ruleId !== undefined){
-let data125 = data124.ruleId;
-const _errs274 = errors;
-if(typeof data125 === "string"){
-func_223810ecdb56(data125, data124, "ruleId");
+if(data128.ruleId !== undefined){
+let data129 = data128.ruleId;
+const _errs284 = errors;
+if(typeof data129 === "string"){
+func_223810ecdb56(data129, data128, "ruleId");
 }
-if(errors === _errs274){
-if(typeof data125 === "string"){
-if(!pattern_7048d6116204.test(data125)){
+if(errors === _errs284){
+if(typeof data129 === "string"){
+if(!pattern_7048d6116204.test(data129)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.created/ruleId",schemaPath:"spec://protocol/#/$defs/Uuid/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12073,33 +12159,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid0 = _errs271 === errors;
+var valid0 = _errs281 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission_rule.applied"] !== undefined){
-let data126 = data["permission_rule.applied"];
-const _errs276 = errors;
-if(errors === _errs276){
-if(data126 && typeof data126 == "object" && !Array.isArray(data126)){
-let missing32;
-if((data126.turnId === undefined) && (missing32 = "turnId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied",schemaPath:"#/properties/permission_rule.applied/required",keyword:"required",params:{missingProperty: missing32},message:"must have required property '"+missing32+"'"}];
+let data130 = data["permission_rule.applied"];
+const _errs286 = errors;
+if(errors === _errs286){
+if(data130 && typeof data130 == "object" && !Array.isArray(data130)){
+let missing34;
+if((data130.turnId === undefined) && (missing34 = "turnId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied",schemaPath:"#/properties/permission_rule.applied/required",keyword:"required",params:{missingProperty: missing34},message:"must have required property '"+missing34+"'"}];
 return false;
 }
 else {
-if(data126.turnId !== undefined){
-let data127 = data126.turnId;
-const _errs278 = errors;
-const _errs279 = errors;
-if(typeof data127 === "string"){
-func_223810ecdb56(data127, data126, "turnId");
+if(data130.turnId !== undefined){
+let data131 = data130.turnId;
+const _errs288 = errors;
+const _errs289 = errors;
+if(typeof data131 === "string"){
+func_223810ecdb56(data131, data130, "turnId");
 }
-if(errors === _errs279){
-if(typeof data127 === "string"){
-if(!pattern_7048d6116204.test(data127)){
+if(errors === _errs289){
+if(typeof data131 === "string"){
+if(!pattern_7048d6116204.test(data131)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12109,27 +12195,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid76 = _errs278 === errors;
+var valid80 = _errs288 === errors;
 }
 else {
-var valid76 = true;
+var valid80 = true;
 }
-if(valid76){
-if(data126.kind !== undefined){
-let data128 = data126.kind;
-const _errs281 = errors;
-if(typeof data128 !== "string"){
+if(valid80){
+if(data130.kind !== undefined){
+let data132 = data130.kind;
+const _errs291 = errors;
+if(typeof data132 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((data128 === "read") || (data128 === "edit")) || (data128 === "delete")) || (data128 === "move")) || (data128 === "search")) || (data128 === "execute")) || (data128 === "think")) || (data128 === "fetch")) || (data128 === "switch_mode")) || (data128 === "other"))){
+if(!((((((((((data132 === "read") || (data132 === "edit")) || (data132 === "delete")) || (data132 === "move")) || (data132 === "search")) || (data132 === "execute")) || (data132 === "think")) || (data132 === "fetch")) || (data132 === "switch_mode")) || (data132 === "other"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.applied/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema_f6ee9c5be26c.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid76 = _errs281 === errors;
+var valid80 = _errs291 === errors;
 }
 else {
-var valid76 = true;
+var valid80 = true;
 }
 }
 }
@@ -12139,32 +12225,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid0 = _errs276 === errors;
+var valid0 = _errs286 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission_rule.deleted"] !== undefined){
-let data129 = data["permission_rule.deleted"];
-const _errs284 = errors;
-if(errors === _errs284){
-if(data129 && typeof data129 == "object" && !Array.isArray(data129)){
-let missing33;
-if((data129.ruleId === undefined) && (missing33 = "ruleId")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.deleted",schemaPath:"#/properties/permission_rule.deleted/required",keyword:"required",params:{missingProperty: missing33},message:"must have required property '"+missing33+"'"}];
+let data133 = data["permission_rule.deleted"];
+const _errs294 = errors;
+if(errors === _errs294){
+if(data133 && typeof data133 == "object" && !Array.isArray(data133)){
+let missing35;
+if((data133.ruleId === undefined) && (missing35 = "ruleId")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.deleted",schemaPath:"#/properties/permission_rule.deleted/required",keyword:"required",params:{missingProperty: missing35},message:"must have required property '"+missing35+"'"}];
 return false;
 }
 else {
-if(data129.ruleId !== undefined){
-let data130 = data129.ruleId;
-const _errs287 = errors;
-if(typeof data130 === "string"){
-func_223810ecdb56(data130, data129, "ruleId");
+if(data133.ruleId !== undefined){
+let data134 = data133.ruleId;
+const _errs297 = errors;
+if(typeof data134 === "string"){
+func_223810ecdb56(data134, data133, "ruleId");
 }
-if(errors === _errs287){
-if(typeof data130 === "string"){
-if(!pattern_7048d6116204.test(data130)){
+if(errors === _errs297){
+if(typeof data134 === "string"){
+if(!pattern_7048d6116204.test(data134)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rule.deleted/ruleId",schemaPath:"spec://protocol/#/$defs/Uuid/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -12182,51 +12268,51 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/permission_rul
 return false;
 }
 }
-var valid0 = _errs284 === errors;
+var valid0 = _errs294 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.proposed"] !== undefined){
-let data131 = data["pull_request.proposed"];
-const _errs289 = errors;
-if(errors === _errs289){
-if(data131 && typeof data131 == "object" && !Array.isArray(data131)){
-let missing34;
-if((((((data131.number === undefined) && (missing34 = "number")) || ((data131.commit === undefined) && (missing34 = "commit"))) || ((data131.head === undefined) && (missing34 = "head"))) || ((data131.base === undefined) && (missing34 = "base"))) || ((data131.isNew === undefined) && (missing34 = "isNew"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed",schemaPath:"#/properties/pull_request.proposed/required",keyword:"required",params:{missingProperty: missing34},message:"must have required property '"+missing34+"'"}];
+let data135 = data["pull_request.proposed"];
+const _errs299 = errors;
+if(errors === _errs299){
+if(data135 && typeof data135 == "object" && !Array.isArray(data135)){
+let missing36;
+if((((((data135.number === undefined) && (missing36 = "number")) || ((data135.commit === undefined) && (missing36 = "commit"))) || ((data135.head === undefined) && (missing36 = "head"))) || ((data135.base === undefined) && (missing36 = "base"))) || ((data135.isNew === undefined) && (missing36 = "isNew"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed",schemaPath:"#/properties/pull_request.proposed/required",keyword:"required",params:{missingProperty: missing36},message:"must have required property '"+missing36+"'"}];
 return false;
 }
 else {
-if(data131.number !== undefined){
-let data132 = data131.number;
-const _errs291 = errors;
-if(!(((typeof data132 == "number") && (!(data132 % 1) && !isNaN(data132))) && (isFinite(data132)))){
+if(data135.number !== undefined){
+let data136 = data135.number;
+const _errs301 = errors;
+if(!(((typeof data136 == "number") && (!(data136 % 1) && !isNaN(data136))) && (isFinite(data136)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/number",schemaPath:"#/properties/pull_request.proposed/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs291){
-if((typeof data132 == "number") && (isFinite(data132))){
-if(data132 < 1 || isNaN(data132)){
+if(errors === _errs301){
+if((typeof data136 == "number") && (isFinite(data136))){
+if(data136 < 1 || isNaN(data136)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/number",schemaPath:"#/properties/pull_request.proposed/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid81 = _errs291 === errors;
+var valid85 = _errs301 === errors;
 }
 else {
-var valid81 = true;
+var valid85 = true;
 }
-if(valid81){
-if(data131.commit !== undefined){
-let data133 = data131.commit;
-const _errs293 = errors;
-const _errs294 = errors;
-if(errors === _errs294){
-if(typeof data133 === "string"){
-if(!pattern_1401a3e7c43e.test(data133)){
+if(valid85){
+if(data135.commit !== undefined){
+let data137 = data135.commit;
+const _errs303 = errors;
+const _errs304 = errors;
+if(errors === _errs304){
+if(typeof data137 === "string"){
+if(!pattern_1401a3e7c43e.test(data137)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -12236,29 +12322,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid81 = _errs293 === errors;
+var valid85 = _errs303 === errors;
 }
 else {
-var valid81 = true;
+var valid85 = true;
 }
-if(valid81){
-if(data131.head !== undefined){
-let data134 = data131.head;
-const _errs296 = errors;
-const _errs297 = errors;
-if(errors === _errs297){
-if(typeof data134 === "string"){
-if(data134.length > 250 && func_0044e423799d(data134) > 250){
+if(valid85){
+if(data135.head !== undefined){
+let data138 = data135.head;
+const _errs306 = errors;
+const _errs307 = errors;
+if(errors === _errs307){
+if(typeof data138 === "string"){
+if(data138.length > 250 && func_0044e423799d(data138) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data134.length < 1){
+if(data138.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data134)){
+if(!pattern_4ba7c4dde302.test(data138)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -12270,29 +12356,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid81 = _errs296 === errors;
+var valid85 = _errs306 === errors;
 }
 else {
-var valid81 = true;
+var valid85 = true;
 }
-if(valid81){
-if(data131.base !== undefined){
-let data135 = data131.base;
-const _errs299 = errors;
-const _errs300 = errors;
-if(errors === _errs300){
-if(typeof data135 === "string"){
-if(data135.length > 250 && func_0044e423799d(data135) > 250){
+if(valid85){
+if(data135.base !== undefined){
+let data139 = data135.base;
+const _errs309 = errors;
+const _errs310 = errors;
+if(errors === _errs310){
+if(typeof data139 === "string"){
+if(data139.length > 250 && func_0044e423799d(data139) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data135.length < 1){
+if(data139.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data135)){
+if(!pattern_4ba7c4dde302.test(data139)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -12304,22 +12390,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid81 = _errs299 === errors;
+var valid85 = _errs309 === errors;
 }
 else {
-var valid81 = true;
+var valid85 = true;
 }
-if(valid81){
-if(data131.isNew !== undefined){
-const _errs302 = errors;
-if(typeof data131.isNew !== "boolean"){
+if(valid85){
+if(data135.isNew !== undefined){
+const _errs312 = errors;
+if(typeof data135.isNew !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.proposed/isNew",schemaPath:"#/properties/pull_request.proposed/properties/isNew/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid81 = _errs302 === errors;
+var valid85 = _errs312 === errors;
 }
 else {
-var valid81 = true;
+var valid85 = true;
 }
 }
 }
@@ -12332,51 +12418,51 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.p
 return false;
 }
 }
-var valid0 = _errs289 === errors;
+var valid0 = _errs299 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.merged"] !== undefined){
-let data137 = data["pull_request.merged"];
-const _errs304 = errors;
-if(errors === _errs304){
-if(data137 && typeof data137 == "object" && !Array.isArray(data137)){
-let missing35;
-if((((((data137.number === undefined) && (missing35 = "number")) || ((data137.commit === undefined) && (missing35 = "commit"))) || ((data137.base === undefined) && (missing35 = "base"))) || ((data137.method === undefined) && (missing35 = "method"))) || ((data137.isQueued === undefined) && (missing35 = "isQueued"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged",schemaPath:"#/properties/pull_request.merged/required",keyword:"required",params:{missingProperty: missing35},message:"must have required property '"+missing35+"'"}];
+let data141 = data["pull_request.merged"];
+const _errs314 = errors;
+if(errors === _errs314){
+if(data141 && typeof data141 == "object" && !Array.isArray(data141)){
+let missing37;
+if((((((data141.number === undefined) && (missing37 = "number")) || ((data141.commit === undefined) && (missing37 = "commit"))) || ((data141.base === undefined) && (missing37 = "base"))) || ((data141.method === undefined) && (missing37 = "method"))) || ((data141.isQueued === undefined) && (missing37 = "isQueued"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged",schemaPath:"#/properties/pull_request.merged/required",keyword:"required",params:{missingProperty: missing37},message:"must have required property '"+missing37+"'"}];
 return false;
 }
 else {
-if(data137.number !== undefined){
-let data138 = data137.number;
-const _errs306 = errors;
-if(!(((typeof data138 == "number") && (!(data138 % 1) && !isNaN(data138))) && (isFinite(data138)))){
+if(data141.number !== undefined){
+let data142 = data141.number;
+const _errs316 = errors;
+if(!(((typeof data142 == "number") && (!(data142 % 1) && !isNaN(data142))) && (isFinite(data142)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/number",schemaPath:"#/properties/pull_request.merged/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs306){
-if((typeof data138 == "number") && (isFinite(data138))){
-if(data138 < 1 || isNaN(data138)){
+if(errors === _errs316){
+if((typeof data142 == "number") && (isFinite(data142))){
+if(data142 < 1 || isNaN(data142)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/number",schemaPath:"#/properties/pull_request.merged/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid85 = _errs306 === errors;
+var valid89 = _errs316 === errors;
 }
 else {
-var valid85 = true;
+var valid89 = true;
 }
-if(valid85){
-if(data137.commit !== undefined){
-let data139 = data137.commit;
-const _errs308 = errors;
-const _errs309 = errors;
-if(errors === _errs309){
-if(typeof data139 === "string"){
-if(!pattern_1401a3e7c43e.test(data139)){
+if(valid89){
+if(data141.commit !== undefined){
+let data143 = data141.commit;
+const _errs318 = errors;
+const _errs319 = errors;
+if(errors === _errs319){
+if(typeof data143 === "string"){
+if(!pattern_1401a3e7c43e.test(data143)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -12386,51 +12472,51 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid85 = _errs308 === errors;
+var valid89 = _errs318 === errors;
 }
 else {
-var valid85 = true;
+var valid89 = true;
 }
-if(valid85){
-if(data137.base !== undefined){
-const _errs311 = errors;
-if(typeof data137.base !== "string"){
+if(valid89){
+if(data141.base !== undefined){
+const _errs321 = errors;
+if(typeof data141.base !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"#/properties/pull_request.merged/properties/base/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid85 = _errs311 === errors;
+var valid89 = _errs321 === errors;
 }
 else {
-var valid85 = true;
+var valid89 = true;
 }
-if(valid85){
-if(data137.method !== undefined){
-let data141 = data137.method;
-const _errs313 = errors;
-if(typeof data141 !== "string"){
+if(valid89){
+if(data141.method !== undefined){
+let data145 = data141.method;
+const _errs323 = errors;
+if(typeof data145 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((data141 === "merge") || (data141 === "squash")) || (data141 === "rebase")) || (data141 === "fastForward"))){
+if(!((((data145 === "merge") || (data145 === "squash")) || (data145 === "rebase")) || (data145 === "fastForward"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/enum",keyword:"enum",params:{allowedValues: schema_a1c15f938a10.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid85 = _errs313 === errors;
+var valid89 = _errs323 === errors;
 }
 else {
-var valid85 = true;
+var valid89 = true;
 }
-if(valid85){
-if(data137.isQueued !== undefined){
-const _errs316 = errors;
-if(typeof data137.isQueued !== "boolean"){
+if(valid89){
+if(data141.isQueued !== undefined){
+const _errs326 = errors;
+if(typeof data141.isQueued !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/isQueued",schemaPath:"#/properties/pull_request.merged/properties/isQueued/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid85 = _errs316 === errors;
+var valid89 = _errs326 === errors;
 }
 else {
-var valid85 = true;
+var valid89 = true;
 }
 }
 }
@@ -12443,39 +12529,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.m
 return false;
 }
 }
-var valid0 = _errs304 === errors;
+var valid0 = _errs314 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["branch.renamed"] !== undefined){
-let data143 = data["branch.renamed"];
-const _errs318 = errors;
-if(errors === _errs318){
-if(data143 && typeof data143 == "object" && !Array.isArray(data143)){
-let missing36;
-if((data143.name === undefined) && (missing36 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed",schemaPath:"#/properties/branch.renamed/required",keyword:"required",params:{missingProperty: missing36},message:"must have required property '"+missing36+"'"}];
+let data147 = data["branch.renamed"];
+const _errs328 = errors;
+if(errors === _errs328){
+if(data147 && typeof data147 == "object" && !Array.isArray(data147)){
+let missing38;
+if((data147.name === undefined) && (missing38 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed",schemaPath:"#/properties/branch.renamed/required",keyword:"required",params:{missingProperty: missing38},message:"must have required property '"+missing38+"'"}];
 return false;
 }
 else {
-if(data143.name !== undefined){
-let data144 = data143.name;
-const _errs321 = errors;
-if(errors === _errs321){
-if(typeof data144 === "string"){
-if(data144.length > 250 && func_0044e423799d(data144) > 250){
+if(data147.name !== undefined){
+let data148 = data147.name;
+const _errs331 = errors;
+if(errors === _errs331){
+if(typeof data148 === "string"){
+if(data148.length > 250 && func_0044e423799d(data148) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data144.length < 1){
+if(data148.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4ba7c4dde302.test(data144)){
+if(!pattern_4ba7c4dde302.test(data148)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -12495,111 +12581,111 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed
 return false;
 }
 }
-var valid0 = _errs318 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.created"] !== undefined){
-const _errs323 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.created"], {instancePath:instancePath+"/comparison.created",parentData:data,parentDataProperty:"comparison.created",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs323 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.ready"] !== undefined){
-const _errs324 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs324 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.feedback_sent"] !== undefined){
-const _errs325 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
-vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs325 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.retested"] !== undefined){
-const _errs326 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs326 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.kept"] !== undefined){
-const _errs327 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
-vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs327 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.stopped"] !== undefined){
-const _errs328 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs328 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["comparison.created"] !== undefined){
+const _errs333 = errors;
+if(!(validate_type_ComparisonEntry(data["comparison.created"], {instancePath:instancePath+"/comparison.created",parentData:data,parentDataProperty:"comparison.created",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs333 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["comparison.ready"] !== undefined){
+const _errs334 = errors;
+if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs334 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["comparison.feedback_sent"] !== undefined){
+const _errs335 = errors;
+if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
+vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs335 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["comparison.retested"] !== undefined){
+const _errs336 = errors;
+if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs336 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["comparison.kept"] !== undefined){
+const _errs337 = errors;
+if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
+vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs337 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["comparison.stopped"] !== undefined){
+const _errs338 = errors;
+if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs338 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["agent.changed"] !== undefined){
-let data151 = data["agent.changed"];
-const _errs329 = errors;
-if(errors === _errs329){
-if(data151 && typeof data151 == "object" && !Array.isArray(data151)){
-let missing37;
-if((data151.agentType === undefined) && (missing37 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/required",keyword:"required",params:{missingProperty: missing37},message:"must have required property '"+missing37+"'"}];
+let data155 = data["agent.changed"];
+const _errs339 = errors;
+if(errors === _errs339){
+if(data155 && typeof data155 == "object" && !Array.isArray(data155)){
+let missing39;
+if((data155.agentType === undefined) && (missing39 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/required",keyword:"required",params:{missingProperty: missing39},message:"must have required property '"+missing39+"'"}];
 return false;
 }
 else {
-if(data151.agentType !== undefined){
-let data152 = data151.agentType;
-const _errs332 = errors;
-if(errors === _errs332){
-if(typeof data152 === "string"){
-if(data152.length > 64 && func_0044e423799d(data152) > 64){
+if(data155.agentType !== undefined){
+let data156 = data155.agentType;
+const _errs342 = errors;
+if(errors === _errs342){
+if(typeof data156 === "string"){
+if(data156.length > 64 && func_0044e423799d(data156) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data152.length < 1){
+if(data156.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data152)){
+if(!pattern_2cc762e757a6.test(data156)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -12619,39 +12705,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed"
 return false;
 }
 }
-var valid0 = _errs329 === errors;
+var valid0 = _errs339 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["agent.deleted"] !== undefined){
-let data153 = data["agent.deleted"];
-const _errs334 = errors;
-if(errors === _errs334){
-if(data153 && typeof data153 == "object" && !Array.isArray(data153)){
-let missing38;
-if((data153.agentType === undefined) && (missing38 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/required",keyword:"required",params:{missingProperty: missing38},message:"must have required property '"+missing38+"'"}];
+let data157 = data["agent.deleted"];
+const _errs344 = errors;
+if(errors === _errs344){
+if(data157 && typeof data157 == "object" && !Array.isArray(data157)){
+let missing40;
+if((data157.agentType === undefined) && (missing40 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/required",keyword:"required",params:{missingProperty: missing40},message:"must have required property '"+missing40+"'"}];
 return false;
 }
 else {
-if(data153.agentType !== undefined){
-let data154 = data153.agentType;
-const _errs337 = errors;
-if(errors === _errs337){
-if(typeof data154 === "string"){
-if(data154.length > 64 && func_0044e423799d(data154) > 64){
+if(data157.agentType !== undefined){
+let data158 = data157.agentType;
+const _errs347 = errors;
+if(errors === _errs347){
+if(typeof data158 === "string"){
+if(data158.length > 64 && func_0044e423799d(data158) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data154.length < 1){
+if(data158.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data154)){
+if(!pattern_2cc762e757a6.test(data158)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -12671,39 +12757,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted"
 return false;
 }
 }
-var valid0 = _errs334 === errors;
+var valid0 = _errs344 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.changed"] !== undefined){
-let data155 = data["mcp_server.changed"];
-const _errs339 = errors;
-if(errors === _errs339){
-if(data155 && typeof data155 == "object" && !Array.isArray(data155)){
-let missing39;
-if((data155.name === undefined) && (missing39 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing39},message:"must have required property '"+missing39+"'"}];
+let data159 = data["mcp_server.changed"];
+const _errs349 = errors;
+if(errors === _errs349){
+if(data159 && typeof data159 == "object" && !Array.isArray(data159)){
+let missing41;
+if((data159.name === undefined) && (missing41 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing41},message:"must have required property '"+missing41+"'"}];
 return false;
 }
 else {
-if(data155.name !== undefined){
-let data156 = data155.name;
-const _errs342 = errors;
-if(errors === _errs342){
-if(typeof data156 === "string"){
-if(data156.length > 64 && func_0044e423799d(data156) > 64){
+if(data159.name !== undefined){
+let data160 = data159.name;
+const _errs352 = errors;
+if(errors === _errs352){
+if(typeof data160 === "string"){
+if(data160.length > 64 && func_0044e423799d(data160) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data156.length < 1){
+if(data160.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data156)){
+if(!pattern_4557c6f7301c.test(data160)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -12723,39 +12809,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.cha
 return false;
 }
 }
-var valid0 = _errs339 === errors;
+var valid0 = _errs349 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.deleted"] !== undefined){
-let data157 = data["mcp_server.deleted"];
-const _errs344 = errors;
-if(errors === _errs344){
-if(data157 && typeof data157 == "object" && !Array.isArray(data157)){
-let missing40;
-if((data157.name === undefined) && (missing40 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing40},message:"must have required property '"+missing40+"'"}];
+let data161 = data["mcp_server.deleted"];
+const _errs354 = errors;
+if(errors === _errs354){
+if(data161 && typeof data161 == "object" && !Array.isArray(data161)){
+let missing42;
+if((data161.name === undefined) && (missing42 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing42},message:"must have required property '"+missing42+"'"}];
 return false;
 }
 else {
-if(data157.name !== undefined){
-let data158 = data157.name;
-const _errs347 = errors;
-if(errors === _errs347){
-if(typeof data158 === "string"){
-if(data158.length > 64 && func_0044e423799d(data158) > 64){
+if(data161.name !== undefined){
+let data162 = data161.name;
+const _errs357 = errors;
+if(errors === _errs357){
+if(typeof data162 === "string"){
+if(data162.length > 64 && func_0044e423799d(data162) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data158.length < 1){
+if(data162.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data158)){
+if(!pattern_4557c6f7301c.test(data162)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -12775,102 +12861,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.del
 return false;
 }
 }
-var valid0 = _errs344 === errors;
+var valid0 = _errs354 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.erased"] !== undefined){
-let data159 = data["member.erased"];
-const _errs349 = errors;
-if(errors === _errs349){
-if(!(data159 && typeof data159 == "object" && !Array.isArray(data159))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.erased",schemaPath:"#/properties/member.erased/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs349 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["room.changed"] !== undefined){
-const _errs351 = errors;
-if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs351 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["room.deleted"] !== undefined){
-const _errs352 = errors;
-if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs352 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.created"] !== undefined){
-let data162 = data["api_key.created"];
-const _errs353 = errors;
-if(errors === _errs353){
-if(!(data162 && typeof data162 == "object" && !Array.isArray(data162))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs353 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.changed"] !== undefined){
-let data163 = data["api_key.changed"];
-const _errs355 = errors;
-if(errors === _errs355){
-if(!(data163 && typeof data163 == "object" && !Array.isArray(data163))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs355 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.rotated"] !== undefined){
-let data164 = data["api_key.rotated"];
-const _errs357 = errors;
-if(errors === _errs357){
-if(!(data164 && typeof data164 == "object" && !Array.isArray(data164))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs357 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.deleted"] !== undefined){
-let data165 = data["api_key.deleted"];
+let data163 = data["member.erased"];
 const _errs359 = errors;
 if(errors === _errs359){
-if(!(data165 && typeof data165 == "object" && !Array.isArray(data165))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data163 && typeof data163 == "object" && !Array.isArray(data163))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.erased",schemaPath:"#/properties/member.erased/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -12880,14 +12882,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.created"] !== undefined){
-let data166 = data["role.created"];
+if(data["room.changed"] !== undefined){
 const _errs361 = errors;
-if(errors === _errs361){
-if(!(data166 && typeof data166 == "object" && !Array.isArray(data166))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs361 === errors;
 }
@@ -12895,12 +12894,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.changed"] !== undefined){
-let data167 = data["role.changed"];
+if(data["room.deleted"] !== undefined){
+const _errs362 = errors;
+if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs362 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.created"] !== undefined){
+let data166 = data["api_key.created"];
 const _errs363 = errors;
 if(errors === _errs363){
-if(!(data167 && typeof data167 == "object" && !Array.isArray(data167))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data166 && typeof data166 == "object" && !Array.isArray(data166))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -12910,12 +12921,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.deleted"] !== undefined){
-let data168 = data["role.deleted"];
+if(data["api_key.changed"] !== undefined){
+let data167 = data["api_key.changed"];
 const _errs365 = errors;
 if(errors === _errs365){
-if(!(data168 && typeof data168 == "object" && !Array.isArray(data168))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data167 && typeof data167 == "object" && !Array.isArray(data167))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -12925,11 +12936,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.dead"] !== undefined){
+if(data["api_key.rotated"] !== undefined){
+let data168 = data["api_key.rotated"];
 const _errs367 = errors;
-if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
+if(errors === _errs367){
+if(!(data168 && typeof data168 == "object" && !Array.isArray(data168))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs367 === errors;
 }
@@ -12937,23 +12951,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.cancelled"] !== undefined){
-const _errs368 = errors;
-if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs368 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.retried"] !== undefined){
+if(data["api_key.deleted"] !== undefined){
+let data169 = data["api_key.deleted"];
 const _errs369 = errors;
-if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
+if(errors === _errs369){
+if(!(data169 && typeof data169 == "object" && !Array.isArray(data169))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs369 === errors;
 }
@@ -12961,74 +12966,68 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.created"] !== undefined){
-let data172 = data["sign_in_provider.created"];
-const _errs370 = errors;
-if(errors === _errs370){
+if(data["role.created"] !== undefined){
+let data170 = data["role.created"];
+const _errs371 = errors;
+if(errors === _errs371){
+if(!(data170 && typeof data170 == "object" && !Array.isArray(data170))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs371 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["role.changed"] !== undefined){
+let data171 = data["role.changed"];
+const _errs373 = errors;
+if(errors === _errs373){
+if(!(data171 && typeof data171 == "object" && !Array.isArray(data171))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs373 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["role.deleted"] !== undefined){
+let data172 = data["role.deleted"];
+const _errs375 = errors;
+if(errors === _errs375){
 if(!(data172 && typeof data172 == "object" && !Array.isArray(data172))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs370 === errors;
+var valid0 = _errs375 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.changed"] !== undefined){
-let data173 = data["sign_in_provider.changed"];
-const _errs372 = errors;
-if(errors === _errs372){
-if(!(data173 && typeof data173 == "object" && !Array.isArray(data173))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["job.dead"] !== undefined){
+const _errs377 = errors;
+if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
-}
-var valid0 = _errs372 === errors;
+var valid0 = _errs377 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.deleted"] !== undefined){
-let data174 = data["sign_in_provider.deleted"];
-const _errs374 = errors;
-if(errors === _errs374){
-if(!(data174 && typeof data174 == "object" && !Array.isArray(data174))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs374 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["directory_user.created"] !== undefined){
-let data175 = data["directory_user.created"];
-const _errs376 = errors;
-if(errors === _errs376){
-if(!(data175 && typeof data175 == "object" && !Array.isArray(data175))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs376 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["directory_user.changed"] !== undefined){
-let data176 = data["directory_user.changed"];
+if(data["job.cancelled"] !== undefined){
 const _errs378 = errors;
-if(errors === _errs378){
-if(!(data176 && typeof data176 == "object" && !Array.isArray(data176))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.changed",schemaPath:"#/properties/directory_user.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs378 === errors;
 }
@@ -13036,12 +13035,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.deleted"] !== undefined){
-let data177 = data["directory_user.deleted"];
+if(data["job.retried"] !== undefined){
+const _errs379 = errors;
+if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs379 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.created"] !== undefined){
+let data176 = data["sign_in_provider.created"];
 const _errs380 = errors;
 if(errors === _errs380){
-if(!(data177 && typeof data177 == "object" && !Array.isArray(data177))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.deleted",schemaPath:"#/properties/directory_user.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data176 && typeof data176 == "object" && !Array.isArray(data176))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13051,12 +13062,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_group.created"] !== undefined){
-let data178 = data["directory_group.created"];
+if(data["sign_in_provider.changed"] !== undefined){
+let data177 = data["sign_in_provider.changed"];
 const _errs382 = errors;
 if(errors === _errs382){
-if(!(data178 && typeof data178 == "object" && !Array.isArray(data178))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.created",schemaPath:"#/properties/directory_group.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data177 && typeof data177 == "object" && !Array.isArray(data177))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13066,12 +13077,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_group.changed"] !== undefined){
-let data179 = data["directory_group.changed"];
+if(data["sign_in_provider.deleted"] !== undefined){
+let data178 = data["sign_in_provider.deleted"];
 const _errs384 = errors;
 if(errors === _errs384){
-if(!(data179 && typeof data179 == "object" && !Array.isArray(data179))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data178 && typeof data178 == "object" && !Array.isArray(data178))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13081,12 +13092,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_group.deleted"] !== undefined){
-let data180 = data["directory_group.deleted"];
+if(data["directory_user.created"] !== undefined){
+let data179 = data["directory_user.created"];
 const _errs386 = errors;
 if(errors === _errs386){
-if(!(data180 && typeof data180 == "object" && !Array.isArray(data180))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data179 && typeof data179 == "object" && !Array.isArray(data179))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13096,11 +13107,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["credential.changed"] !== undefined){
+if(data["directory_user.changed"] !== undefined){
+let data180 = data["directory_user.changed"];
 const _errs388 = errors;
-if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
+if(errors === _errs388){
+if(!(data180 && typeof data180 == "object" && !Array.isArray(data180))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.changed",schemaPath:"#/properties/directory_user.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs388 === errors;
 }
@@ -13108,41 +13122,113 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["directory_user.deleted"] !== undefined){
+let data181 = data["directory_user.deleted"];
+const _errs390 = errors;
+if(errors === _errs390){
+if(!(data181 && typeof data181 == "object" && !Array.isArray(data181))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.deleted",schemaPath:"#/properties/directory_user.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs390 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["directory_group.created"] !== undefined){
+let data182 = data["directory_group.created"];
+const _errs392 = errors;
+if(errors === _errs392){
+if(!(data182 && typeof data182 == "object" && !Array.isArray(data182))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.created",schemaPath:"#/properties/directory_group.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs392 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["directory_group.changed"] !== undefined){
+let data183 = data["directory_group.changed"];
+const _errs394 = errors;
+if(errors === _errs394){
+if(!(data183 && typeof data183 == "object" && !Array.isArray(data183))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs394 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["directory_group.deleted"] !== undefined){
+let data184 = data["directory_group.deleted"];
+const _errs396 = errors;
+if(errors === _errs396){
+if(!(data184 && typeof data184 == "object" && !Array.isArray(data184))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs396 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.changed"] !== undefined){
+const _errs398 = errors;
+if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs398 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["credential.deleted"] !== undefined){
-const _errs389 = errors;
+const _errs399 = errors;
 if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs389 === errors;
+var valid0 = _errs399 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credential.key_rotated"] !== undefined){
-let data183 = data["credential.key_rotated"];
-const _errs390 = errors;
-if(errors === _errs390){
-if(data183 && typeof data183 == "object" && !Array.isArray(data183)){
-let missing41;
-if(((data183.keyId === undefined) && (missing41 = "keyId")) || ((data183.count === undefined) && (missing41 = "count"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing41},message:"must have required property '"+missing41+"'"}];
+let data187 = data["credential.key_rotated"];
+const _errs400 = errors;
+if(errors === _errs400){
+if(data187 && typeof data187 == "object" && !Array.isArray(data187)){
+let missing43;
+if(((data187.keyId === undefined) && (missing43 = "keyId")) || ((data187.count === undefined) && (missing43 = "count"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing43},message:"must have required property '"+missing43+"'"}];
 return false;
 }
 else {
-if(data183.keyId !== undefined){
-let data184 = data183.keyId;
-const _errs392 = errors;
-const _errs393 = errors;
-if(errors === _errs393){
-if(typeof data184 === "string"){
-if(data184.length > 64 && func_0044e423799d(data184) > 64){
+if(data187.keyId !== undefined){
+let data188 = data187.keyId;
+const _errs402 = errors;
+const _errs403 = errors;
+if(errors === _errs403){
+if(typeof data188 === "string"){
+if(data188.length > 64 && func_0044e423799d(data188) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data184.length < 1){
+if(data188.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -13153,32 +13239,32 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid98 = _errs392 === errors;
+var valid102 = _errs402 === errors;
 }
 else {
-var valid98 = true;
+var valid102 = true;
 }
-if(valid98){
-if(data183.count !== undefined){
-let data185 = data183.count;
-const _errs395 = errors;
-const _errs396 = errors;
-if(!(((typeof data185 == "number") && (!(data185 % 1) && !isNaN(data185))) && (isFinite(data185)))){
+if(valid102){
+if(data187.count !== undefined){
+let data189 = data187.count;
+const _errs405 = errors;
+const _errs406 = errors;
+if(!(((typeof data189 == "number") && (!(data189 % 1) && !isNaN(data189))) && (isFinite(data189)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs396){
-if((typeof data185 == "number") && (isFinite(data185))){
-if(data185 < 0 || isNaN(data185)){
+if(errors === _errs406){
+if((typeof data189 == "number") && (isFinite(data189))){
+if(data189 < 0 || isNaN(data189)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid98 = _errs395 === errors;
+var valid102 = _errs405 === errors;
 }
 else {
-var valid98 = true;
+var valid102 = true;
 }
 }
 }
@@ -13188,39 +13274,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid0 = _errs390 === errors;
+var valid0 = _errs400 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.changed"] !== undefined){
-let data186 = data["personal_credential.changed"];
-const _errs398 = errors;
-if(errors === _errs398){
-if(data186 && typeof data186 == "object" && !Array.isArray(data186)){
-let missing42;
-if((data186.name === undefined) && (missing42 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing42},message:"must have required property '"+missing42+"'"}];
+let data190 = data["personal_credential.changed"];
+const _errs408 = errors;
+if(errors === _errs408){
+if(data190 && typeof data190 == "object" && !Array.isArray(data190)){
+let missing44;
+if((data190.name === undefined) && (missing44 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing44},message:"must have required property '"+missing44+"'"}];
 return false;
 }
 else {
-if(data186.name !== undefined){
-let data187 = data186.name;
-const _errs401 = errors;
-if(errors === _errs401){
-if(typeof data187 === "string"){
-if(data187.length > 100 && func_0044e423799d(data187) > 100){
+if(data190.name !== undefined){
+let data191 = data190.name;
+const _errs411 = errors;
+if(errors === _errs411){
+if(typeof data191 === "string"){
+if(data191.length > 100 && func_0044e423799d(data191) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data187.length < 1){
+if(data191.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data187)){
+if(!pattern_f950d5ebe423.test(data191)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -13240,39 +13326,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs398 === errors;
+var valid0 = _errs408 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.deleted"] !== undefined){
-let data188 = data["personal_credential.deleted"];
-const _errs403 = errors;
-if(errors === _errs403){
-if(data188 && typeof data188 == "object" && !Array.isArray(data188)){
-let missing43;
-if((data188.name === undefined) && (missing43 = "name")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing43},message:"must have required property '"+missing43+"'"}];
+let data192 = data["personal_credential.deleted"];
+const _errs413 = errors;
+if(errors === _errs413){
+if(data192 && typeof data192 == "object" && !Array.isArray(data192)){
+let missing45;
+if((data192.name === undefined) && (missing45 = "name")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing45},message:"must have required property '"+missing45+"'"}];
 return false;
 }
 else {
-if(data188.name !== undefined){
-let data189 = data188.name;
-const _errs406 = errors;
-if(errors === _errs406){
-if(typeof data189 === "string"){
-if(data189.length > 100 && func_0044e423799d(data189) > 100){
+if(data192.name !== undefined){
+let data193 = data192.name;
+const _errs416 = errors;
+if(errors === _errs416){
+if(typeof data193 === "string"){
+if(data193.length > 100 && func_0044e423799d(data193) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data189.length < 1){
+if(data193.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data189)){
+if(!pattern_f950d5ebe423.test(data193)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -13292,39 +13378,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs403 === errors;
+var valid0 = _errs413 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.started"] !== undefined){
-let data190 = data["personal_sign_in.started"];
-const _errs408 = errors;
-if(errors === _errs408){
-if(data190 && typeof data190 == "object" && !Array.isArray(data190)){
-let missing44;
-if((data190.agentType === undefined) && (missing44 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing44},message:"must have required property '"+missing44+"'"}];
+let data194 = data["personal_sign_in.started"];
+const _errs418 = errors;
+if(errors === _errs418){
+if(data194 && typeof data194 == "object" && !Array.isArray(data194)){
+let missing46;
+if((data194.agentType === undefined) && (missing46 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing46},message:"must have required property '"+missing46+"'"}];
 return false;
 }
 else {
-if(data190.agentType !== undefined){
-let data191 = data190.agentType;
-const _errs411 = errors;
-if(errors === _errs411){
-if(typeof data191 === "string"){
-if(data191.length > 64 && func_0044e423799d(data191) > 64){
+if(data194.agentType !== undefined){
+let data195 = data194.agentType;
+const _errs421 = errors;
+if(errors === _errs421){
+if(typeof data195 === "string"){
+if(data195.length > 64 && func_0044e423799d(data195) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data191.length < 1){
+if(data195.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data191)){
+if(!pattern_2cc762e757a6.test(data195)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13344,39 +13430,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs408 === errors;
+var valid0 = _errs418 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.created"] !== undefined){
-let data192 = data["personal_sign_in.created"];
-const _errs413 = errors;
-if(errors === _errs413){
-if(data192 && typeof data192 == "object" && !Array.isArray(data192)){
-let missing45;
-if((data192.agentType === undefined) && (missing45 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing45},message:"must have required property '"+missing45+"'"}];
+let data196 = data["personal_sign_in.created"];
+const _errs423 = errors;
+if(errors === _errs423){
+if(data196 && typeof data196 == "object" && !Array.isArray(data196)){
+let missing47;
+if((data196.agentType === undefined) && (missing47 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing47},message:"must have required property '"+missing47+"'"}];
 return false;
 }
 else {
-if(data192.agentType !== undefined){
-let data193 = data192.agentType;
-const _errs416 = errors;
-if(errors === _errs416){
-if(typeof data193 === "string"){
-if(data193.length > 64 && func_0044e423799d(data193) > 64){
+if(data196.agentType !== undefined){
+let data197 = data196.agentType;
+const _errs426 = errors;
+if(errors === _errs426){
+if(typeof data197 === "string"){
+if(data197.length > 64 && func_0044e423799d(data197) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data193.length < 1){
+if(data197.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data193)){
+if(!pattern_2cc762e757a6.test(data197)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13396,39 +13482,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs413 === errors;
+var valid0 = _errs423 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.deleted"] !== undefined){
-let data194 = data["personal_sign_in.deleted"];
-const _errs418 = errors;
-if(errors === _errs418){
-if(data194 && typeof data194 == "object" && !Array.isArray(data194)){
-let missing46;
-if((data194.agentType === undefined) && (missing46 = "agentType")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing46},message:"must have required property '"+missing46+"'"}];
+let data198 = data["personal_sign_in.deleted"];
+const _errs428 = errors;
+if(errors === _errs428){
+if(data198 && typeof data198 == "object" && !Array.isArray(data198)){
+let missing48;
+if((data198.agentType === undefined) && (missing48 = "agentType")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing48},message:"must have required property '"+missing48+"'"}];
 return false;
 }
 else {
-if(data194.agentType !== undefined){
-let data195 = data194.agentType;
-const _errs421 = errors;
-if(errors === _errs421){
-if(typeof data195 === "string"){
-if(data195.length > 64 && func_0044e423799d(data195) > 64){
+if(data198.agentType !== undefined){
+let data199 = data198.agentType;
+const _errs431 = errors;
+if(errors === _errs431){
+if(typeof data199 === "string"){
+if(data199.length > 64 && func_0044e423799d(data199) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data195.length < 1){
+if(data199.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data195)){
+if(!pattern_2cc762e757a6.test(data199)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13448,178 +13534,178 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs418 === errors;
+var valid0 = _errs428 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["integration.connected"] !== undefined){
-let data196 = data["integration.connected"];
-const _errs423 = errors;
-if(errors === _errs423){
-if(!(data196 && typeof data196 == "object" && !Array.isArray(data196))){
+let data200 = data["integration.connected"];
+const _errs433 = errors;
+if(errors === _errs433){
+if(!(data200 && typeof data200 == "object" && !Array.isArray(data200))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs423 === errors;
+var valid0 = _errs433 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["integration.changed"] !== undefined){
-let data197 = data["integration.changed"];
-const _errs425 = errors;
-if(errors === _errs425){
-if(!(data197 && typeof data197 == "object" && !Array.isArray(data197))){
+let data201 = data["integration.changed"];
+const _errs435 = errors;
+if(errors === _errs435){
+if(!(data201 && typeof data201 == "object" && !Array.isArray(data201))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs425 === errors;
+var valid0 = _errs435 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["integration.disconnected"] !== undefined){
-let data198 = data["integration.disconnected"];
-const _errs427 = errors;
-if(errors === _errs427){
-if(!(data198 && typeof data198 == "object" && !Array.isArray(data198))){
+let data202 = data["integration.disconnected"];
+const _errs437 = errors;
+if(errors === _errs437){
+if(!(data202 && typeof data202 == "object" && !Array.isArray(data202))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs427 === errors;
+var valid0 = _errs437 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["issue.created"] !== undefined){
-const _errs429 = errors;
+const _errs439 = errors;
 if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
 vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs429 === errors;
+var valid0 = _errs439 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["comment.created"] !== undefined){
-const _errs430 = errors;
+const _errs440 = errors;
 if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
 vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs430 === errors;
+var valid0 = _errs440 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.created"] !== undefined){
-const _errs431 = errors;
+const _errs441 = errors;
 if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
 vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs431 === errors;
+var valid0 = _errs441 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.created"] !== undefined){
-let data202 = data["webhook.created"];
-const _errs432 = errors;
-if(errors === _errs432){
-if(!(data202 && typeof data202 == "object" && !Array.isArray(data202))){
+let data206 = data["webhook.created"];
+const _errs442 = errors;
+if(errors === _errs442){
+if(!(data206 && typeof data206 == "object" && !Array.isArray(data206))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs432 === errors;
+var valid0 = _errs442 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.changed"] !== undefined){
-let data203 = data["webhook.changed"];
-const _errs434 = errors;
-if(errors === _errs434){
-if(!(data203 && typeof data203 == "object" && !Array.isArray(data203))){
+let data207 = data["webhook.changed"];
+const _errs444 = errors;
+if(errors === _errs444){
+if(!(data207 && typeof data207 == "object" && !Array.isArray(data207))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs434 === errors;
+var valid0 = _errs444 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.rotated"] !== undefined){
-let data204 = data["webhook.rotated"];
-const _errs436 = errors;
-if(errors === _errs436){
-if(!(data204 && typeof data204 == "object" && !Array.isArray(data204))){
+let data208 = data["webhook.rotated"];
+const _errs446 = errors;
+if(errors === _errs446){
+if(!(data208 && typeof data208 == "object" && !Array.isArray(data208))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs436 === errors;
+var valid0 = _errs446 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.disabled"] !== undefined){
-let data205 = data["webhook.disabled"];
-const _errs438 = errors;
-if(errors === _errs438){
-if(data205 && typeof data205 == "object" && !Array.isArray(data205)){
-let missing47;
-if(((data205.reason === undefined) && (missing47 = "reason")) || ((data205.owner === undefined) && (missing47 = "owner"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing47},message:"must have required property '"+missing47+"'"}];
+let data209 = data["webhook.disabled"];
+const _errs448 = errors;
+if(errors === _errs448){
+if(data209 && typeof data209 == "object" && !Array.isArray(data209)){
+let missing49;
+if(((data209.reason === undefined) && (missing49 = "reason")) || ((data209.owner === undefined) && (missing49 = "owner"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing49},message:"must have required property '"+missing49+"'"}];
 return false;
 }
 else {
-if(data205.reason !== undefined){
-let data206 = data205.reason;
-const _errs440 = errors;
-if(typeof data206 !== "string"){
+if(data209.reason !== undefined){
+let data210 = data209.reason;
+const _errs450 = errors;
+if(typeof data210 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data206 === "gone") || (data206 === "failing"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_ae50ec5b486c.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
+if(!((data210 === "gone") || (data210 === "failing"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_6c2e482daeee.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid111 = _errs440 === errors;
+var valid115 = _errs450 === errors;
 }
 else {
-var valid111 = true;
+var valid115 = true;
 }
-if(valid111){
-if(data205.owner !== undefined){
-let data207 = data205.owner;
-const _errs442 = errors;
-const _errs443 = errors;
-if(errors === _errs443){
-if(typeof data207 === "string"){
-if(data207.length > 255 && func_0044e423799d(data207) > 255){
+if(valid115){
+if(data209.owner !== undefined){
+let data211 = data209.owner;
+const _errs452 = errors;
+const _errs453 = errors;
+if(errors === _errs453){
+if(typeof data211 === "string"){
+if(data211.length > 255 && func_0044e423799d(data211) > 255){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data207.length < 1){
+if(data211.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -13630,10 +13716,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid111 = _errs442 === errors;
+var valid115 = _errs452 === errors;
 }
 else {
-var valid111 = true;
+var valid115 = true;
 }
 }
 }
@@ -13643,59 +13729,59 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid0 = _errs438 === errors;
+var valid0 = _errs448 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.tested"] !== undefined){
-let data208 = data["webhook.tested"];
-const _errs445 = errors;
-if(errors === _errs445){
-if(!(data208 && typeof data208 == "object" && !Array.isArray(data208))){
+let data212 = data["webhook.tested"];
+const _errs455 = errors;
+if(errors === _errs455){
+if(!(data212 && typeof data212 == "object" && !Array.isArray(data212))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs445 === errors;
+var valid0 = _errs455 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.deleted"] !== undefined){
-let data209 = data["webhook.deleted"];
-const _errs447 = errors;
-if(errors === _errs447){
-if(!(data209 && typeof data209 == "object" && !Array.isArray(data209))){
+let data213 = data["webhook.deleted"];
+const _errs457 = errors;
+if(errors === _errs457){
+if(!(data213 && typeof data213 == "object" && !Array.isArray(data213))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs447 === errors;
+var valid0 = _errs457 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.granted"] !== undefined){
-let data210 = data["credits.granted"];
-const _errs449 = errors;
-if(errors === _errs449){
-if(data210 && typeof data210 == "object" && !Array.isArray(data210)){
-let missing48;
-if((data210.amount === undefined) && (missing48 = "amount")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing48},message:"must have required property '"+missing48+"'"}];
+let data214 = data["credits.granted"];
+const _errs459 = errors;
+if(errors === _errs459){
+if(data214 && typeof data214 == "object" && !Array.isArray(data214)){
+let missing50;
+if((data214.amount === undefined) && (missing50 = "amount")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing50},message:"must have required property '"+missing50+"'"}];
 return false;
 }
 else {
-if(data210.amount !== undefined){
-let data211 = data210.amount;
-const _errs452 = errors;
-if(errors === _errs452){
-if(typeof data211 === "string"){
-if(!pattern_be135fba95f1.test(data211)){
+if(data214.amount !== undefined){
+let data215 = data214.amount;
+const _errs462 = errors;
+if(errors === _errs462){
+if(typeof data215 === "string"){
+if(!pattern_be135fba95f1.test(data215)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -13713,46 +13799,46 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.grante
 return false;
 }
 }
-var valid0 = _errs449 === errors;
+var valid0 = _errs459 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.changed"] !== undefined){
-let data212 = data["budget.changed"];
-const _errs454 = errors;
-if(errors === _errs454){
-if(!(data212 && typeof data212 == "object" && !Array.isArray(data212))){
+let data216 = data["budget.changed"];
+const _errs464 = errors;
+if(errors === _errs464){
+if(!(data216 && typeof data216 == "object" && !Array.isArray(data216))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs454 === errors;
+var valid0 = _errs464 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.exceeded"] !== undefined){
-let data213 = data["budget.exceeded"];
-const _errs456 = errors;
-if(errors === _errs456){
-if(data213 && typeof data213 == "object" && !Array.isArray(data213)){
-let missing49;
-if((data213.period === undefined) && (missing49 = "period")){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing49},message:"must have required property '"+missing49+"'"}];
+let data217 = data["budget.exceeded"];
+const _errs466 = errors;
+if(errors === _errs466){
+if(data217 && typeof data217 == "object" && !Array.isArray(data217)){
+let missing51;
+if((data217.period === undefined) && (missing51 = "period")){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing51},message:"must have required property '"+missing51+"'"}];
 return false;
 }
 else {
-if(data213.period !== undefined){
-let data214 = data213.period;
-if(typeof data214 !== "string"){
+if(data217.period !== undefined){
+let data218 = data217.period;
+if(typeof data218 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data214 === "day") || (data214 === "month"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_ae50ec5b486c.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
+if(!((data218 === "day") || (data218 === "month"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_6c2e482daeee.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 }
@@ -13763,144 +13849,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceede
 return false;
 }
 }
-var valid0 = _errs456 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.created"] !== undefined){
-let data215 = data["automation.created"];
-const _errs460 = errors;
-if(errors === _errs460){
-if(!(data215 && typeof data215 == "object" && !Array.isArray(data215))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs460 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.changed"] !== undefined){
-let data216 = data["automation.changed"];
-const _errs462 = errors;
-if(errors === _errs462){
-if(!(data216 && typeof data216 == "object" && !Array.isArray(data216))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs462 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.paused"] !== undefined){
-let data217 = data["automation.paused"];
-const _errs464 = errors;
-if(errors === _errs464){
-if(!(data217 && typeof data217 == "object" && !Array.isArray(data217))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs464 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.resumed"] !== undefined){
-let data218 = data["automation.resumed"];
-const _errs466 = errors;
-if(errors === _errs466){
-if(!(data218 && typeof data218 == "object" && !Array.isArray(data218))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs466 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.deleted"] !== undefined){
-let data219 = data["automation.deleted"];
-const _errs468 = errors;
-if(errors === _errs468){
-if(!(data219 && typeof data219 == "object" && !Array.isArray(data219))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs468 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation_run.created"] !== undefined){
-let data220 = data["automation_run.created"];
+if(data["automation.created"] !== undefined){
+let data219 = data["automation.created"];
 const _errs470 = errors;
 if(errors === _errs470){
-if(data220 && typeof data220 == "object" && !Array.isArray(data220)){
-let missing50;
-if(((data220.runId === undefined) && (missing50 = "runId")) || ((data220.cause === undefined) && (missing50 = "cause"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing50},message:"must have required property '"+missing50+"'"}];
-return false;
-}
-else {
-if(data220.runId !== undefined){
-let data221 = data220.runId;
-const _errs472 = errors;
-const _errs473 = errors;
-if(typeof data221 === "string"){
-func_223810ecdb56(data221, data220, "runId");
-}
-if(errors === _errs473){
-if(typeof data221 === "string"){
-if(!pattern_7048d6116204.test(data221)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
-return false;
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid116 = _errs472 === errors;
-}
-else {
-var valid116 = true;
-}
-if(valid116){
-if(data220.cause !== undefined){
-let data222 = data220.cause;
-const _errs475 = errors;
-if(typeof data222 !== "string"){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if(!(((((data222 === "schedule") || (data222 === "interval")) || (data222 === "event")) || (data222 === "webhook")) || (data222 === "user"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema_1cc7928049bb.enum},message:"must be equal to one of the allowed values"}];
-return false;
-}
-var valid116 = _errs475 === errors;
-}
-else {
-var valid116 = true;
-}
-}
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data219 && typeof data219 == "object" && !Array.isArray(data219))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13910,63 +13870,57 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.held"] !== undefined){
-let data223 = data["automation_run.held"];
+if(data["automation.changed"] !== undefined){
+let data220 = data["automation.changed"];
+const _errs472 = errors;
+if(errors === _errs472){
+if(!(data220 && typeof data220 == "object" && !Array.isArray(data220))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs472 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation.paused"] !== undefined){
+let data221 = data["automation.paused"];
+const _errs474 = errors;
+if(errors === _errs474){
+if(!(data221 && typeof data221 == "object" && !Array.isArray(data221))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs474 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation.resumed"] !== undefined){
+let data222 = data["automation.resumed"];
+const _errs476 = errors;
+if(errors === _errs476){
+if(!(data222 && typeof data222 == "object" && !Array.isArray(data222))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs476 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation.deleted"] !== undefined){
+let data223 = data["automation.deleted"];
 const _errs478 = errors;
 if(errors === _errs478){
-if(data223 && typeof data223 == "object" && !Array.isArray(data223)){
-let missing51;
-if(((data223.runId === undefined) && (missing51 = "runId")) || ((data223.heldBy === undefined) && (missing51 = "heldBy"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/required",keyword:"required",params:{missingProperty: missing51},message:"must have required property '"+missing51+"'"}];
-return false;
-}
-else {
-if(data223.runId !== undefined){
-let data224 = data223.runId;
-const _errs480 = errors;
-const _errs481 = errors;
-if(typeof data224 === "string"){
-func_223810ecdb56(data224, data223, "runId");
-}
-if(errors === _errs481){
-if(typeof data224 === "string"){
-if(!pattern_7048d6116204.test(data224)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
-return false;
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid119 = _errs480 === errors;
-}
-else {
-var valid119 = true;
-}
-if(valid119){
-if(data223.heldBy !== undefined){
-let data225 = data223.heldBy;
-const _errs483 = errors;
-if(typeof data225 !== "string"){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if(!(((data225 === "pause") || (data225 === "dailyLimit")) || (data225 === "overload"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/enum",keyword:"enum",params:{allowedValues: schema_d557c4e0fc15.enum},message:"must be equal to one of the allowed values"}];
-return false;
-}
-var valid119 = _errs483 === errors;
-}
-else {
-var valid119 = true;
-}
-}
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data223 && typeof data223 == "object" && !Array.isArray(data223))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13976,35 +13930,131 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.released"] !== undefined){
-const _errs486 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.released"], {instancePath:instancePath+"/automation_run.released",parentData:data,parentDataProperty:"automation_run.released",rootData}))){
-vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
-errors = vErrors.length;
+if(data["automation_run.created"] !== undefined){
+let data224 = data["automation_run.created"];
+const _errs480 = errors;
+if(errors === _errs480){
+if(data224 && typeof data224 == "object" && !Array.isArray(data224)){
+let missing52;
+if(((data224.runId === undefined) && (missing52 = "runId")) || ((data224.cause === undefined) && (missing52 = "cause"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing52},message:"must have required property '"+missing52+"'"}];
+return false;
 }
-var valid0 = _errs486 === errors;
+else {
+if(data224.runId !== undefined){
+let data225 = data224.runId;
+const _errs482 = errors;
+const _errs483 = errors;
+if(typeof data225 === "string"){
+func_223810ecdb56(data225, data224, "runId");
+}
+if(errors === _errs483){
+if(typeof data225 === "string"){
+if(!pattern_7048d6116204.test(data225)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid120 = _errs482 === errors;
+}
+else {
+var valid120 = true;
+}
+if(valid120){
+if(data224.cause !== undefined){
+let data226 = data224.cause;
+const _errs485 = errors;
+if(typeof data226 !== "string"){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((((data226 === "schedule") || (data226 === "interval")) || (data226 === "event")) || (data226 === "webhook")) || (data226 === "user"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema_1cc7928049bb.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid120 = _errs485 === errors;
+}
+else {
+var valid120 = true;
+}
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs480 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.started"] !== undefined){
-const _errs487 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
-vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs487 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation_run.waiting"] !== undefined){
+if(data["automation_run.held"] !== undefined){
+let data227 = data["automation_run.held"];
 const _errs488 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
-vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
-errors = vErrors.length;
+if(errors === _errs488){
+if(data227 && typeof data227 == "object" && !Array.isArray(data227)){
+let missing53;
+if(((data227.runId === undefined) && (missing53 = "runId")) || ((data227.heldBy === undefined) && (missing53 = "heldBy"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/required",keyword:"required",params:{missingProperty: missing53},message:"must have required property '"+missing53+"'"}];
+return false;
+}
+else {
+if(data227.runId !== undefined){
+let data228 = data227.runId;
+const _errs490 = errors;
+const _errs491 = errors;
+if(typeof data228 === "string"){
+func_223810ecdb56(data228, data227, "runId");
+}
+if(errors === _errs491){
+if(typeof data228 === "string"){
+if(!pattern_7048d6116204.test(data228)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid123 = _errs490 === errors;
+}
+else {
+var valid123 = true;
+}
+if(valid123){
+if(data227.heldBy !== undefined){
+let data229 = data227.heldBy;
+const _errs493 = errors;
+if(typeof data229 !== "string"){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data229 === "pause") || (data229 === "dailyLimit")) || (data229 === "overload"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/enum",keyword:"enum",params:{allowedValues: schema_d557c4e0fc15.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid123 = _errs493 === errors;
+}
+else {
+var valid123 = true;
+}
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs488 === errors;
 }
@@ -14012,70 +14062,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.decided"] !== undefined){
-let data229 = data["automation_run.decided"];
-const _errs489 = errors;
-if(errors === _errs489){
-if(data229 && typeof data229 == "object" && !Array.isArray(data229)){
-let missing52;
-if(((data229.runId === undefined) && (missing52 = "runId")) || ((data229.approved === undefined) && (missing52 = "approved"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing52},message:"must have required property '"+missing52+"'"}];
-return false;
-}
-else {
-if(data229.runId !== undefined){
-let data230 = data229.runId;
-const _errs491 = errors;
-const _errs492 = errors;
-if(typeof data230 === "string"){
-func_223810ecdb56(data230, data229, "runId");
-}
-if(errors === _errs492){
-if(typeof data230 === "string"){
-if(!pattern_7048d6116204.test(data230)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
-return false;
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid122 = _errs491 === errors;
-}
-else {
-var valid122 = true;
-}
-if(valid122){
-if(data229.approved !== undefined){
-const _errs494 = errors;
-if(typeof data229.approved !== "boolean"){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
-var valid122 = _errs494 === errors;
-}
-else {
-var valid122 = true;
-}
-}
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs489 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation_run.succeeded"] !== undefined){
+if(data["automation_run.released"] !== undefined){
 const _errs496 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
+if(!(validate_type_AutomationRunData(data["automation_run.released"], {instancePath:instancePath+"/automation_run.released",parentData:data,parentDataProperty:"automation_run.released",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
@@ -14085,27 +14074,124 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.posted"] !== undefined){
-let data233 = data["automation_run.posted"];
+if(data["automation_run.started"] !== undefined){
 const _errs497 = errors;
-if(errors === _errs497){
+if(!(validate_type_AutomationRunData(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs497 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.waiting"] !== undefined){
+const _errs498 = errors;
+if(!(validate_type_AutomationRunData(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs498 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.decided"] !== undefined){
+let data233 = data["automation_run.decided"];
+const _errs499 = errors;
+if(errors === _errs499){
 if(data233 && typeof data233 == "object" && !Array.isArray(data233)){
-let missing53;
-if(((data233.runId === undefined) && (missing53 = "runId")) || ((data233.url === undefined) && (missing53 = "url"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/required",keyword:"required",params:{missingProperty: missing53},message:"must have required property '"+missing53+"'"}];
+let missing54;
+if(((data233.runId === undefined) && (missing54 = "runId")) || ((data233.approved === undefined) && (missing54 = "approved"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing54},message:"must have required property '"+missing54+"'"}];
 return false;
 }
 else {
 if(data233.runId !== undefined){
 let data234 = data233.runId;
-const _errs499 = errors;
-const _errs500 = errors;
+const _errs501 = errors;
+const _errs502 = errors;
 if(typeof data234 === "string"){
 func_223810ecdb56(data234, data233, "runId");
 }
-if(errors === _errs500){
+if(errors === _errs502){
 if(typeof data234 === "string"){
 if(!pattern_7048d6116204.test(data234)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid126 = _errs501 === errors;
+}
+else {
+var valid126 = true;
+}
+if(valid126){
+if(data233.approved !== undefined){
+const _errs504 = errors;
+if(typeof data233.approved !== "boolean"){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid126 = _errs504 === errors;
+}
+else {
+var valid126 = true;
+}
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs499 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.succeeded"] !== undefined){
+const _errs506 = errors;
+if(!(validate_type_AutomationRunData(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs506 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.posted"] !== undefined){
+let data237 = data["automation_run.posted"];
+const _errs507 = errors;
+if(errors === _errs507){
+if(data237 && typeof data237 == "object" && !Array.isArray(data237)){
+let missing55;
+if(((data237.runId === undefined) && (missing55 = "runId")) || ((data237.url === undefined) && (missing55 = "url"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/required",keyword:"required",params:{missingProperty: missing55},message:"must have required property '"+missing55+"'"}];
+return false;
+}
+else {
+if(data237.runId !== undefined){
+let data238 = data237.runId;
+const _errs509 = errors;
+const _errs510 = errors;
+if(typeof data238 === "string"){
+func_223810ecdb56(data238, data237, "runId");
+}
+if(errors === _errs510){
+if(typeof data238 === "string"){
+if(!pattern_7048d6116204.test(data238)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14115,18 +14201,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid124 = _errs499 === errors;
+var valid128 = _errs509 === errors;
 }
 else {
-var valid124 = true;
+var valid128 = true;
 }
-if(valid124){
-if(data233.url !== undefined){
-let data235 = data233.url;
-const _errs502 = errors;
-if(errors === _errs502){
-if(typeof data235 === "string"){
-if(data235.length > 2000 && func_0044e423799d(data235) > 2000){
+if(valid128){
+if(data237.url !== undefined){
+let data239 = data237.url;
+const _errs512 = errors;
+if(errors === _errs512){
+if(typeof data239 === "string"){
+if(data239.length > 2000 && func_0044e423799d(data239) > 2000){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/url",schemaPath:"#/properties/automation_run.posted/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
@@ -14136,10 +14222,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid124 = _errs502 === errors;
+var valid128 = _errs512 === errors;
 }
 else {
-var valid124 = true;
+var valid128 = true;
 }
 }
 }
@@ -14149,33 +14235,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs497 === errors;
+var valid0 = _errs507 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.failed"] !== undefined){
-let data236 = data["automation_run.failed"];
-const _errs504 = errors;
-if(errors === _errs504){
-if(data236 && typeof data236 == "object" && !Array.isArray(data236)){
-let missing54;
-if(((data236.runId === undefined) && (missing54 = "runId")) || ((data236.code === undefined) && (missing54 = "code"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing54},message:"must have required property '"+missing54+"'"}];
+let data240 = data["automation_run.failed"];
+const _errs514 = errors;
+if(errors === _errs514){
+if(data240 && typeof data240 == "object" && !Array.isArray(data240)){
+let missing56;
+if(((data240.runId === undefined) && (missing56 = "runId")) || ((data240.code === undefined) && (missing56 = "code"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing56},message:"must have required property '"+missing56+"'"}];
 return false;
 }
 else {
-if(data236.runId !== undefined){
-let data237 = data236.runId;
-const _errs506 = errors;
-const _errs507 = errors;
-if(typeof data237 === "string"){
-func_223810ecdb56(data237, data236, "runId");
+if(data240.runId !== undefined){
+let data241 = data240.runId;
+const _errs516 = errors;
+const _errs517 = errors;
+if(typeof data241 === "string"){
+func_223810ecdb56(data241, data240, "runId");
 }
-if(errors === _errs507){
-if(typeof data237 === "string"){
-if(!pattern_7048d6116204.test(data237)){
+if(errors === _errs517){
+if(typeof data241 === "string"){
+if(!pattern_7048d6116204.test(data241)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14185,27 +14271,27 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid126 = _errs506 === errors;
+var valid130 = _errs516 === errors;
 }
 else {
-var valid126 = true;
+var valid130 = true;
 }
-if(valid126){
-if(data236.code !== undefined){
-let data238 = data236.code;
-const _errs509 = errors;
-if(typeof data238 !== "string"){
+if(valid130){
+if(data240.code !== undefined){
+let data242 = data240.code;
+const _errs519 = errors;
+if(typeof data242 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data238 === "INVALID_JSON") || (data238 === "INVALID_MESSAGE")) || (data238 === "INVALID_REQUEST")) || (data238 === "METHOD_NOT_FOUND")) || (data238 === "REQUEST_CANCELLED")) || (data238 === "MESSAGE_TOO_LARGE")) || (data238 === "UNAUTHENTICATED")) || (data238 === "AUTH_FAILED")) || (data238 === "AUTH_TIMEOUT")) || (data238 === "AUTH_RATE_LIMITED")) || (data238 === "FORBIDDEN")) || (data238 === "STEP_UP_REQUIRED")) || (data238 === "RATE_LIMITED")) || (data238 === "PROTOCOL_VERSION_MISMATCH")) || (data238 === "SESSION_NOT_FOUND")) || (data238 === "SESSION_ARCHIVED")) || (data238 === "INVALID_STATE")) || (data238 === "TURN_IN_PROGRESS")) || (data238 === "NO_ACTIVE_TURN")) || (data238 === "QUESTION_NOT_FOUND")) || (data238 === "FILE_NOT_FOUND")) || (data238 === "ITERATION_NOT_FOUND")) || (data238 === "PATH_OUTSIDE_WORKSPACE")) || (data238 === "FILE_TOO_LARGE")) || (data238 === "RANGE_NOT_SATISFIABLE")) || (data238 === "QUOTA_EXCEEDED")) || (data238 === "UNSUPPORTED_MEDIA_TYPE")) || (data238 === "OBJECTS_UNAVAILABLE")) || (data238 === "QUEUE_FULL")) || (data238 === "TURN_NOT_QUEUED")) || (data238 === "TURN_STOPPED")) || (data238 === "TURN_TIMED_OUT")) || (data238 === "OUTPUT_INVALID")) || (data238 === "AGENT_NOT_FOUND")) || (data238 === "AGENT_UNAVAILABLE")) || (data238 === "AGENT_FAILED")) || (data238 === "UPSTREAM_TIMEOUT")) || (data238 === "GATEWAY_RESTARTED")) || (data238 === "INSUFFICIENT_CREDITS")) || (data238 === "BUDGET_EXCEEDED")) || (data238 === "ROOM_NOT_FOUND")) || (data238 === "ROOM_EXISTS")) || (data238 === "ROOM_FULL")) || (data238 === "JOIN_DENIED")) || (data238 === "EVENT_NOT_ALLOWED")) || (data238 === "VALIDATION_FAILED")) || (data238 === "MEMBER_NOT_FOUND")) || (data238 === "LAST_OWNER")) || (data238 === "TENANT_SUSPENDED")) || (data238 === "TENANT_ARCHIVED")) || (data238 === "NOT_FOUND")) || (data238 === "CONFLICT")) || (data238 === "VERSION_CONFLICT")) || (data238 === "PRECONDITION_FAILED")) || (data238 === "INTEGRATION_NOT_CONNECTED")) || (data238 === "INTEGRATION_REFUSED")) || (data238 === "INTEGRATION_UNAVAILABLE")) || (data238 === "CONFIG_UNAVAILABLE")) || (data238 === "COMPACTED")) || (data238 === "SLOW_CONSUMER")) || (data238 === "SHUTTING_DOWN")) || (data238 === "OWNER_UNAVAILABLE")) || (data238 === "OUTCOME_UNKNOWN")) || (data238 === "INTERNAL"))){
+if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data242 === "INVALID_JSON") || (data242 === "INVALID_MESSAGE")) || (data242 === "INVALID_REQUEST")) || (data242 === "METHOD_NOT_FOUND")) || (data242 === "REQUEST_CANCELLED")) || (data242 === "MESSAGE_TOO_LARGE")) || (data242 === "UNAUTHENTICATED")) || (data242 === "AUTH_FAILED")) || (data242 === "AUTH_TIMEOUT")) || (data242 === "AUTH_RATE_LIMITED")) || (data242 === "FORBIDDEN")) || (data242 === "STEP_UP_REQUIRED")) || (data242 === "RATE_LIMITED")) || (data242 === "PROTOCOL_VERSION_MISMATCH")) || (data242 === "SESSION_NOT_FOUND")) || (data242 === "SESSION_ARCHIVED")) || (data242 === "INVALID_STATE")) || (data242 === "TURN_IN_PROGRESS")) || (data242 === "NO_ACTIVE_TURN")) || (data242 === "QUESTION_NOT_FOUND")) || (data242 === "FILE_NOT_FOUND")) || (data242 === "ITERATION_NOT_FOUND")) || (data242 === "PATH_OUTSIDE_WORKSPACE")) || (data242 === "FILE_TOO_LARGE")) || (data242 === "RANGE_NOT_SATISFIABLE")) || (data242 === "QUOTA_EXCEEDED")) || (data242 === "UNSUPPORTED_MEDIA_TYPE")) || (data242 === "OBJECTS_UNAVAILABLE")) || (data242 === "QUEUE_FULL")) || (data242 === "TURN_NOT_QUEUED")) || (data242 === "TURN_STOPPED")) || (data242 === "TURN_TIMED_OUT")) || (data242 === "OUTPUT_INVALID")) || (data242 === "AGENT_NOT_FOUND")) || (data242 === "AGENT_UNAVAILABLE")) || (data242 === "AGENT_FAILED")) || (data242 === "UPSTREAM_TIMEOUT")) || (data242 === "GATEWAY_RESTARTED")) || (data242 === "INSUFFICIENT_CREDITS")) || (data242 === "BUDGET_EXCEEDED")) || (data242 === "ROOM_NOT_FOUND")) || (data242 === "ROOM_EXISTS")) || (data242 === "ROOM_FULL")) || (data242 === "JOIN_DENIED")) || (data242 === "EVENT_NOT_ALLOWED")) || (data242 === "VALIDATION_FAILED")) || (data242 === "MEMBER_NOT_FOUND")) || (data242 === "LAST_OWNER")) || (data242 === "TENANT_SUSPENDED")) || (data242 === "TENANT_ARCHIVED")) || (data242 === "NOT_FOUND")) || (data242 === "CONFLICT")) || (data242 === "VERSION_CONFLICT")) || (data242 === "PRECONDITION_FAILED")) || (data242 === "INTEGRATION_NOT_CONNECTED")) || (data242 === "INTEGRATION_REFUSED")) || (data242 === "INTEGRATION_UNAVAILABLE")) || (data242 === "CONFIG_UNAVAILABLE")) || (data242 === "COMPACTED")) || (data242 === "SLOW_CONSUMER")) || (data242 === "SHUTTING_DOWN")) || (data242 === "OWNER_UNAVAILABLE")) || (data242 === "OUTCOME_UNKNOWN")) || (data242 === "INTERNAL"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema_5696378187a1.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid126 = _errs509 === errors;
+var valid130 = _errs519 === errors;
 }
 else {
-var valid126 = true;
+var valid130 = true;
 }
 }
 }
@@ -14215,127 +14301,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs504 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation_run.cancelled"] !== undefined){
-const _errs512 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
-vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs512 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["export.created"] !== undefined){
-const _errs513 = errors;
-if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
-vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs513 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["export.completed"] !== undefined){
-const _errs514 = errors;
-if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
-vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs514 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["export.failed"] !== undefined){
-let data242 = data["export.failed"];
-const _errs515 = errors;
-if(errors === _errs515){
-if(!(data242 && typeof data242 == "object" && !Array.isArray(data242))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs515 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["import.created"] !== undefined){
-let data243 = data["import.created"];
-const _errs517 = errors;
-if(errors === _errs517){
-if(data243 && typeof data243 == "object" && !Array.isArray(data243)){
-let missing55;
-if(((data243.fileId === undefined) && (missing55 = "fileId")) || ((data243.dryRun === undefined) && (missing55 = "dryRun"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing55},message:"must have required property '"+missing55+"'"}];
-return false;
-}
-else {
-if(data243.fileId !== undefined){
-let data244 = data243.fileId;
-const _errs519 = errors;
-const _errs520 = errors;
-if(typeof data244 === "string"){
-func_223810ecdb56(data244, data243, "fileId");
-}
-if(errors === _errs520){
-if(typeof data244 === "string"){
-if(!pattern_7048d6116204.test(data244)){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
-return false;
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid129 = _errs519 === errors;
-}
-else {
-var valid129 = true;
-}
-if(valid129){
-if(data243.dryRun !== undefined){
+if(data["automation_run.cancelled"] !== undefined){
 const _errs522 = errors;
-if(typeof data243.dryRun !== "boolean"){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
+if(!(validate_type_AutomationRunData(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
+errors = vErrors.length;
 }
-var valid129 = _errs522 === errors;
-}
-else {
-var valid129 = true;
-}
-}
-}
-}
-else {
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs517 === errors;
+var valid0 = _errs522 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["import.completed"] !== undefined){
+if(data["export.created"] !== undefined){
+const _errs523 = errors;
+if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
+vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs523 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["export.completed"] !== undefined){
 const _errs524 = errors;
-if(!(validate_type_TransferEntryData(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
+if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
 vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
@@ -14345,12 +14343,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["import.failed"] !== undefined){
-let data247 = data["import.failed"];
+if(data["export.failed"] !== undefined){
+let data246 = data["export.failed"];
 const _errs525 = errors;
 if(errors === _errs525){
-if(!(data247 && typeof data247 == "object" && !Array.isArray(data247))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data246 && typeof data246 == "object" && !Array.isArray(data246))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -14358,6 +14356,96 @@ var valid0 = _errs525 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data["import.created"] !== undefined){
+let data247 = data["import.created"];
+const _errs527 = errors;
+if(errors === _errs527){
+if(data247 && typeof data247 == "object" && !Array.isArray(data247)){
+let missing57;
+if(((data247.fileId === undefined) && (missing57 = "fileId")) || ((data247.dryRun === undefined) && (missing57 = "dryRun"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing57},message:"must have required property '"+missing57+"'"}];
+return false;
+}
+else {
+if(data247.fileId !== undefined){
+let data248 = data247.fileId;
+const _errs529 = errors;
+const _errs530 = errors;
+if(typeof data248 === "string"){
+func_223810ecdb56(data248, data247, "fileId");
+}
+if(errors === _errs530){
+if(typeof data248 === "string"){
+if(!pattern_7048d6116204.test(data248)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid133 = _errs529 === errors;
+}
+else {
+var valid133 = true;
+}
+if(valid133){
+if(data247.dryRun !== undefined){
+const _errs532 = errors;
+if(typeof data247.dryRun !== "boolean"){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid133 = _errs532 === errors;
+}
+else {
+var valid133 = true;
+}
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs527 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["import.completed"] !== undefined){
+const _errs534 = errors;
+if(!(validate_type_TransferEntryData(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
+vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs534 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["import.failed"] !== undefined){
+let data251 = data["import.failed"];
+const _errs535 = errors;
+if(errors === _errs535){
+if(!(data251 && typeof data251 == "object" && !Array.isArray(data251))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs535 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }

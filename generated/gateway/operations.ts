@@ -62,6 +62,8 @@ import type {
   DeviceId,
   DevicePage,
   DirectoryRules,
+  DiscardId,
+  DiscardReceipt,
   Draft,
   EnabledFlags,
   EntryOrder,
@@ -148,6 +150,7 @@ import type {
   NewCredential,
   NewDelivery,
   NewDevice,
+  NewDiscard,
   NewDraft,
   NewExport,
   NewFileLink,
@@ -173,6 +176,7 @@ import type {
   NewSignInProvider,
   NewTenant,
   NewTurn,
+  NewUndo,
   NewWebhook,
   NotificationSettings,
   NotificationTest,
@@ -233,6 +237,7 @@ import type {
   SearchType,
   SentRoomEvent,
   Session,
+  SessionFolder,
   SessionId,
   SessionPage,
   SessionPatch,
@@ -785,6 +790,12 @@ export interface SessionFilesKeptInput {
 
 export type SessionFilesKeptResult = { status: 200; contentType: "application/octet-stream"; body: ByteStream };
 
+export interface SessionFoldersReadInput {
+  sessionId: SessionId;
+}
+
+export type SessionFoldersReadResult = { status: 200; body: SessionFolder };
+
 export interface SessionRewindsPreviewInput {
   sessionId: SessionId;
   /** First turn to rewind. */
@@ -1072,6 +1083,33 @@ export interface SessionBranchUpdateInput {
 }
 
 export type SessionBranchUpdateResult = { status: 200; body: BranchUpdateReceipt };
+
+export interface SessionDiscardsCreateInput {
+  sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  body: WithDefaults<NewDiscard, "ignoreWhitespace">;
+}
+
+export type SessionDiscardsCreateResult = { status: 200; body: DiscardReceipt };
+
+export interface SessionDiscardsUndoInput {
+  sessionId: SessionId;
+  discardId: DiscardId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  body: WithDefaults<NewUndo, "overwrite">;
+}
+
+export type SessionDiscardsUndoResult = { status: 200; body: DiscardReceipt };
 
 export interface SessionPullRequestsPushInput {
   sessionId: SessionId;
@@ -3565,6 +3603,11 @@ export interface SessionFilesOperations<Call> {
   readonly kept: (input: SessionFilesKeptInput, call: Call) => Promise<SessionFilesKeptResult>;
 }
 
+export interface SessionFoldersOperations<Call> {
+  /** Returns the path of the workspace. */
+  readonly read: (input: SessionFoldersReadInput, call: Call) => Promise<SessionFoldersReadResult>;
+}
+
 export interface SessionRewindsOperations<Call> {
   /** Returns what a rewind would delete and restore. Changes no file. Fails like the rewind itself. */
   readonly preview: (input: SessionRewindsPreviewInput, call: Call) => Promise<SessionRewindsPreviewResult>;
@@ -3709,6 +3752,20 @@ export interface SessionBranchOperations<Call> {
    * files change meanwhile.
    */
   readonly update: (input: SessionBranchUpdateInput, call: Call) => Promise<SessionBranchUpdateResult>;
+}
+
+export interface SessionDiscardsOperations<Call> {
+  /**
+   * Discards the changes of a file, or one hunk of them. Edits since the review stay. If they overlap the changes, or the changes are
+   * already gone, it fails with `CONFLICT` and a detail for `/body/to`: review the file again.
+   */
+  readonly create: (input: SessionDiscardsCreateInput, call: Call) => Promise<SessionDiscardsCreateResult>;
+
+  /**
+   * Undoes a discard. Later edits stay. If they overlap the discarded changes, it fails with `CONFLICT` and a detail for `/body/overwrite`.
+   * Undoing it a second time changes nothing.
+   */
+  readonly undo: (input: SessionDiscardsUndoInput, call: Call) => Promise<SessionDiscardsUndoResult>;
 }
 
 export interface SessionPullRequestsOperations<Call> {
@@ -4789,6 +4846,7 @@ export interface Operations<Call> {
   readonly sessionQueue: SessionQueueOperations<Call>;
   readonly sessionSettings: SessionSettingsOperations<Call>;
   readonly sessionFiles: SessionFilesOperations<Call>;
+  readonly sessionFolders: SessionFoldersOperations<Call>;
   readonly sessionRewinds: SessionRewindsOperations<Call>;
   readonly sessionPreviews: SessionPreviewsOperations<Call>;
   readonly sessionProcesses: SessionProcessesOperations<Call>;
@@ -4800,6 +4858,7 @@ export interface Operations<Call> {
   readonly sessionCommits: SessionCommitsOperations<Call>;
   readonly sessionDrafts: SessionDraftsOperations<Call>;
   readonly sessionBranch: SessionBranchOperations<Call>;
+  readonly sessionDiscards: SessionDiscardsOperations<Call>;
   readonly sessionPullRequests: SessionPullRequestsOperations<Call>;
   readonly sessionBranchNames: SessionBranchNamesOperations<Call>;
   readonly comparisons: ComparisonsOperations<Call>;

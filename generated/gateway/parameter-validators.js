@@ -68,6 +68,7 @@ export const SessionFilesHistory_query = validate_36a64e1275b2;
 export const SessionFilesAt_path = validate_a0b337484e45;
 export const SessionFilesAt_query = validate_88005e12c88a;
 export const SessionFilesKept_path = validate_1689b0b6f07f;
+export const SessionFoldersRead_path = validate_cf5f523dbbaa;
 export const SessionRewindsPreview_path = validate_cf5f523dbbaa;
 export const SessionRewindsPreview_query = validate_191336ecef86;
 export const SessionPreviewsCreate_path = validate_cf5f523dbbaa;
@@ -108,6 +109,10 @@ export const SessionBranchRead_path = validate_cf5f523dbbaa;
 export const SessionBranchRead_query = validate_14146ca7ea76;
 export const SessionBranchUpdate_path = validate_cf5f523dbbaa;
 export const SessionBranchUpdate_header = validate_2764cfe11555;
+export const SessionDiscardsCreate_path = validate_cf5f523dbbaa;
+export const SessionDiscardsCreate_header = validate_8308e4d4dcc9;
+export const SessionDiscardsUndo_path = validate_af10553d4c6b;
+export const SessionDiscardsUndo_header = validate_8308e4d4dcc9;
 export const SessionPullRequestsPush_path = validate_cf5f523dbbaa;
 export const SessionPullRequestsPush_header = validate_2764cfe11555;
 export const SessionPullRequestsRead_path = validate_cf5f523dbbaa;
@@ -9266,6 +9271,114 @@ return false;
 }
 }
 validate_ad85f97b2650.errors = vErrors;
+return errors === 0;
+}
+
+function validate_af10553d4c6b(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.discardId === undefined) && (missing0 = "discardId"))){
+validate_af10553d4c6b.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.sessionId !== undefined){
+let data0 = data.sessionId;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate_af10553d4c6b.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["sessionId"] = coerced0;
+}
+}
+}
+if(typeof data0 === "string"){
+func_223810ecdb56(data0, data, "sessionId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_64183f370c71.test(data0)){
+validate_af10553d4c6b.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.discardId !== undefined){
+let data1 = data.discardId;
+const _errs4 = errors;
+const _errs5 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate_af10553d4c6b.errors = [{instancePath:instancePath+"/discardId",schemaPath:"spec://protocol/#/$defs/DiscardId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["discardId"] = coerced1;
+}
+}
+}
+if(typeof data1 === "string"){
+func_223810ecdb56(data1, data, "discardId");
+}
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(!pattern_64183f370c71.test(data1)){
+validate_af10553d4c6b.errors = [{instancePath:instancePath+"/discardId",schemaPath:"spec://protocol/#/$defs/DiscardId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+else {
+validate_af10553d4c6b.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_af10553d4c6b.errors = vErrors;
 return errors === 0;
 }
 

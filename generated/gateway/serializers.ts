@@ -58,6 +58,8 @@ import type {
   ChangedFile,
   ChangedFilePage,
   ChangedTurn,
+  ChangesDiscarded,
+  ChangesRestored,
   Checkout,
   CheckpointCreated,
   CheckpointFailed,
@@ -95,6 +97,7 @@ import type {
   DevicePage,
   DiffBlock,
   DiffHunk,
+  DiscardReceipt,
   Draft,
   DraftProblem,
   DurableEvent,
@@ -158,6 +161,7 @@ import type {
   HistoryToolCall,
   Holding,
   HoldingPage,
+  HunkRange,
   Identity,
   Import,
   ImportPage,
@@ -299,6 +303,7 @@ import type {
   SessionArchived,
   SessionCreated,
   SessionDeleted,
+  SessionFolder,
   SessionList,
   SessionMode,
   SessionModes,
@@ -763,6 +768,10 @@ export function serializeFileIterationPage(value: FileIterationPage): string {
   return "{\"items\":" + `[${value.items.map(serializeFileIteration).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
 }
 
+export function serializeSessionFolder(value: SessionFolder): string {
+  return "{\"path\":" + (value.path === null ? "null" : JSON.stringify(value.path)) + "}";
+}
+
 export function serializeRewindPreview(value: RewindPreview): string {
   let json = "{\"deleted\":" + serializeAffectedFiles(value.deleted) + ",\"restored\":" + serializeAffectedFiles(value.restored) + ",\"left\":" + serializeAffectedFiles(value.left) + ",\"commits\":" + `[${value.commits.map(serializeCommitSummary).join(",")}]` + ",\"deliveredCommits\":" + (JSON.stringify(value.deliveredCommits) ?? "null");
   if (value.branch !== undefined) json += ",\"branch\":" + JSON.stringify(value.branch);
@@ -891,6 +900,10 @@ export function serializeBranchUpdateReceipt(value: BranchUpdateReceipt): string
   if (value.prompt !== undefined) json += ",\"prompt\":" + JSON.stringify(value.prompt);
   if (value.warning !== undefined) json += ",\"warning\":" + JSON.stringify(value.warning);
   return json + "}";
+}
+
+export function serializeDiscardReceipt(value: DiscardReceipt): string {
+  return "{\"discardId\":\"" + value.discardId + "\"}";
 }
 
 export function serializePushReceipt(value: PushReceipt): string {
@@ -1733,6 +1746,10 @@ export function serializeFileBaseline(value: FileBaseline): string {
 
 export function serializeSkippedPath(value: SkippedPath): string {
   return "{\"path\":" + JSON.stringify(value.path) + ",\"reason\":\"" + value.reason + "\"}";
+}
+
+export function serializeHunkRange(value: HunkRange): string {
+  return "{\"oldStart\":" + jsonNumber(value.oldStart) + ",\"oldLines\":" + jsonNumber(value.oldLines) + ",\"newStart\":" + jsonNumber(value.newStart) + ",\"newLines\":" + jsonNumber(value.newLines) + "}";
 }
 
 export function serializeServerInfo(value: ServerInfo): string {
@@ -2796,6 +2813,17 @@ function logCheckpointFailed(value: LogBody<CheckpointFailed>, head: string): st
   return json + "}";
 }
 
+function logChangesDiscarded(value: LogBody<ChangesDiscarded>, head: string): string {
+  let json = "{\"type\":\"changes.discarded\"" + head + ",\"discardId\":\"" + value.discardId + "\",\"path\":" + JSON.stringify(value.path) + ",\"before\":" + JSON.stringify(value.before) + ",\"after\":" + JSON.stringify(value.after) + ",\"userId\":" + JSON.stringify(value.userId);
+  if (value.oldPath !== undefined) json += ",\"oldPath\":" + JSON.stringify(value.oldPath);
+  if (value.hunk !== undefined) json += ",\"hunk\":" + serializeHunkRange(value.hunk);
+  return json + "}";
+}
+
+function logChangesRestored(value: LogBody<ChangesRestored>, head: string): string {
+  return "{\"type\":\"changes.restored\"" + head + ",\"discardId\":\"" + value.discardId + "\",\"path\":" + JSON.stringify(value.path) + ",\"userId\":" + JSON.stringify(value.userId) + "}";
+}
+
 function logCommitCreated(value: LogBody<CommitCreated>, head: string): string {
   return "{\"type\":\"commit.created\"" + head + ",\"commit\":" + JSON.stringify(value.commit) + ",\"subject\":" + JSON.stringify(value.subject) + ",\"userId\":" + JSON.stringify(value.userId) + "}";
 }
@@ -2961,6 +2989,10 @@ export function serializeDurable(event: DurableEventBody, head: string): string 
       return logCheckpointCreated(event, head);
     case "checkpoint.failed":
       return logCheckpointFailed(event, head);
+    case "changes.discarded":
+      return logChangesDiscarded(event, head);
+    case "changes.restored":
+      return logChangesRestored(event, head);
     case "commit.created":
       return logCommitCreated(event, head);
     case "branch.updated":

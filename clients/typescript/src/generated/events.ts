@@ -10,6 +10,8 @@ import type {
   Authenticated,
   AutomationRun,
   BranchUpdated,
+  ChangesDiscarded,
+  ChangesRestored,
   CheckpointCreated,
   CheckpointFailed,
   CommandsUpdated,
@@ -152,6 +154,8 @@ export interface EventMap {
   files_skipped: FilesSkipped;
   "checkpoint.created": CheckpointCreated;
   "checkpoint.failed": CheckpointFailed;
+  "changes.discarded": ChangesDiscarded;
+  "changes.restored": ChangesRestored;
   "commit.created": CommitCreated;
   "branch.updated": BranchUpdated;
   "commit.delivered": CommitDelivered;
@@ -235,6 +239,8 @@ export type DurableEventMap = Pick<
   | "files_skipped"
   | "checkpoint.created"
   | "checkpoint.failed"
+  | "changes.discarded"
+  | "changes.restored"
   | "commit.created"
   | "branch.updated"
   | "commit.delivered"

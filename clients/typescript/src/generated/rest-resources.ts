@@ -64,6 +64,8 @@ import type {
   DeviceId,
   DevicePage,
   DirectoryRules,
+  DiscardId,
+  DiscardReceipt,
   Draft,
   DurableEvent,
   EnabledFlags,
@@ -162,6 +164,7 @@ import type {
   NewCredential,
   NewDelivery,
   NewDevice,
+  NewDiscard,
   NewDraft,
   NewExport,
   NewFileLink,
@@ -187,6 +190,7 @@ import type {
   NewSignInProvider,
   NewTenant,
   NewTurn,
+  NewUndo,
   NewWebhook,
   NotificationSettings,
   NotificationTest,
@@ -255,6 +259,7 @@ import type {
   SentRoomEvent,
   Session,
   SessionActivity,
+  SessionFolder,
   SessionId,
   SessionPage,
   SessionPatch,
@@ -718,6 +723,10 @@ export interface SessionFilesKeptParams {
   readonly hash: ContentHash;
 }
 
+export interface SessionFoldersReadParams {
+  readonly sessionId: SessionId;
+}
+
 export interface SessionRewindsPreviewParams {
   readonly sessionId: SessionId;
   /** First turn to rewind. */
@@ -929,6 +938,29 @@ export interface SessionBranchUpdateParams {
    */
   readonly idempotencyKey?: string;
   readonly body: NewBranchUpdate;
+}
+
+export interface SessionDiscardsCreateParams {
+  readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: NewDiscard;
+}
+
+export interface SessionDiscardsUndoParams {
+  readonly sessionId: SessionId;
+  readonly discardId: DiscardId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: NewUndo;
 }
 
 export interface SessionPullRequestsPushParams {
@@ -3209,6 +3241,23 @@ export class SessionFilesRest {
   }
 }
 
+export class SessionFoldersRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Returns the path of the workspace.
+   *
+   * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/folder`.
+   */
+  read(input: SessionFoldersReadParams, options?: RequestOptions): Promise<Answer<SessionFolder>> {
+    return this.#rest.request<SessionFolder>({"method":"GET","path":"/api/v1/sessions/{sessionId}/folder","body":"json"}, input, options);
+  }
+}
+
 export class SessionRewindsRest {
   readonly #rest: RestCaller;
 
@@ -3544,6 +3593,34 @@ export class SessionBranchRest {
    */
   update(input: SessionBranchUpdateParams, options?: RequestOptions): Promise<Answer<BranchUpdateReceipt>> {
     return this.#rest.request<BranchUpdateReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/branch/updates","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
+  }
+}
+
+export class SessionDiscardsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Discards the changes of a file, or one hunk of them. Edits since the review stay. If they overlap the changes, or the changes are
+   * already gone, it fails with `CONFLICT` and a detail for `/body/to`: review the file again.
+   *
+   * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/discards`.
+   */
+  create(input: SessionDiscardsCreateParams, options?: RequestOptions): Promise<Answer<DiscardReceipt>> {
+    return this.#rest.request<DiscardReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/discards","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+
+  /**
+   * Undoes a discard. Later edits stay. If they overlap the discarded changes, it fails with `CONFLICT` and a detail for `/body/overwrite`.
+   * Undoing it a second time changes nothing.
+   *
+   * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/discards/{discardId}/undo`.
+   */
+  undo(input: SessionDiscardsUndoParams, options?: RequestOptions): Promise<Answer<DiscardReceipt>> {
+    return this.#rest.request<DiscardReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/discards/{discardId}/undo","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -6146,6 +6223,7 @@ export class RestResources {
   readonly sessionQueue: SessionQueueRest;
   readonly sessionSettings: SessionSettingsRest;
   readonly sessionFiles: SessionFilesRest;
+  readonly sessionFolders: SessionFoldersRest;
   readonly sessionRewinds: SessionRewindsRest;
   readonly sessionPreviews: SessionPreviewsRest;
   readonly sessionProcesses: SessionProcessesRest;
@@ -6157,6 +6235,7 @@ export class RestResources {
   readonly sessionCommits: SessionCommitsRest;
   readonly sessionDrafts: SessionDraftsRest;
   readonly sessionBranch: SessionBranchRest;
+  readonly sessionDiscards: SessionDiscardsRest;
   readonly sessionPullRequests: SessionPullRequestsRest;
   readonly sessionBranchNames: SessionBranchNamesRest;
   readonly comparisons: ComparisonsRest;
@@ -6219,6 +6298,7 @@ export class RestResources {
     this.sessionQueue = new SessionQueueRest(rest);
     this.sessionSettings = new SessionSettingsRest(rest);
     this.sessionFiles = new SessionFilesRest(rest);
+    this.sessionFolders = new SessionFoldersRest(rest);
     this.sessionRewinds = new SessionRewindsRest(rest);
     this.sessionPreviews = new SessionPreviewsRest(rest);
     this.sessionProcesses = new SessionProcessesRest(rest);
@@ -6230,6 +6310,7 @@ export class RestResources {
     this.sessionCommits = new SessionCommitsRest(rest);
     this.sessionDrafts = new SessionDraftsRest(rest);
     this.sessionBranch = new SessionBranchRest(rest);
+    this.sessionDiscards = new SessionDiscardsRest(rest);
     this.sessionPullRequests = new SessionPullRequestsRest(rest);
     this.sessionBranchNames = new SessionBranchNamesRest(rest);
     this.comparisons = new ComparisonsRest(rest);

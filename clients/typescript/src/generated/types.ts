@@ -1265,6 +1265,42 @@ export interface ChangedTurn {
   text: Prompt;
 }
 
+/** A user has discarded changes of a file. */
+export interface ChangesDiscarded {
+  type: "changes.discarded";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  discardId: DiscardId;
+  /** Path of the file in the review. */
+  path: WorkspacePath;
+  /** Path to which a renamed file has returned. */
+  oldPath?: WorkspacePath;
+  /** Present if only this hunk was discarded. */
+  hunk?: HunkRange;
+  /** Checkpoint before the discard. */
+  before: GitObjectId;
+  /** Checkpoint after the discard. */
+  after: GitObjectId;
+  /** User who discarded the changes. */
+  userId: UserId;
+}
+
+/** A user has undone a discard. */
+export interface ChangesRestored {
+  type: "changes.restored";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  discardId: DiscardId;
+  /** Path of the file, as in `changes.discarded`. */
+  path: WorkspacePath;
+  /** User who undid the discard. */
+  userId: UserId;
+}
+
 /** State of the repository in a session's workspace. */
 export interface Checkout {
   owner: RepositoryOwner;
@@ -2092,6 +2128,14 @@ export interface DirectoryRules {
   successor?: UserId;
 }
 
+/** ID of a discard, assigned by the gateway. */
+export type DiscardId = string;
+
+/** Result of discarding changes. */
+export interface DiscardReceipt {
+  discardId: DiscardId;
+}
+
 /** Texts for the work of a session, to be edited and then sent with a commit or a pull request. */
 export interface Draft {
   /** Message for a commit of the uncommitted changes. */
@@ -2113,7 +2157,7 @@ export interface DraftProblem {
 }
 
 /** Any event of a session's log. */
-export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | CheckpointCreated | CheckpointFailed | CommitCreated | CommitDelivered | BranchUpdated | PullRequestUpdated | ComparisonUpdated | ProcessStarted | ProcessOutput | ProcessExited;
+export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | CheckpointCreated | CheckpointFailed | ChangesDiscarded | ChangesRestored | CommitCreated | CommitDelivered | BranchUpdated | PullRequestUpdated | ComparisonUpdated | ProcessStarted | ProcessOutput | ProcessExited;
 
 /**
  * Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in
@@ -3077,6 +3121,18 @@ export interface HoldingPage {
 /** Entry as in `SANDBOX_HOSTS`: `public`, a name, `*.example.com`, an address or a range, each with an optional `:port`. */
 export type HostEntry = string;
 
+/** Position of a hunk in the two versions of a file. */
+export interface HunkRange {
+  /** Number of its first line in the earlier file. */
+  oldStart: Count;
+  /** Number of its lines in the earlier file. */
+  oldLines: Count;
+  /** Number of its first line in the new file. */
+  newStart: Count;
+  /** Number of its lines in the new file. */
+  newLines: Count;
+}
+
 /** Authenticated identity of a connection. */
 export interface Identity {
   userId: UserId;
@@ -3536,6 +3592,14 @@ export interface JournalData {
   "session.file_saved": {
     /** The new version of the file. */
     iteration: Iteration;
+  };
+  /** A user discarded changes of a file in the workspace. */
+  "session.changes_discarded": {
+    discardId: DiscardId;
+  };
+  /** A user undid a discard. */
+  "session.changes_restored": {
+    discardId: DiscardId;
   };
   /** A user committed files of the workspace. */
   "session.committed": {
@@ -4717,6 +4781,22 @@ export interface NewDevice {
   capabilities?: Record<string, unknown>;
 }
 
+/** Request body for discarding the changes of a file. */
+export interface NewDiscard {
+  /** Tree before the changes: `from` of a review. */
+  from: GitObjectId;
+  /** Tree with the changes: `to` of that review. */
+  to: GitObjectId;
+  /** Path of the file. */
+  path: string;
+  /** Earlier path of a renamed file. Without `hunk`, the file returns there. */
+  oldPath?: string;
+  /** The only hunk to discard, as the difference of the file has it. By default all of them, and a change of the file's mode. */
+  hunk?: HunkRange;
+  /** Whether `hunk` is from a difference that ignores whitespace. Changes that it has hidden then stay. Only allowed with `hunk`. */
+  ignoreWhitespace?: boolean;
+}
+
 /** Request body for drafting the texts of a commit and of a pull request. */
 export interface NewDraft {
   /** If true, no agent is asked, and the response comes at once: with an earlier draft of the same state, or else with plain texts. */
@@ -5060,6 +5140,12 @@ export interface NewTurn {
   whenBusy?: "reject" | "queue" | "interrupt";
   /** Files sent with the text. */
   attachments?: Attachment[];
+}
+
+/** Request body for undoing a discard. */
+export interface NewUndo {
+  /** If true, later edits of the file that are in the way are discarded first. That is a further discard, which can be undone. */
+  overwrite?: boolean;
 }
 
 /** Request body for creating a webhook. */
@@ -6962,6 +7048,15 @@ export interface SessionDeleted {
   ref?: Ref;
   /** The deleted session. */
   sessionId: SessionId;
+}
+
+/** Location of a session's workspace. */
+export interface SessionFolder {
+  /**
+   * Absolute path of the workspace, for an editor on the gateway's machine. Null unless that is the caller's own, as it is for a single
+   * gateway in development mode, and while the workspace does not exist.
+   */
+  path: string | null;
 }
 
 /** Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist. */

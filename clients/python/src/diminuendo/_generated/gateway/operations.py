@@ -108,6 +108,8 @@ from .types import (
     Device,
     DeviceId,
     DevicePage,
+    DiscardId,
+    DiscardReceipt,
     Draft,
     DurableEvent,
     EmailAddress,
@@ -161,6 +163,7 @@ from .types import (
     HistoryMessage,
     Holding,
     HoldingPage,
+    HunkRange,
     Identity,
     Import,
     ImportPage,
@@ -290,6 +293,7 @@ from .types import (
     SentRoomEvent,
     Session,
     SessionActivity,
+    SessionFolder,
     SessionId,
     SessionInstructions,
     SessionName,
@@ -2555,6 +2559,31 @@ class SessionFilesOperations:
         return self._requester.read(request)
 
 
+class SessionFoldersOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def read(
+        self,
+        *,
+        session_id: SessionId,
+    ) -> SessionFolder:
+        """Returns the path of the workspace.
+
+        `GET /api/v1/sessions/{sessionId}/folder`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/folder",
+            path_parameters={
+                "sessionId": session_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: SessionFolder = answer.body
+        return body
+
+
 class SessionRewindsOperations:
     def __init__(self, requester: StreamingRequester) -> None:
         self._requester = requester
@@ -3700,6 +3729,115 @@ class SessionBranchOperations:
         )
         answer = await self._requester.request(request)
         body: BranchUpdateReceipt = answer.body
+        return body
+
+
+class SessionDiscardsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def create(
+        self,
+        *,
+        session_id: SessionId,
+        from_: GitObjectId,
+        to: GitObjectId,
+        path: str,
+        idempotency_key: Optional[str] = None,
+        old_path: Optional[str] = None,
+        hunk: Optional[HunkRange] = None,
+        ignore_whitespace: Optional[bool] = None,
+    ) -> DiscardReceipt:
+        """Discards the changes of a file, or one hunk of them. Edits since the review stay. If they overlap the changes, or the changes are
+        already gone, it fails with `CONFLICT` and a detail for `/body/to`: review the file again.
+
+        `POST /api/v1/sessions/{sessionId}/discards`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - from_: Tree before the changes: `from` of a review.
+        - to: Tree with the changes: `to` of that review.
+        - path: Path of the file.
+        - old_path: Earlier path of a renamed file. Without `hunk`, the file returns there.
+        - hunk: The only hunk to discard, as the difference of the file has it. By default all of them, and a change of the file's mode.
+        - ignore_whitespace: Whether `hunk` is from a difference that ignores whitespace. Changes that it has hidden then stay. Only allowed with `hunk`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/discards",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body=gathered(
+                {
+                    "from": from_,
+                    "to": to,
+                    "path": path,
+                },
+                {
+                    "oldPath": old_path,
+                    "hunk": hunk,
+                    "ignoreWhitespace": ignore_whitespace,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: DiscardReceipt = answer.body
+        return body
+
+    async def undo(
+        self,
+        *,
+        session_id: SessionId,
+        discard_id: DiscardId,
+        idempotency_key: Optional[str] = None,
+        overwrite: Optional[bool] = None,
+    ) -> DiscardReceipt:
+        """Undoes a discard. Later edits stay. If they overlap the discarded changes, it fails with `CONFLICT` and a detail for `/body/overwrite`.
+        Undoing it a second time changes nothing.
+
+        `POST /api/v1/sessions/{sessionId}/discards/{discardId}/undo`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - overwrite: If true, later edits of the file that are in the way are discarded first. That is a further discard, which can be undone.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/discards/{discardId}/undo",
+            path_parameters={
+                "sessionId": session_id,
+                "discardId": discard_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body=gathered(
+                {},
+                {
+                    "overwrite": overwrite,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: DiscardReceipt = answer.body
         return body
 
 
@@ -12800,6 +12938,7 @@ class GatewayOperations:
         self.session_queue = SessionQueueOperations(requester)
         self.session_settings = SessionSettingsOperations(requester)
         self.session_files = SessionFilesOperations(requester)
+        self.session_folders = SessionFoldersOperations(requester)
         self.session_rewinds = SessionRewindsOperations(requester)
         self.session_previews = SessionPreviewsOperations(requester)
         self.session_processes = SessionProcessesOperations(requester)
@@ -12811,6 +12950,7 @@ class GatewayOperations:
         self.session_commits = SessionCommitsOperations(requester)
         self.session_drafts = SessionDraftsOperations(requester)
         self.session_branch = SessionBranchOperations(requester)
+        self.session_discards = SessionDiscardsOperations(requester)
         self.session_pull_requests = SessionPullRequestsOperations(requester)
         self.session_branch_names = SessionBranchNamesOperations(requester)
         self.comparisons = ComparisonsOperations(requester)

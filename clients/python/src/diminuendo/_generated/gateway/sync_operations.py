@@ -107,6 +107,8 @@ from .types import (
     Device,
     DeviceId,
     DevicePage,
+    DiscardId,
+    DiscardReceipt,
     Draft,
     DurableEvent,
     EmailAddress,
@@ -160,6 +162,7 @@ from .types import (
     HistoryMessage,
     Holding,
     HoldingPage,
+    HunkRange,
     Identity,
     Import,
     ImportPage,
@@ -289,6 +292,7 @@ from .types import (
     SentRoomEvent,
     Session,
     SessionActivity,
+    SessionFolder,
     SessionId,
     SessionInstructions,
     SessionName,
@@ -2554,6 +2558,31 @@ class SyncSessionFilesOperations:
         return self._requester.read(request)
 
 
+class SyncSessionFoldersOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def read(
+        self,
+        *,
+        session_id: SessionId,
+    ) -> SessionFolder:
+        """Returns the path of the workspace.
+
+        `GET /api/v1/sessions/{sessionId}/folder`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/folder",
+            path_parameters={
+                "sessionId": session_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: SessionFolder = answer.body
+        return body
+
+
 class SyncSessionRewindsOperations:
     def __init__(self, requester: SyncRequester) -> None:
         self._requester = requester
@@ -3699,6 +3728,115 @@ class SyncSessionBranchOperations:
         )
         answer = self._requester.request(request)
         body: BranchUpdateReceipt = answer.body
+        return body
+
+
+class SyncSessionDiscardsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def create(
+        self,
+        *,
+        session_id: SessionId,
+        from_: GitObjectId,
+        to: GitObjectId,
+        path: str,
+        idempotency_key: Optional[str] = None,
+        old_path: Optional[str] = None,
+        hunk: Optional[HunkRange] = None,
+        ignore_whitespace: Optional[bool] = None,
+    ) -> DiscardReceipt:
+        """Discards the changes of a file, or one hunk of them. Edits since the review stay. If they overlap the changes, or the changes are
+        already gone, it fails with `CONFLICT` and a detail for `/body/to`: review the file again.
+
+        `POST /api/v1/sessions/{sessionId}/discards`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - from_: Tree before the changes: `from` of a review.
+        - to: Tree with the changes: `to` of that review.
+        - path: Path of the file.
+        - old_path: Earlier path of a renamed file. Without `hunk`, the file returns there.
+        - hunk: The only hunk to discard, as the difference of the file has it. By default all of them, and a change of the file's mode.
+        - ignore_whitespace: Whether `hunk` is from a difference that ignores whitespace. Changes that it has hidden then stay. Only allowed with `hunk`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/discards",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body=gathered(
+                {
+                    "from": from_,
+                    "to": to,
+                    "path": path,
+                },
+                {
+                    "oldPath": old_path,
+                    "hunk": hunk,
+                    "ignoreWhitespace": ignore_whitespace,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: DiscardReceipt = answer.body
+        return body
+
+    def undo(
+        self,
+        *,
+        session_id: SessionId,
+        discard_id: DiscardId,
+        idempotency_key: Optional[str] = None,
+        overwrite: Optional[bool] = None,
+    ) -> DiscardReceipt:
+        """Undoes a discard. Later edits stay. If they overlap the discarded changes, it fails with `CONFLICT` and a detail for `/body/overwrite`.
+        Undoing it a second time changes nothing.
+
+        `POST /api/v1/sessions/{sessionId}/discards/{discardId}/undo`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - overwrite: If true, later edits of the file that are in the way are discarded first. That is a further discard, which can be undone.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/discards/{discardId}/undo",
+            path_parameters={
+                "sessionId": session_id,
+                "discardId": discard_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body=gathered(
+                {},
+                {
+                    "overwrite": overwrite,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: DiscardReceipt = answer.body
         return body
 
 
@@ -12799,6 +12937,7 @@ class SyncGatewayOperations:
         self.session_queue = SyncSessionQueueOperations(requester)
         self.session_settings = SyncSessionSettingsOperations(requester)
         self.session_files = SyncSessionFilesOperations(requester)
+        self.session_folders = SyncSessionFoldersOperations(requester)
         self.session_rewinds = SyncSessionRewindsOperations(requester)
         self.session_previews = SyncSessionPreviewsOperations(requester)
         self.session_processes = SyncSessionProcessesOperations(requester)
@@ -12810,6 +12949,7 @@ class SyncGatewayOperations:
         self.session_commits = SyncSessionCommitsOperations(requester)
         self.session_drafts = SyncSessionDraftsOperations(requester)
         self.session_branch = SyncSessionBranchOperations(requester)
+        self.session_discards = SyncSessionDiscardsOperations(requester)
         self.session_pull_requests = SyncSessionPullRequestsOperations(requester)
         self.session_branch_names = SyncSessionBranchNamesOperations(requester)
         self.comparisons = SyncComparisonsOperations(requester)

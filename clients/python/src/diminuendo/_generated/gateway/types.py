@@ -2807,6 +2807,61 @@ class ChangedTurn(TypedDict):
     """The new prompt."""
 
 
+DiscardId: TypeAlias = str
+"""ID of a discard, assigned by the gateway."""
+
+
+class HunkRange(TypedDict):
+    """Position of a hunk in the two versions of a file."""
+
+    oldStart: Count
+    """Number of its first line in the earlier file."""
+    oldLines: Count
+    """Number of its lines in the earlier file."""
+    newStart: Count
+    """Number of its first line in the new file."""
+    newLines: Count
+    """Number of its lines in the new file."""
+
+
+class ChangesDiscarded(TypedDict):
+    """A user has discarded changes of a file."""
+
+    type: Literal["changes.discarded"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    discardId: DiscardId
+    path: WorkspacePath
+    """Path of the file in the review."""
+    oldPath: NotRequired[WorkspacePath]
+    """Path to which a renamed file has returned."""
+    hunk: NotRequired[HunkRange]
+    """Present if only this hunk was discarded."""
+    before: GitObjectId
+    """Checkpoint before the discard."""
+    after: GitObjectId
+    """Checkpoint after the discard."""
+    userId: UserId
+    """User who discarded the changes."""
+
+
+class ChangesRestored(TypedDict):
+    """A user has undone a discard."""
+
+    type: Literal["changes.restored"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    discardId: DiscardId
+    path: WorkspacePath
+    """Path of the file, as in `changes.discarded`."""
+    userId: UserId
+    """User who undid the discard."""
+
+
 class Checkout(TypedDict):
     """State of the repository in a session's workspace."""
 
@@ -3701,6 +3756,12 @@ class DirectoryRules(TypedDict):
     """
 
 
+class DiscardReceipt(TypedDict):
+    """Result of discarding changes."""
+
+    discardId: DiscardId
+
+
 GithubTitle: TypeAlias = str
 """Title of an issue or pull request."""
 
@@ -4551,6 +4612,8 @@ DurableEvent: TypeAlias = Union[
     SessionRewound,
     CheckpointCreated,
     CheckpointFailed,
+    ChangesDiscarded,
+    ChangesRestored,
     CommitCreated,
     CommitDelivered,
     BranchUpdated,
@@ -6359,6 +6422,20 @@ class NewDevice(TypedDict):
     """Capabilities of the device, defined by the client."""
 
 
+NewDiscard = TypedDict(
+    "NewDiscard",
+    {
+        "from": GitObjectId,
+        "to": GitObjectId,
+        "path": str,
+        "oldPath": NotRequired[str],
+        "hunk": NotRequired[HunkRange],
+        "ignoreWhitespace": NotRequired[bool],
+    },
+)
+"""Request body for discarding the changes of a file."""
+
+
 class NewDraft(TypedDict):
     """Request body for drafting the texts of a commit and of a pull request."""
 
@@ -6822,6 +6899,13 @@ class NewTurn(TypedDict):
     """
     attachments: NotRequired[list[Attachment]]
     """Files sent with the text."""
+
+
+class NewUndo(TypedDict):
+    """Request body for undoing a discard."""
+
+    overwrite: NotRequired[bool]
+    """If true, later edits of the file that are in the way are discarded first. That is a further discard, which can be undone."""
 
 
 WebhookUrl: TypeAlias = str
@@ -8136,6 +8220,15 @@ class SessionDeleted(TypedDict):
     """The `ref` of the message that this event answers. Absent if that message had none, and in announcements."""
     sessionId: SessionId
     """The deleted session."""
+
+
+class SessionFolder(TypedDict):
+    """Location of a session's workspace."""
+
+    path: Optional[str]
+    """Absolute path of the workspace, for an editor on the gateway's machine. Null unless that is the caller's own, as it is for a single
+    gateway in development mode, and while the workspace does not exist.
+    """
 
 
 class SessionList(TypedDict):
