@@ -88,7 +88,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
       sessionCommits: commits,
       sessionDiscards: new DiscardsOperations(context.storage, parts.git),
       sessionDrafts: new DraftsOperations({ ...context, diffs: changes.diffs, questions }),
-      sessionBranch: new BranchOperations({ ...context, ...parts, remotes, mirrors, conventions, diffs: changes.diffs }),
+      sessionBranch: new BranchOperations({ ...context, ...parts, remotes, mirrors, branches, conventions, diffs: changes.diffs }),
       sessionBranchNames: names,
       ...pullRequests.operations,
     },

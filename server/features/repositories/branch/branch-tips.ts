@@ -15,7 +15,7 @@ import { headOf } from "../remotes/mirror-git.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
 import type { Remote } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
-import { ownBranchOf } from "../remotes/session-branches.ts";
+import { ownBranchOf, type SessionBranches } from "../remotes/session-branches.ts";
 
 export type Side = NonNullable<NewBranchUpdate["from"]>;
 export type Tip = Pick<BranchComparison, "name" | "remote" | "commit">;
@@ -34,6 +34,7 @@ export interface Tips extends Readonly<Partial<Record<Side, Tip | undefined>>> {
 export interface BranchTipsOptions extends Pick<ModuleContext, "storage" | "logger"> {
   readonly remotes: Pick<Remotes, "ofSession">;
   readonly mirrors: Pick<Mirrors, "refresh" | "fetch">;
+  readonly branches: Pick<SessionBranches, "hasCreated">;
 }
 
 interface TipsRequest {
@@ -96,12 +97,26 @@ export class BranchTips {
     const results = await Promise.all(fetches.map((fetch) => waitAtMost(fetch, isForced ? WAIT_MS.forced : WAIT_MS.usual)));
     const mirror = await existingMirror(storage.layout, tenantId, record);
     return {
-      ...(mirror !== null && (await readTips(mirror, record, servers, branch))),
+      ...(mirror !== null && (await readTips(mirror, record, servers, await this.#ownNames(record, branch)))),
       method: configuredMethod(settings),
       ownFolder,
       isFetching: results.includes(undefined),
       failure: results.find((result) => typeof result === "string"),
     };
+  }
+
+  /** Returns the names that the session's branch may have at the server. A name that it has only chosen can be a colleague's there. */
+  async #ownNames(record: SessionRecord, checkedOut: string | null): Promise<string[]> {
+    const { id, source, pullRequest } = record;
+    const names: string[] = [];
+    for (const name of [
+      pullRequest?.state === "open" ? pullRequest.head : null,
+      source === null ? checkedOut : null,
+      ownBranchOf(record),
+    ]) {
+      if (name !== null && (await this.#options.branches.hasCreated(id, name))) names.push(name);
+    }
+    return source?.head === undefined || source.head === source.ref ? names : [...names, source.head];
   }
 
   #fetch(remote: Remote, server: FolderServer | undefined, isDue: boolean): Fetch["result"] {
@@ -150,18 +165,16 @@ async function serversOf(remote: Remote | null, { source, pullRequest }: Session
   return { pushed, base: isProposed ? pushed : (began ?? servers.find(({ trackedBy }) => trackedBy.includes(source.ref)) ?? pushed) };
 }
 
-async function readTips(mirror: string, record: SessionRecord, servers: Servers, checkedOut: string | null) {
+async function readTips(mirror: string, record: SessionRecord, servers: Servers, own: readonly string[]) {
   const { source, repository, pullRequest } = record;
-  const open = pullRequest?.state === "open" ? pullRequest : null;
-  const name = open?.base ?? (source ?? repository)?.ref ?? "";
+  const name = pullRequest?.state === "open" ? pullRequest.base : ((source ?? repository)?.ref ?? "");
   const remote = servers.base?.name ?? source?.remote;
   const isFolder = source?.kind === "folder";
   const [main, mainOfRemote] = await Promise.all([headOf(mirror), headOf(mirror, remote)]);
   const fixed = [`refs/tags/${name}`, ...(OBJECT_ID.test(name) ? [name] : [])].map((ref) => ({ name, ref }));
-  const own = [open?.head, repository === null ? null : checkedOut, ownBranchOf(record), source?.head].filter((each) => each !== name);
   const [base, fallback, folder, pushed] = await firstTips(mirror, [
     [...branchAt(remote, name), ...(source?.remote === undefined ? [...branchAt(undefined, name), ...fixed] : [])],
-    [...branchAt(remote, mainOfRemote), ...branchAt(undefined, main)],
+    [...branchAt(remote, mainOfRemote), ...branchAt(remote, main), ...branchAt(undefined, main)],
     isFolder ? branchAt(undefined, main) : [],
     isFolder && servers.pushed === undefined ? [] : own.flatMap((each) => branchAt(servers.pushed?.name, each)),
   ]);
@@ -174,8 +187,8 @@ async function readTips(mirror: string, record: SessionRecord, servers: Servers,
   };
 }
 
-function branchAt(remote: string | undefined, name: string | null | undefined): Candidate[] {
-  return name == null ? [] : [{ name, ...(remote !== undefined && { remote }), ref: mirroredRef(remote, `refs/heads/${name}`) }];
+function branchAt(remote: string | undefined, name: string | null): Candidate[] {
+  return name === null ? [] : [{ name, ...(remote !== undefined && { remote }), ref: mirroredRef(remote, `refs/heads/${name}`) }];
 }
 
 /** Returns the first candidate of each list that a mirror has. */

@@ -11,7 +11,7 @@ import { Problem, useAction } from "../../ui/form.tsx";
 import { Switch } from "../../ui/switch.tsx";
 import { useSkippedSteps } from "../delivery/skipped-steps.tsx";
 import { withDetails } from "../delivery/with-details.ts";
-import { chosenMethod, loadBranch, updateBranch } from "./branch-state.ts";
+import { branchOf, chosenMethod, loadBranch, updateBranch } from "./branch-state.ts";
 
 const METHODS = [
   { value: "merge", name: "Merge" },
@@ -55,7 +55,8 @@ export function BranchDialog({ session, state, from, error, isBusy, onClose }: B
   const remembered = chosenMethod(session);
   const method = remembered.current.value ?? state.method;
   const isOffered = mayChange(session) && (operation ?? selected) !== undefined;
-  const disabled = isBusy || action.isBusy;
+  const step = branchOf(id).step.value;
+  const disabled = isBusy || action.isBusy || step !== null;
   return (
     <Dialog title={operation === undefined ? "Branch" : operationText(operation)} class="review-dialog branch-dialog" onClose={onClose}>
       {missingBase !== undefined && <p class="warning">{visibleText(missingBase)} no longer exists. The default branch takes its place.</p>}
@@ -91,6 +92,11 @@ export function BranchDialog({ session, state, from, error, isBusy, onClose }: B
           </Button>
         </p>
       )}
+      {step !== null && (
+        <p class="soft" role="status">
+          {step}…
+        </p>
+      )}
       <Problem message={action.problem} />
       {skipped.checkboxes}
       {isOffered && isBusy && <p class="soft">You can update the branch when the turn has ended.</p>}
@@ -119,7 +125,7 @@ export function BranchDialog({ session, state, from, error, isBusy, onClose }: B
         <div class="dialog-actions">
           <Switch label="Method" value={method} choices={METHODS} onChange={remembered.set} />
           <Button variant="primary" disabled={disabled} onClick={() => update({ from: selected.side, method })}>
-            {action.isBusy ? "Updating…" : selected.conflicts?.length ? "Update and resolve" : "Update"}
+            {selected.conflicts?.length ? "Update and resolve" : "Update"}
           </Button>
         </div>
       )}

@@ -1,6 +1,6 @@
 import { type Signal, signal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import type { BranchState, NewBranchUpdate, Session, UpdateMethod } from "#sdk";
+import type { BranchState, NewBranchUpdate, RequestProgress, Session, UpdateMethod } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import type { BranchSide } from "../../../../shared/branch-text.ts";
 import { rest } from "../../gateway/rest.ts";
@@ -15,6 +15,8 @@ interface Branch {
   readonly state: Signal<BranchState | null>;
   /** Set while its dialog is open. */
   readonly dialog: Signal<{ readonly from?: BranchSide | undefined; readonly error?: Error } | null>;
+  /** The step of the running update; null if none runs. */
+  readonly step: Signal<string | null>;
   /** Number of the latest request for the state. */
   requests: number;
 }
@@ -26,7 +28,7 @@ const FETCHING_MS = 3000;
 const branches = new Map<string, Branch>();
 
 export function branchOf(sessionId: string): Branch {
-  const branch = branches.get(sessionId) ?? { state: signal(null), dialog: signal(null), requests: 0 };
+  const branch = branches.get(sessionId) ?? { state: signal(null), dialog: signal(null), step: signal(null), requests: 0 };
   branches.set(sessionId, branch);
   return branch;
 }
@@ -81,12 +83,18 @@ export function chosenMethod({ source, repository }: Session): Stored<UpdateMeth
 
 /** Updates a branch, and hands to the agent what is left. @throws GatewayError */
 export async function updateBranch(sessionId: string, body: NewBranchUpdate): Promise<void> {
+  const { step } = branchOf(sessionId);
+  const onProgress = (progress: RequestProgress) => {
+    step.value = progress.step;
+  };
+  step.value = "Updating";
   try {
-    const { outcome, prompt, warning } = (await rest.sessionBranch.update({ sessionId, body })).body;
+    const { outcome, prompt, warning } = (await rest.sessionBranch.update({ sessionId, body }, { onProgress })).body;
     if (prompt !== undefined) await runTurn(sessionId, prompt, []);
     else if (outcome !== "aborted") announce("The branch is up to date.");
     if (warning !== undefined) showProblem(warning);
   } finally {
     await loadBranch(sessionId, { takeCheckpoint: false });
+    step.value = null;
   }
 }

@@ -1,6 +1,6 @@
 import "../../styles/branch.css";
 import type { JSX } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect } from "preact/hooks";
 import type { BranchState, Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { comparisonsOf, distanceText, nextSide, operationText } from "../../../../shared/branch-text.ts";
@@ -14,8 +14,7 @@ import { branchOf, chosenMethod, showBranch, updateBranch, useBranchState } from
 export function BranchStatus({ session, view }: { session: Session; view: SessionView }): JSX.Element | null {
   const { id } = session;
   const state = useBranchState(session, view);
-  const [isUpdating, setUpdating] = useState(false);
-  const { dialog } = branchOf(id);
+  const { dialog, step } = branchOf(id);
   const close = () => {
     dialog.value = null;
   };
@@ -25,13 +24,10 @@ export function BranchStatus({ session, view }: { session: Session; view: Sessio
   const next = comparisonsOf(state).find(({ side }) => side === from);
   const isBusy = view.activeTurn !== null;
   const method = chosenMethod(session).current.value ?? state.method;
-  const update = async () => {
-    setUpdating(true);
-    await updateBranch(id, { from, method }).catch((error: Error) => {
+  const update = () =>
+    updateBranch(id, { from, method }).catch((error: Error) => {
       dialog.value = { from, error };
     });
-    setUpdating(false);
-  };
   // Merged work needs no update, and another base than the expected one needs a look.
   const isOffered = mayChange(session) && !isBusy && !state.operation && !state.missingBase && session.pullRequest?.state !== "merged";
   return (
@@ -44,10 +40,10 @@ export function BranchStatus({ session, view }: { session: Session; view: Sessio
           variant="quiet"
           class="update"
           title={method === "merge" ? `Merge ${next.label}` : `Rebase on ${next.label}`}
-          disabled={isUpdating}
+          disabled={step.value !== null}
           onClick={update}
         >
-          {isUpdating ? "Updating…" : next.conflicts?.length ? "Update and resolve" : "Update"}
+          {step.value !== null ? `${step.value}…` : next.conflicts?.length ? "Update and resolve" : "Update"}
         </Button>
       )}
       {dialog.value !== null && <BranchDialog {...dialog.value} session={session} state={state} isBusy={isBusy} onClose={close} />}
