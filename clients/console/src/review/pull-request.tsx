@@ -50,7 +50,7 @@ interface CardProps {
 
 /** The pull request of a session with its checks and comments, and with what prevents its merge. */
 export function PullRequestCard({ session, pullRequest, isBrief = false }: CardProps): JSX.Element {
-  const { title, state, base, merge } = pullRequest;
+  const { title, state, merge } = pullRequest;
   const { value: feedback, problem: failure, reload } = useFeedback(session);
   const { run, isBusy, problem } = useAction();
   const isMerged = state === "merged";
@@ -59,7 +59,7 @@ export function PullRequestCard({ session, pullRequest, isBrief = false }: CardP
       <header>
         <PullRequestLink pullRequest={pullRequest} />
         <span class="cut push" dir="auto">
-          {isMerged && isBrief ? `The work is in ${base}.` : title}
+          {title}
         </span>
         {(isMerged ? mayArchive(session) : hasNewFeedback(pullRequest) && mayChange(session)) && (
           <Button size="small" disabled={isBusy} onClick={() => run(() => (isMerged ? archiveSession : sendFeedback)(session.id))}>

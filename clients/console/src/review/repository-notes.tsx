@@ -37,11 +37,11 @@ export function CloneNote({ session }: { session: Session }): JSX.Element | null
   );
 }
 
-/** The notes after the last turn: the state of the clone, unless that turn reports it, and a pull request that has new feedback or is merged. */
+/** The notes after the last turn: the state of the clone, unless that turn reports it, and a pull request that has new feedback. */
 export function RepositoryNotes({ session, last }: { session: Session; last: TurnView | undefined }): JSX.Element {
   const isReported = last?.end?.type === "turn_error" && last.end.message === originOf(session)?.message;
   const { pullRequest } = session;
-  const hasNews = pullRequest !== undefined && (pullRequest.state === "merged" || hasNewFeedback(pullRequest));
+  const hasNews = pullRequest !== undefined && hasNewFeedback(pullRequest);
   return (
     <div class="workspace-lines">
       {!isReported && <CloneNote session={session} />}
