@@ -342,6 +342,12 @@ test("a session gets the open pull request of its branch, or the one that it beg
   };
   expect([await found({}, hosted()), await found({ pullRequest: 1 }, hosted({ head: "theirs" }))]).toEqual(["passed", "passed"]);
   expect(await found({}, hosted({ head: "theirs" }))).toMatch(/^NOT_FOUND/);
+  const ofFolder = { kind: "folder", pullRequest: 1, pullRequestUrl: "https://git.example/acme/shop/issues/1" };
+  const at = (owner: string) => found(ofFolder, hosted({ head: "theirs", url: `https://git.example/${owner}/shop/pull/1` }));
+  expect([await at("acme"), await at("ada")]).toEqual(["passed", expect.stringMatching(/^NOT_FOUND/)]);
+  const began = prepared({ source: { pullRequest: 1 }, pullRequest: KNOWN });
+  await began.service.push({ commit: NEW }, stub(began.call));
+  expect(began.push.mock.lastCall?.[0].preferred).toBeNull();
   const run = async (hasOpen: () => Promise<boolean>) => {
     const refresh = vi.fn();
     const job = searchJob(stub({ records: { find: async () => ({ record: { updatedAt: 0 } }) }, hasOpen, refresh, now: () => 0 }));

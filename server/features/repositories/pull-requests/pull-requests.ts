@@ -202,6 +202,7 @@ export class PullRequests {
     const began = record.pullRequest === null ? record.source?.pullRequest : undefined;
     const [ofBranch] = branch === undefined ? [] : await host.openFor(branch);
     const found = ofBranch ?? (began === undefined ? undefined : await host.read(began));
+    if (ofBranch === undefined && found !== undefined && !isOfSource(found.url, record.source)) return null;
     if (found?.state !== "open" || found.commit === null || !OBJECT_ID.test(found.commit)) return null;
     return withChecks(host, found, found.commit, record.pullRequest);
   }
@@ -329,8 +330,9 @@ export class PullRequests {
   }
 
   /** Returns the branch that a session would rather push to than its own. */
-  async #preferredBranch({ id, repository, pullRequest }: SessionRecord): Promise<string | null> {
-    if (pullRequest?.state === "open") return pullRequest.head;
+  async #preferredBranch({ id, repository, source, pullRequest }: SessionRecord): Promise<string | null> {
+    // Only `pushBack` writes the branch of the pull request that it began from.
+    if (pullRequest?.state === "open" && pullRequest.number !== source?.pullRequest) return pullRequest.head;
     if (repository === null) return null;
     return (await readHead(this.#options.storage.layout.workspace(id)))?.branch ?? null;
   }
@@ -390,6 +392,15 @@ export class PullRequests {
     if (host === null) throw agreementNeeded(address);
     return host;
   }
+}
+
+/** Whether a pull request is in the repository that a session began from. The other remotes of a folder use the same numbers. */
+function isOfSource(url: string, source: SessionRecord["source"]): boolean {
+  const repositoryOf = (page = "") =>
+    URL.parse(page)
+      ?.pathname.replace(/\/\w+\/\d+$/, "")
+      .toLowerCase();
+  return source?.kind !== "folder" || repositoryOf(url) === repositoryOf(source.pullRequestUrl);
 }
 
 /** @throws GatewayError NOT_FOUND */
