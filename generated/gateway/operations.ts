@@ -970,10 +970,18 @@ export interface SessionChangesListInput {
    * - `push`: like `branch`, but before the `unpushed` commits. A push of all work would publish these changes.
    * - `uncommitted`: HEAD.
    * - `turn`: the start of the turn `turnId` is compared with its end.
+   * - `since`: the earlier `checkpoint`. Changes that an update from the base has brought are left out. Where they conflict with the
+   * checkpoint, the tree `from` has conflict markers, so that the changes show the resolution.
    */
-  scope: "branch" | "push" | "uncommitted" | "turn";
+  scope: "branch" | "push" | "uncommitted" | "turn" | "since";
   /** The turn. Required for the scope `turn`, and rejected for others. */
   turnId?: TurnId;
+  /** The `checkpoint` of earlier changes. Required for the scope `since`, and rejected for others. */
+  checkpoint?: GitObjectId;
+  /** If true, lines that differ only in whitespace are not counted. Their files are still listed. */
+  ignoreWhitespace: boolean;
+  /** If false, the base is used as it was last fetched, which is faster. The scopes `uncommitted` and `turn` never fetch it. */
+  fetch: boolean;
 }
 
 export type SessionChangesListResult = { status: 200; body: ChangedFilePage };
@@ -988,6 +996,8 @@ export interface SessionChangesDiffInput {
   path: string;
   /** Earlier path of a renamed file. */
   oldPath?: string;
+  /** If true, lines that differ only in whitespace count as unchanged, and have their new text. */
+  ignoreWhitespace: boolean;
 }
 
 export type SessionChangesDiffResult = { status: 200; body: FileDiff };
@@ -998,6 +1008,8 @@ export interface SessionChangesPatchInput {
   from: GitObjectId;
   /** Tree with the changes. */
   to: GitObjectId;
+  /** If true, lines that differ only in whitespace count as unchanged. Such a patch is for reading, and may not apply. */
+  ignoreWhitespace: boolean;
 }
 
 export type SessionChangesPatchResult = { status: 200; contentType: "application/octet-stream"; body: ByteStream };

@@ -1934,6 +1934,8 @@ export function serializeChangedFile(value: ChangedFile): string {
   let json = "{\"path\":" + JSON.stringify(value.path) + ",\"change\":\"" + value.change + "\",\"mode\":\"" + value.mode + "\",\"additions\":" + jsonNumber(value.additions) + ",\"deletions\":" + jsonNumber(value.deletions) + ",\"binary\":" + value.binary;
   if (value.oldPath !== undefined) json += ",\"oldPath\":" + JSON.stringify(value.oldPath);
   if (value.oldMode !== undefined) json += ",\"oldMode\":\"" + value.oldMode + "\"";
+  if (value.fingerprint !== undefined) json += ",\"fingerprint\":" + JSON.stringify(value.fingerprint);
+  if (value.generated !== undefined) json += ",\"generated\":" + value.generated;
   if (value.uncommitted !== undefined) json += ",\"uncommitted\":" + value.uncommitted;
   if (value.hook !== undefined) json += ",\"hook\":" + value.hook;
   if (value.personal !== undefined) json += ",\"personal\":\"" + value.personal + "\"";

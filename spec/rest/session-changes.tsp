@@ -31,6 +31,18 @@ model ChangedFile {
   /** Whether git treats the file as binary. */
   binary: boolean;
 
+  /**
+   * Identifies the change of this path, so that a client can remember that it was viewed. It stays the same when the change is committed,
+   * or other lines of the base change. In the scope `since`, it is that of the scope `branch` if that has the file.
+   */
+  fingerprint?: string;
+
+  /**
+   * True for a lock file or a generated file, whose lines a client may fold. Absent otherwise. The name decides, unless `.gitattributes`
+   * has `linguist-generated`, `gitlab-generated` or `-diff`. Only the attributes of the session's base count, not those that it has changed.
+   */
+  generated?: boolean;
+
   /** True if the working file differs from HEAD, so that a pull request would lack that part. Absent otherwise, and for a turn. */
   uncommitted?: boolean;
 
@@ -103,7 +115,7 @@ model ChangedFilePage {
   /** Present on the first page of the scopes `branch` and `push` if a push would publish commits of the folder. */
   unpushed?: UnpushedCommits;
 
-  /** Commits up to `head` that belong to the scope, newest first, at most 100. */
+  /** Commits up to `head` that belong to the scope, newest first, at most 100. Empty for the scope `since`. */
   commits: CommitSummary[];
 
   /** Paths that the checkpoint does not contain. Absent if there are none. */
@@ -243,11 +255,22 @@ interface SessionChanges {
      * - `push`: like `branch`, but before the `unpushed` commits. A push of all work would publish these changes.
      * - `uncommitted`: HEAD.
      * - `turn`: the start of the turn `turnId` is compared with its end.
+     * - `since`: the earlier `checkpoint`. Changes that an update from the base has brought are left out. Where they conflict with the
+     *   checkpoint, the tree `from` has conflict markers, so that the changes show the resolution.
      */
-    @query scope?: "branch" | "push" | "uncommitted" | "turn" = "branch",
+    @query scope?: "branch" | "push" | "uncommitted" | "turn" | "since" = "branch",
 
     /** The turn. Required for the scope `turn`, and rejected for others. */
     @query turnId?: TurnId,
+
+    /** The `checkpoint` of earlier changes. Required for the scope `since`, and rejected for others. */
+    @query checkpoint?: GitObjectId,
+
+    /** If true, lines that differ only in whitespace are not counted. Their files are still listed. */
+    @query ignoreWhitespace?: boolean = false,
+
+    /** If false, the base is used as it was last fetched, which is faster. The scopes `uncommitted` and `turn` never fetch it. */
+    @query fetch?: boolean = true,
   ): ChangedFilePage | Problem;
 
   /** Returns the difference of one file. */
@@ -270,6 +293,9 @@ interface SessionChanges {
 
     /** Earlier path of a renamed file. */
     @query @minLength(1) oldPath?: WorkspacePath,
+
+    /** If true, lines that differ only in whitespace count as unchanged, and have their new text. */
+    @query ignoreWhitespace?: boolean = false,
   ): FileDiff | Problem;
 
   /** Downloads the difference as a patch for `git apply`, with binary files. */
@@ -287,6 +313,9 @@ interface SessionChanges {
 
     /** Tree with the changes. */
     @query to: GitObjectId,
+
+    /** If true, lines that differ only in whitespace count as unchanged. Such a patch is for reading, and may not apply. */
+    @query ignoreWhitespace?: boolean = false,
   ): Stream<"application/octet-stream"> | Problem;
 }
 

@@ -17,9 +17,12 @@ export function formatPaths(paths: readonly string[]): string {
 
 /** Formats changed files as a table. Pure. */
 export function formatChangedFiles(files: readonly ChangedFile[]): string {
-  const rowOf = ({ change, path, oldPath, additions, deletions, binary, mode, oldMode, uncommitted, hook, personal }: ChangedFile) => {
+  const rowOf = (file: ChangedFile) => {
+    const { change, path, oldPath, additions, deletions, binary, mode, oldMode, uncommitted, hook, personal, generated } = file;
     const kind = oldMode === undefined ? mode !== "file" && mode : `${oldMode} to ${mode}`;
-    const notes = [kind, uncommitted && "uncommitted", hook && "hook", personal && PERSONAL[personal]].filter(Boolean);
+    const notes = [kind, generated && "generated", uncommitted && "uncommitted", hook && "hook", personal && PERSONAL[personal]].filter(
+      Boolean,
+    );
     const name = oldPath === undefined ? formatPath(path) : `${formatPath(oldPath)} -> ${formatPath(path)}`;
     return [change, binary ? "binary" : `+${additions} -${deletions}`, notes.length === 0 ? name : `${name} (${notes.join(", ")})`];
   };

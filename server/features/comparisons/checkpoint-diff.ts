@@ -6,8 +6,9 @@ import { decodeCursor, encodeCursor, paginate } from "../../core/request/paging.
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import { type DiffPaths, diffPaths, pathDiff, SNIFFED_BYTES } from "../../sessions/changes/file-diff.ts";
+import { markGenerated } from "../../sessions/changes/generated-files.ts";
 import { resolveRevisions } from "../../sessions/changes/store-queries.ts";
-import { changedFiles, changedPaths, changeTotals, type TreeChange } from "../../sessions/changes/tree-diff.ts";
+import { changedFiles, changedPaths, changeTotals, fingerprintedFiles, type TreeChange } from "../../sessions/changes/tree-diff.ts";
 import { decodeLines, Git } from "../../sessions/git/git.ts";
 import type { FileChange } from "./verdicts/file-change.ts";
 
@@ -57,18 +58,18 @@ export class CheckpointDiff {
     return changedPaths(this.#git, this.#from, this.#to);
   }
 
-  /** Returns a page of `files`, and the totals of all. @throws GatewayError INVALID_MESSAGE for a cursor of other checkpoints */
+  /** Returns a page of the files for a review, and the totals of all. @throws GatewayError INVALID_MESSAGE for a cursor of other checkpoints */
   async page(limit: number, cursor?: string) {
     const range = `${this.#from}..${this.#to}`;
     const [ofRange, offset] = cursor === undefined ? [range, 0] : decodeCursor<[string, number]>(cursor, ["string", "number"]);
     if (ofRange !== range) throw invalidField("/cursor", "belongs to other files", "The compared files have changed. List them again.");
-    const files = await this.files();
+    const files = await markGenerated(this.#git, null, await fingerprintedFiles(this.#git, this.#from, this.#to));
     return { ...paginate(files.slice(offset), limit, () => encodeCursor([range, offset + limit])), totals: changeTotals(files) };
   }
 
   /** @throws GatewayError FILE_NOT_FOUND, PATH_OUTSIDE_WORKSPACE */
   async diff(paths: DiffPaths): Promise<FileDiff> {
-    return pathDiff(this.#git, this.#from, this.#to, diffPaths(paths));
+    return pathDiff(this.#git, await this.paths(), diffPaths(paths));
   }
 
   /** Returns both texts of some of `files`. Both are empty if `readTexts` leaves one out. */

@@ -15,9 +15,10 @@ import type { ChangeTracker } from "./change-tracker.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
 import { type Diff, type Diffs, noRepository, reportingGitErrors } from "./diffs.ts";
 import { diffPaths, pathDiff } from "./file-diff.ts";
+import { markGenerated } from "./generated-files.ts";
 import { NO_PERSONAL_FILES, type PersonalFiles } from "./personal-files.ts";
 import { commitsBetween, MAX_NAMED_PATHS, resolveRevisions } from "./store-queries.ts";
-import { changedFiles, changedPaths, changeTotals, streamPatch } from "./tree-diff.ts";
+import { changedPaths, changeTotals, fingerprintedFiles, recountWithoutWhitespace, streamPatch, type TreeChange } from "./tree-diff.ts";
 
 /** Folders in which hook managers and conventions keep hooks. */
 const HOOK_FOLDER = /(^|\/)\.(husky|githooks|git-hooks|git_hooks|hooks|lefthook|lefthook-local|cargo-husky)(\/|$)/i;
@@ -33,40 +34,42 @@ export interface ChangesOperationsOptions {
   readonly remotes: Pick<BaseRemotes, "hooksPath">;
 }
 
-/** Scope, checkpoint, tree `from`, commit `since` or nothing, and the number of files on earlier pages. */
-type Position = [scope: string, checkpoint: string, from: string, since: string, offset: number];
+/** Scope, checkpoint, tree `from`, commit `since` or nothing, the number of files on earlier pages, and tree `base`. */
+type Position = [scope: string, checkpoint: string, from: string, since: string, offset: number, base: string];
 
-/** Number of paged diffs whose files are kept, and of their files in total. */
+/** Number of diffs whose files are kept, and the limit on their files in total. */
 const CACHED_LISTS = 32;
-const CACHED_FILES = 200_000;
+const CACHED_FILES = { maxBytes: 100_000, bytesOf: ({ length }: readonly unknown[]) => length };
 
 /** REST operations of `/api/v1/sessions/{sessionId}/changes`. They read only the session's store. */
 export class ChangesOperations implements rest.SessionChangesOperations<SessionCall> {
   readonly #options: ChangesOperationsOptions;
-  readonly #lists = new BoundedMap<string, ChangedFile[]>(CACHED_LISTS, { maxBytes: CACHED_FILES, bytesOf: ({ length }) => length });
+  readonly #lists = new BoundedMap<string, ChangedFile[]>(CACHED_LISTS, CACHED_FILES);
+  /** A review asks for many files of the same two trees. */
+  readonly #paths = new BoundedMap<string, TreeChange[]>(CACHED_LISTS, CACHED_FILES);
 
   constructor(options: ChangesOperationsOptions) {
     this.#options = options;
   }
 
-  async list({ scope, turnId, limit, cursor }: rest.SessionChangesListInput, call: SessionCall) {
-    if ((scope === "turn") !== (turnId !== undefined)) {
-      throw invalidField("/turnId", scope === "turn" ? "is required for the scope turn" : "is only allowed with the scope turn");
-    }
+  async list(input: rest.SessionChangesListInput, call: SessionCall) {
+    const { scope, limit, cursor, ignoreWhitespace, fetch } = input;
+    expectOnlyWith("turn", "turnId", input);
+    expectOnlyWith("since", "checkpoint", input);
     const position = cursor === undefined ? null : decodePosition(cursor, scope);
     const { session, membership } = call;
     const { tenantId } = membership;
     const { tracker, diffs } = this.#options;
-    const isCounted = scope === "branch" && position === null;
+    const isCounted = scope === "branch" && position === null && fetch && !ignoreWhitespace;
     const review = async () => {
       const [diff, hooksPath] = await Promise.all([
-        position === null ? this.#compare(scope, turnId, call) : this.#resume(position, call),
+        position === null ? this.#compare(input, call) : this.#resume(position, call),
         this.#options.remotes.hooksPath(tenantId, session.record),
       ]);
-      const { store, from, checkpoint, since, unpushed } = diff;
+      const { store, from, base, checkpoint, since, unpushed } = diff;
       const { id, tree, head, branch, skipped } = checkpoint;
       const [files, commits, uncommitted, personal] = await Promise.all([
-        this.#filesOf(store, from, tree, limit),
+        scope === "since" ? this.#filesSince(diff, ignoreWhitespace) : this.#filesOf(diff, ignoreWhitespace),
         commitsBetween(store.git, since, head),
         changedPaths(store.git, head ?? EMPTY_TREE, tree),
         scope === "turn" ? NO_PERSONAL_FILES : diffs.personalFiles(session, diff),
@@ -75,7 +78,7 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
       if (isCounted) await tracker.report(tenantId, session, checkpoint, totals);
       const offset = position?.[4] ?? 0;
       const { items, nextCursor } = paginate(files.slice(offset), limit, () =>
-        encodeCursor([scope, id, from, since ?? "", offset + limit] satisfies Position),
+        encodeCursor([scope, id, from, since ?? "", offset + limit, base] satisfies Position),
       );
       const dirty = new Set(scope === "turn" ? [] : uncommitted.map(({ path }) => path));
       const warning = diff.warnings.filter((text) => text !== undefined).join(" ");
@@ -107,45 +110,54 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
   async diff(input: rest.SessionChangesDiffInput, call: SessionCall) {
     const paths = diffPaths(input);
     return reportingGitErrors(async () => {
-      const { git, from, to } = await this.#range(input, call);
-      return { status: 200, body: await pathDiff(git, from, to, paths) } as const;
+      const store = await this.#storeOf(call);
+      const changes = await cached(this.#paths, `${input.from} ${input.to} ${store.path}`, async () =>
+        changedPaths(store.git, ...(await treesOf(store.git, input))),
+      );
+      return { status: 200, body: await pathDiff(store.git, changes, paths, input.ignoreWhitespace) } as const;
     });
   }
 
   async patch(input: rest.SessionChangesPatchInput, call: SessionCall) {
-    const { git, from, to } = await reportingGitErrors(() => this.#range(input, call));
-    return { status: 200, contentType: "application/octet-stream", body: streamPatch(git, from, to, call.http.closed) } as const;
+    return reportingGitErrors(async () => {
+      const { git } = await this.#storeOf(call);
+      const body = streamPatch(git, ...(await treesOf(git, input)), call.http.closed, input.ignoreWhitespace);
+      return { status: 200, contentType: "application/octet-stream", body } as const;
+    });
   }
 
-  #compare(scope: rest.SessionChangesListInput["scope"], turnId: string | undefined, { membership, session }: SessionCall) {
+  #compare({ scope, turnId, checkpoint, fetch }: rest.SessionChangesListInput, { membership, session }: SessionCall) {
     const { diffs } = this.#options;
     if (turnId !== undefined) return diffs.ofTurn(membership.tenantId, session, turnId);
+    if (checkpoint !== undefined) return diffs.since(membership.tenantId, session, checkpoint, fetch);
     if (scope === "uncommitted") return diffs.ofUncommitted(membership.tenantId, session);
-    return diffs.ofBranch(membership.tenantId, session, scope === "push" ? scope : "branch");
+    return diffs.ofBranch(membership.tenantId, session, scope === "push" ? scope : "branch", fetch);
   }
 
   /** Returns the diff of an earlier page. */
-  async #resume([, id, from, since]: Position, call: SessionCall): Promise<Diff> {
+  async #resume([, id, from, since, , base]: Position, call: SessionCall): Promise<Diff> {
     const store = await this.#storeOf(call);
     const checkpoint = await store.read(id);
-    const found = await resolveRevisions(store.git, [`${from}^{tree}`, ...(since === "" ? [] : [`${since}^{commit}`])]);
+    const found = await resolveRevisions(store.git, [`${from}^{tree}`, `${base}^{tree}`, ...(since === "" ? [] : [`${since}^{commit}`])]);
     if (checkpoint === null || found.includes(null)) throw invalidCursor();
-    return { store, from, checkpoint, since: since === "" ? null : since, warnings: [] };
+    return { store, from, base, checkpoint, since: since === "" ? null : since, warnings: [] };
   }
 
-  async #filesOf({ git, path }: CheckpointStore, from: string, to: string, limit: number): Promise<ChangedFile[]> {
-    const key = `${from} ${to} ${path}`;
-    const files = this.#lists.use(key) ?? (await changedFiles(git, from, to));
-    if (files.length > limit) this.#lists.set(key, files);
-    return files;
+  #filesOf(diff: Diff, ignoreWhitespace: boolean): Promise<ChangedFile[]> {
+    const { store, from, base, checkpoint } = diff;
+    const { git, path } = store;
+    return cached(this.#lists, [from, checkpoint.tree, base, ignoreWhitespace, path].join(), async () =>
+      ignoreWhitespace
+        ? recountWithoutWhitespace(git, from, checkpoint.tree, await this.#filesOf(diff, false))
+        : markGenerated(git, base, await fingerprintedFiles(git, from, checkpoint.tree)),
+    );
   }
 
-  /** @throws GatewayError NOT_FOUND unless the store has both trees */
-  async #range(range: { readonly from: string; readonly to: string }, call: SessionCall): Promise<{ git: Git; from: string; to: string }> {
-    const { git } = await this.#storeOf(call);
-    const [from, to] = await resolveRevisions(git, [`${range.from}^{tree}`, `${range.to}^{tree}`]);
-    if (!from || !to) throw new GatewayError("NOT_FOUND", `The session has no tree ${from ? range.to : range.from}.`);
-    return { git, from, to };
+  /** Like `#filesOf`, with the fingerprints of the branch: whoever has viewed the latest changes of a file has viewed all of them. */
+  async #filesSince(diff: Diff, ignoreWhitespace: boolean): Promise<ChangedFile[]> {
+    const [files, all] = await Promise.all([this.#filesOf(diff, ignoreWhitespace), this.#filesOf({ ...diff, from: diff.base }, false)]);
+    const fingerprints = new Map(all.map(({ path, fingerprint }) => [path, fingerprint]));
+    return files.map((file) => ({ ...file, ...omitUndefined({ fingerprint: fingerprints.get(file.path) }) }));
   }
 
   /** Creates no store for a session that has no checkpoint. */
@@ -156,21 +168,41 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
   }
 }
 
+/** @throws GatewayError INVALID_MESSAGE unless a request has a parameter exactly if it has the scope */
+function expectOnlyWith(scope: string, name: "turnId" | "checkpoint", input: rest.SessionChangesListInput): void {
+  if ((input.scope === scope) === (input[name] !== undefined)) return;
+  throw invalidField(`/${name}`, `${input.scope === scope ? "is required for" : "is only allowed with"} the scope ${scope}`);
+}
+
+/** @throws GatewayError NOT_FOUND unless the store has both trees */
+async function treesOf(git: Git, range: { readonly from: string; readonly to: string }): Promise<[from: string, to: string]> {
+  const [from, to] = await resolveRevisions(git, [`${range.from}^{tree}`, `${range.to}^{tree}`]);
+  if (!from || !to) throw new GatewayError("NOT_FOUND", `The session has no tree ${from ? range.to : range.from}.`);
+  return [from, to];
+}
+
+async function cached<Value>(cache: BoundedMap<string, Value>, key: string, read: () => Promise<Value>): Promise<Value> {
+  const value = cache.use(key) ?? (await read());
+  cache.set(key, value);
+  return value;
+}
+
 function withFlags(file: ChangedFile, uncommitted: ReadonlySet<string>, hooksPath: string | null, personal: PersonalFiles): ChangedFile {
   const paths = file.oldPath === undefined ? [file.path] : [file.path, file.oldPath];
   const [kind] = paths.flatMap((path) => personal.uncommitted.get(path) ?? personal.committed.get(path) ?? []);
+  const { generated, ...facts } = file;
   return {
-    ...file,
+    ...facts,
     ...(kind === undefined ? {} : { personal: kind }),
     ...(paths.some((path) => uncommitted.has(path)) ? { uncommitted: true } : {}),
-    ...(paths.some((path) => isHook(path, hooksPath)) ? { hook: true } : {}),
+    ...(paths.some((path) => isHook(path, hooksPath)) ? { hook: true } : omitUndefined({ generated })),
   };
 }
 
 function decodePosition(cursor: string, scope: string): Position {
-  const position = decodeCursor<Position>(cursor, ["string", "string", "string", "string", "number"]);
-  const [ofScope, checkpoint, from, since] = position;
-  if (ofScope !== scope || ![checkpoint, from, since || from].every((id) => OBJECT_ID.test(id))) throw invalidCursor();
+  const position = decodeCursor<Position>(cursor, ["string", "string", "string", "string", "number", "string"]);
+  const [ofScope, checkpoint, from, since, , base] = position;
+  if (ofScope !== scope || ![checkpoint, from, since || from, base].every((id) => OBJECT_ID.test(id))) throw invalidCursor();
   return position;
 }
 

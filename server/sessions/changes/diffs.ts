@@ -9,7 +9,7 @@ import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { BaseRemotes, BranchBases } from "./branch-bases.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
 import { findPersonalFiles, type PersonalFiles } from "./personal-files.ts";
-import { commitsBetween, MAX_NAMED_PATHS, mergeBase, treeOf } from "./store-queries.ts";
+import { commitsBetween, MAX_NAMED_PATHS, mergeBase, treeOf, withChanges } from "./store-queries.ts";
 import { changedPaths } from "./tree-diff.ts";
 
 /** The two sides of a review. */
@@ -17,6 +17,8 @@ export interface Diff {
   readonly store: CheckpointStore;
   /** Tree before the changes. */
   readonly from: string;
+  /** Tree before the work of the session: `from` of the scope `branch`. */
+  readonly base: string;
   /** Has the tree with the changes. */
   readonly checkpoint: Checkpoint;
   /** The commits that this one contains are outside of the scope; null if none is. */
@@ -40,12 +42,18 @@ export class Diffs {
     this.#options = options;
   }
 
-  /** @param scope `push` begins before the unpushed commits of a folder */
-  async ofBranch(tenantId: string, session: SessionRuntime, scope: "branch" | "push" = "branch"): Promise<Diff> {
+  /**
+   * @param scope `push` begins before the unpushed commits of a folder
+   * @param fetch whether the mirror is updated first
+   */
+  async ofBranch(tenantId: string, session: SessionRuntime, scope: "branch" | "push" = "branch", fetch = true): Promise<Diff> {
+    const { bases } = this.#options;
     const reading = this.#current(tenantId, session);
-    const { commit, tip, parts, warning } = await this.#options.bases.fetchAndFind(tenantId, session, reading);
+    const finding = fetch ? bases.fetchAndFind(tenantId, session, reading) : bases.find(tenantId, session, await reading);
+    const { commit, tip, parts, warning } = await finding;
     const { store, checkpoint, warnings } = await reading;
-    const diff = { store, from: await treeOf(store.git, commit), checkpoint, since: tip, warnings: [...warnings, warning] };
+    const base = await treeOf(store.git, commit);
+    const diff = { store, from: base, base, checkpoint, since: tip, warnings: [...warnings, warning] };
     const { ofFolder, ofRemotes } = parts ?? { ofFolder: commit, ofRemotes: [] };
     if (commit === null || ofFolder === null) return diff;
     const found = await this.#options.remotes.unpushed(tenantId, session.record, store.path, ofFolder).catch(returnGitError);
@@ -64,6 +72,16 @@ export class Diffs {
     return { ...diff, unpushed, ...(scope === "push" && { from, since }) };
   }
 
+  /** Compares the files with an earlier checkpoint, without the changes of the base in between. @throws GatewayError NOT_FOUND */
+  async since(tenantId: string, session: SessionRuntime, id: string, fetch: boolean): Promise<Diff> {
+    const { store, base, checkpoint, warnings } = await this.ofBranch(tenantId, session, "branch", fetch);
+    const earlier = await store.read(id);
+    if (earlier === null) throw new GatewayError("NOT_FOUND", `The session has no checkpoint ${id}.`);
+    const from = await withChanges(store.git, earlier.tree, await this.#baseOf(tenantId, session, store, earlier), base);
+    const warning = from === null ? "Changes of the base are included. Leaving them out requires git 2.38 or newer." : undefined;
+    return { store, from: from ?? earlier.tree, base, checkpoint, since: checkpoint.head, warnings: [...warnings, warning] };
+  }
+
   /** Returns the files of a diff that are not the work of its session. */
   personalFiles(session: SessionRuntime, diff: Diff): Promise<PersonalFiles> {
     return findPersonalFiles(this.#options.history, session, diff);
@@ -71,8 +89,9 @@ export class Diffs {
 
   async ofUncommitted(tenantId: string, session: SessionRuntime): Promise<Diff> {
     const current = await this.#current(tenantId, session);
-    const { head } = current.checkpoint;
-    return { ...current, from: await treeOf(current.store.git, head), since: head };
+    const { store, checkpoint } = current;
+    const [from, base] = await Promise.all([treeOf(store.git, checkpoint.head), this.#baseOf(tenantId, session, store, checkpoint)]);
+    return { ...current, from, base, since: checkpoint.head };
   }
 
   /** @throws GatewayError NOT_FOUND */
@@ -90,7 +109,12 @@ export class Diffs {
     if (checkpoint === null || (before === null && turn.before !== null)) throw unrecorded;
     const inexact = "A checkpoint of this turn is missing, so changes from before or after it may be included.";
     const warnings = [...(current?.warnings ?? []), turn.isExact && (isRunning || turn.after !== null) ? undefined : inexact];
-    return { store, from: before?.tree ?? EMPTY_TREE, checkpoint, since: before?.head ?? null, warnings };
+    const base = await this.#baseOf(tenantId, session, store, checkpoint);
+    return { store, from: before?.tree ?? EMPTY_TREE, base, checkpoint, since: before?.head ?? null, warnings };
+  }
+
+  async #baseOf(tenantId: string, session: SessionRuntime, store: CheckpointStore, checkpoint: Checkpoint): Promise<string> {
+    return treeOf(store.git, (await this.#options.bases.find(tenantId, session, { store, checkpoint })).commit);
   }
 
   /** Takes a checkpoint. If that fails, returns the newest one with a warning. */

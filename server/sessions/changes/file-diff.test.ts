@@ -1,3 +1,4 @@
+import { Readable } from "node:stream";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Git } from "../git/git.ts";
@@ -5,7 +6,9 @@ import { fileDiff } from "./file-diff.ts";
 import type { TreeFile } from "./tree-diff.ts";
 
 function diffOfNewFile(content: string) {
-  const git = { text: async () => String(content.length), bytes: async () => Buffer.from(content) } as unknown as Git;
+  const read: Git["read"] = (_args, _call, consume) =>
+    consume(Readable.from([Buffer.from(content)])).then(() => ({ exitCode: 0, lines: [] }));
+  const git = { read } as unknown as Git;
   return fileDiff(git, null, { mode: "100644", id: "1" } as TreeFile);
 }
 

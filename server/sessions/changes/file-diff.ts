@@ -4,9 +4,8 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { pauseIfLarge, yieldIfBusy } from "../../core/util/time-slice.ts";
 import { normalizePath } from "../../files/workspace/workspace-path.ts";
-import type { Git } from "../git/git.ts";
-import { decodeLines } from "../git/git.ts";
-import { changedPaths, SUBMODULE, type TreeFile } from "./tree-diff.ts";
+import { decodeLines, expectSuccess, type Git } from "../git/git.ts";
+import { IGNORE_WHITESPACE, SUBMODULE, type TreeChange, type TreeFile } from "./tree-diff.ts";
 
 /** Git treats a file as binary if it has a NUL among this many first bytes. */
 export const SNIFFED_BYTES = 8000;
@@ -31,30 +30,33 @@ export function diffPaths({ path, oldPath = path }: DiffPaths): DiffPaths {
   return { path: normalizePath(path), oldPath: normalizePath(oldPath) };
 }
 
-/** Compares a file of two trees. @throws GatewayError FILE_NOT_FOUND if it does not differ */
-export async function pathDiff(git: Git, from: string, to: string, { path, oldPath = path }: DiffPaths): Promise<FileDiff> {
-  const changes = await changedPaths(git, from, to);
+/** Compares one of the files that differ between two trees. @throws GatewayError FILE_NOT_FOUND if it is not among them */
+export async function pathDiff(
+  git: Git,
+  changes: readonly TreeChange[],
+  { path, oldPath = path }: DiffPaths,
+  ignoreWhitespace = false,
+): Promise<FileDiff> {
   const [newer, older] = [path, oldPath].map((wanted) => changes.find((change) => change.path === wanted));
   if (newer === undefined || older === undefined) {
     throw new GatewayError("FILE_NOT_FOUND", "No file with this path differs between the two trees.");
   }
-  return fileDiff(git, older.before, newer.after);
+  return fileDiff(git, older.before, newer.after, ignoreWhitespace);
 }
 
 /** Compares two versions of a file. Null stands for a file that does not exist. */
-export async function fileDiff(git: Git, before: TreeFile | null, after: TreeFile | null, ignoresWhitespace = false): Promise<FileDiff> {
+export async function fileDiff(git: Git, before: TreeFile | null, after: TreeFile | null, ignoreWhitespace = false): Promise<FileDiff> {
   const versions = await Promise.all([before, after].map((file) => file && readVersion(git, file)));
   const binary = versions.some((version) => version?.bytes.subarray(0, SNIFFED_BYTES).includes(0));
   if (versions.some((version) => version?.isTooLarge)) return { hunks: [], binary, tooLarge: true };
   if (binary) return { hunks: [], binary };
   if (versions.some((version) => version !== null && hasTooManyLines(version.bytes))) return { hunks: [], binary, tooLarge: true };
   const [oldContent, newContent] = versions.map((version) => (version === null ? undefined : decodeLines(version.bytes)));
+  const options = ["--no-ext-diff", "--no-textconv", "--text", ...(ignoreWhitespace ? [IGNORE_WHITESPACE] : [])];
   const hunks =
     before === null || after === null || before.mode === SUBMODULE || after.mode === SUBMODULE
       ? replacement(oldContent ?? "", newContent ?? "")
-      : await parseHunks(
-          await git.bytes(["diff", "--no-ext-diff", "--no-textconv", "--text", ...(ignoresWhitespace ? ["-w"] : []), before.id, after.id]),
-        );
+      : await parseHunks(await git.bytes(["diff", ...options, before.id, after.id]));
   await pauseIfLarge({ length: (oldContent?.length ?? 0) + (newContent?.length ?? 0) });
   return { hunks, binary, ...omitUndefined({ oldContent, newContent }) };
 }
@@ -70,21 +72,20 @@ function hasTooManyLines(bytes: Buffer): boolean {
 
 async function readVersion(git: Git, { mode, id }: TreeFile): Promise<Version> {
   if (mode === SUBMODULE) return { bytes: Buffer.from(`Subproject commit ${id}\n`), isTooLarge: false };
-  if (Number(await git.text(["cat-file", "-s", id])) <= LIMITS.fileBytes) {
-    return { bytes: await git.bytes(["cat-file", "blob", id]), isTooLarge: false };
-  }
-  let bytes = Buffer.alloc(0);
+  const pieces: Buffer[] = [];
+  let size = 0;
   const enough = new AbortController();
   const reading = git.read(["cat-file", "blob", id], { signal: enough.signal }, async (output) => {
     for await (const piece of output as AsyncIterable<Buffer>) {
-      if (bytes.length < SNIFFED_BYTES) bytes = Buffer.concat([bytes, piece]);
+      size += piece.length;
+      if (size <= LIMITS.fileBytes) pieces.push(piece);
       else enough.abort();
     }
   });
-  await reading.catch((error: unknown) => {
+  await reading.then(expectSuccess).catch((error: unknown) => {
     if (!enough.signal.aborted) throw error;
   });
-  return { bytes, isTooLarge: true };
+  return { bytes: Buffer.concat(pieces), isTooLarge: enough.signal.aborted };
 }
 
 /** Parses the unified diff of one file, and lets other work run. */

@@ -52,6 +52,16 @@ export async function combinedBase(git: Git, commits: readonly string[]): Promis
   return { commit, parents };
 }
 
+/** Returns a tree with the changes between two other trees, and markers where they conflict; null if git is older than 2.38. */
+export async function withChanges(git: Git, tree: string, from: string, to: string): Promise<string | null> {
+  if (from === to) return tree;
+  const commit = (...args: string[]) => git.text(["commit-tree", "-m", "Base", ...args], { environment: MERGER });
+  const base = await commit(from);
+  const sides = await Promise.all([tree, to].map((side) => commit("-p", base, side)));
+  const [merged = ""] = (await git.run(["merge-tree", "--write-tree", ...sides])).output.toString().split("\n", 1);
+  return OBJECT_ID.test(merged) ? merged : null;
+}
+
 /** Whether a commit contains another one, or equals it. */
 export async function isAncestor(git: Git, ancestor: string, commit: string): Promise<boolean> {
   return (await mergeBase(git, ancestor, commit)) === ancestor;

@@ -1,6 +1,8 @@
+import { createHash, type Hash } from "node:crypto";
 import { PassThrough } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ChangedFile, ChangeTotals } from "../../../generated/gateway/types.ts";
+import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import { EMPTY_TREE } from "../git/checkpoint.ts";
 import { configVariables, decodePath, expectSuccess, type Git, splitBytes } from "../git/git.ts";
 
@@ -28,6 +30,9 @@ const MODES: Readonly<Record<string, ChangedFile["mode"]>> = { "100755": "execut
 /** Attributes such as `-diff` must not hide content. Larger files count as binary, so that git does not load them to count lines. */
 const PLAIN = { GIT_ATTR_SOURCE: EMPTY_TREE, ...configVariables([["core.bigFileThreshold", "32m"]]) };
 const DIFF_TREE = ["diff-tree", "-r", "--no-ext-diff", "--no-textconv", "--ignore-submodules=none"];
+export const IGNORE_WHITESPACE = "--ignore-all-space";
+/** Number of characters of a fingerprint, in Base64. */
+const FINGERPRINT_LENGTH = 22;
 
 /** Returns the paths that differ between two trees, without reading their content. A rename is a deletion and a creation. */
 export async function changedPaths(git: Git, from: string, to: string): Promise<TreeChange[]> {
@@ -45,7 +50,57 @@ export async function changedPaths(git: Git, from: string, to: string): Promise<
 /** Returns the files that differ between two trees, with renames and numbers of lines, sorted by path. */
 export async function changedFiles(git: Git, from: string, to: string): Promise<ChangedFile[]> {
   if (from === to) return [];
-  return parseFiles(await git.with(PLAIN).bytes([...DIFF_TREE, "-z", "--raw", "--numstat", "--find-renames", from, to]));
+  return (await listFiles(git, from, to)).map(({ file }) => file);
+}
+
+/** Like `changedFiles`, with the fingerprint of each. */
+export async function fingerprintedFiles(git: Git, from: string, to: string): Promise<ChangedFile[]> {
+  if (from === to) return [];
+  const [files, edits] = await Promise.all([listFiles(git, from, to), hashEdits(git, from, to)]);
+  return files.map(({ file, ids }) => {
+    const { path, oldPath, mode, oldMode, binary } = file;
+    const facts = [path, oldPath, mode, oldMode, (binary ? undefined : edits.get(ids)) ?? ids];
+    return { ...file, fingerprint: createHash("sha256").update(JSON.stringify(facts)).digest("base64url").slice(0, FINGERPRINT_LENGTH) };
+  });
+}
+
+/** Returns the files of two trees without counting the lines that differ only in whitespace. */
+export async function recountWithoutWhitespace(git: Git, from: string, to: string, files: readonly ChangedFile[]): Promise<ChangedFile[]> {
+  const output = await git.with(PLAIN).bytes([...DIFF_TREE, "-z", "--numstat", "--find-renames", IGNORE_WHITESPACE, from, to]);
+  const records = splitBytes(output, "\0");
+  const counts = new Map<string, Pick<ChangedFile, "additions" | "deletions">>();
+  for (let at = 0; at < records.length; at++) {
+    const [, added, deleted, path] = /^(\S+)\t(\S+)\t(.*)$/s.exec(decodePath(records[at] as Buffer)) ?? [];
+    // The two paths of a renamed file are the next records.
+    if (!path) at += 2;
+    counts.set(path || decodePath(records[at] as Buffer), { additions: Number(added) || 0, deletions: Number(deleted) || 0 });
+  }
+  return files.map((file) => ({ ...file, additions: 0, deletions: 0, ...counts.get(file.path) }));
+}
+
+/** Hashes the hunks of each edited file, with their context but without line numbers. The keys are `OLD..NEW`, the IDs of its contents. */
+async function hashEdits(git: Git, from: string, to: string): Promise<Map<string, string>> {
+  const args = [...DIFF_TREE, "--patch", "--full-index", "--find-renames", "--diff-filter=MR", from, to];
+  const hashes = new Map<string, Hash>();
+  let hash: Hash | undefined;
+  let isInHunk = false;
+  let begun = "";
+  for await (const piece of streamOutput(git.with(PLAIN), args, {})) {
+    await yieldIfBusy();
+    const lines = Buffer.from(piece).toString("latin1").split("\n");
+    lines[0] = begun + lines[0];
+    begun = lines.pop() ?? "";
+    for (const line of lines) {
+      if (line.startsWith("diff ")) isInHunk = false;
+      else if (line.startsWith("@@ ")) isInHunk = true;
+      else if (isInHunk) hash?.update(`${line}\n`, "latin1");
+      else if (line.startsWith("index ")) {
+        hash = createHash("sha256");
+        hashes.set(line.split(" ")[1] ?? "", hash);
+      }
+    }
+  }
+  return new Map([...hashes].map(([ids, each]) => [ids, each.digest("base64")]));
 }
 
 export function changeTotals(files: readonly ChangedFile[]): ChangeTotals {
@@ -54,8 +109,9 @@ export function changeTotals(files: readonly ChangedFile[]): ChangeTotals {
 }
 
 /** Streams the difference of two trees as a patch for `git apply`. */
-export function streamPatch(git: Git, from: string, to: string, signal: AbortSignal): AsyncIterable<Uint8Array> {
-  return streamOutput(git.with(PLAIN), [...DIFF_TREE, "--patch", "--binary", "--full-index", "--find-renames", from, to], { signal });
+export function streamPatch(git: Git, from: string, to: string, signal: AbortSignal, ignoreWhitespace = false): AsyncIterable<Uint8Array> {
+  const options = ["--patch", "--binary", "--full-index", "--find-renames", ...(ignoreWhitespace ? [IGNORE_WHITESPACE] : [])];
+  return streamOutput(git.with(PLAIN), [...DIFF_TREE, ...options, from, to], { signal });
 }
 
 /** Streams the output of a command, which starts with the first read and is stopped if the reader leaves. @throws GitError if it fails */
@@ -88,17 +144,19 @@ function parseHeader(header: Buffer): Pick<TreeChange, "before" | "after"> & { r
   };
 }
 
-/** Parses the records of `--raw`, and those of `--numstat` that follow in the same order. */
-function parseFiles(output: Buffer): ChangedFile[] {
+/** Reads the records of `--raw`, and those of `--numstat` that follow in the same order. `ids` is `OLD..NEW`, as in a patch. */
+async function listFiles(git: Git, from: string, to: string): Promise<{ file: ChangedFile; ids: string }[]> {
+  const output = await git.with(PLAIN).bytes([...DIFF_TREE, "-z", "--raw", "--numstat", "--find-renames", from, to]);
   const fields = splitBytes(output, "\0");
   let at = 0;
   const next = () => fields[at++] ?? Buffer.alloc(0);
-  const named: Omit<ChangedFile, "additions" | "deletions" | "binary">[] = [];
+  const named: (Omit<ChangedFile, "additions" | "deletions" | "binary"> & { ids: string })[] = [];
   while (fields[at]?.[0] === ":".charCodeAt(0)) {
     const { before, after, isRename } = parseHeader(next());
     const [oldMode, newMode] = [before, after].map((file) => (file === null ? undefined : (MODES[file.mode] ?? "file")));
     const mode = newMode ?? oldMode ?? "file";
     named.push({
+      ids: `${before?.id}..${after?.id}`,
       ...(isRename ? { oldPath: decodePath(next()) } : {}),
       path: decodePath(next()),
       change: isRename ? "renamed" : before === null ? "created" : after === null ? "deleted" : "modified",
@@ -106,11 +164,11 @@ function parseFiles(output: Buffer): ChangedFile[] {
       ...(oldMode === undefined || oldMode === mode ? {} : { oldMode }),
     });
   }
-  const files = named.map((file) => {
+  const files = named.map(({ ids, ...file }) => {
     const [added = "", deleted = ""] = next().toString().split("\t");
     if (file.change === "renamed") at += 2;
     const binary = added === "-";
-    return { ...file, additions: binary ? 0 : Number(added), deletions: binary ? 0 : Number(deleted), binary };
+    return { ids, file: { ...file, additions: binary ? 0 : Number(added), deletions: binary ? 0 : Number(deleted), binary } };
   });
-  return files.sort((one, other) => (one.path < other.path ? -1 : 1));
+  return files.sort((one, other) => (one.file.path < other.file.path ? -1 : 1));
 }

@@ -27,19 +27,24 @@ export const COMMANDS = [
       uncommitted: { type: "boolean", about: "only what is not committed" },
       push: { type: "boolean", about: "also your unpushed commits: all that a push would publish" },
       turn: { type: "string", value: "ID", about: "only what this turn has changed" },
+      since: { type: "string", value: "CHECKPOINT", about: "only what has changed since this command printed that checkpoint" },
+      "ignore-whitespace": { type: "boolean", short: "w", about: "leave out lines that differ only in whitespace" },
       patch: { type: "boolean", short: "p", about: "print the difference as a patch for git apply" },
       ...COMMON,
     },
     async run({ args: [sessionId], options, rest }) {
-      const { turn: turnId, uncommitted, push, patch } = options;
+      const { turn: turnId, since: checkpoint, uncommitted, push, patch } = options;
+      const ignoreWhitespace = options["ignore-whitespace"] === true;
       if (uncommitted && turnId !== undefined) throw new UsageError("Use either --uncommitted or --turn.");
       if (push && (uncommitted || turnId !== undefined)) throw new UsageError("Use --push without --uncommitted and --turn.");
+      const other = turnId !== undefined ? "turn" : uncommitted ? "uncommitted" : push ? "push" : "branch";
+      if (checkpoint !== undefined && other !== "branch") throw new UsageError("Use --since without --uncommitted, --push and --turn.");
       if (patch && options.json) throw new UsageError("Use either --patch or --json.");
-      const scope = turnId !== undefined ? "turn" : uncommitted ? "uncommitted" : push ? "push" : "branch";
-      const request = { sessionId, scope, limit: PAGE_SIZE, ...(turnId === undefined ? {} : { turnId }) } as const;
+      const scope = checkpoint === undefined ? ({ scope: other } as const) : ({ scope: "since", checkpoint } as const);
+      const request = { sessionId, ...scope, ignoreWhitespace, limit: PAGE_SIZE, ...(turnId === undefined ? {} : { turnId }) } as const;
       const { body: first } = await rest.sessionChanges.list(request);
       if (patch) {
-        await printBody((await rest.sessionChanges.patch({ sessionId, from: first.from, to: first.to })).body);
+        await printBody((await rest.sessionChanges.patch({ sessionId, from: first.from, to: first.to, ignoreWhitespace })).body);
         return reviewWarningOf(first);
       }
       const items = [...first.items];
@@ -116,9 +121,9 @@ export const COMMANDS = [
   }),
 ];
 
-function table({ items, totals, commits, to }: ChangedFilePage): string {
+function table({ items, totals, commits, to, checkpoint }: ChangedFilePage): string {
   const summary = `${formatTotals(totals)}, tree ${to}`;
-  return [formatChangedFiles(items), "", summary, ...commits.map(formatCommit)].join("\n");
+  return [formatChangedFiles(items), "", summary, `checkpoint ${checkpoint}`, ...commits.map(formatCommit)].join("\n");
 }
 
 function formatCommit({ commit, subject }: CommitSummary): string {

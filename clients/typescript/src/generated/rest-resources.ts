@@ -862,10 +862,18 @@ export interface SessionChangesListParams {
    * - `push`: like `branch`, but before the `unpushed` commits. A push of all work would publish these changes.
    * - `uncommitted`: HEAD.
    * - `turn`: the start of the turn `turnId` is compared with its end.
+   * - `since`: the earlier `checkpoint`. Changes that an update from the base has brought are left out. Where they conflict with the
+   * checkpoint, the tree `from` has conflict markers, so that the changes show the resolution.
    */
-  readonly scope?: "branch" | "push" | "uncommitted" | "turn";
+  readonly scope?: "branch" | "push" | "uncommitted" | "turn" | "since";
   /** The turn. Required for the scope `turn`, and rejected for others. */
   readonly turnId?: TurnId;
+  /** The `checkpoint` of earlier changes. Required for the scope `since`, and rejected for others. */
+  readonly checkpoint?: GitObjectId;
+  /** If true, lines that differ only in whitespace are not counted. Their files are still listed. */
+  readonly ignoreWhitespace?: boolean;
+  /** If false, the base is used as it was last fetched, which is faster. The scopes `uncommitted` and `turn` never fetch it. */
+  readonly fetch?: boolean;
 }
 
 export interface SessionChangesDiffParams {
@@ -878,6 +886,8 @@ export interface SessionChangesDiffParams {
   readonly path: string;
   /** Earlier path of a renamed file. */
   readonly oldPath?: string;
+  /** If true, lines that differ only in whitespace count as unchanged, and have their new text. */
+  readonly ignoreWhitespace?: boolean;
 }
 
 export interface SessionChangesPatchParams {
@@ -886,6 +896,8 @@ export interface SessionChangesPatchParams {
   readonly from: GitObjectId;
   /** Tree with the changes. */
   readonly to: GitObjectId;
+  /** If true, lines that differ only in whitespace count as unchanged. Such a patch is for reading, and may not apply. */
+  readonly ignoreWhitespace?: boolean;
 }
 
 export interface SessionCommitsCreateParams {
@@ -3493,7 +3505,7 @@ export class SessionChangesRest {
    * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/changes`.
    */
   list(input: SessionChangesListParams, options?: RequestOptions): RestPages<ChangedFilePage, ChangedFile> {
-    return this.#rest.pages<ChangedFilePage, ChangedFile>({"method":"GET","path":"/api/v1/sessions/{sessionId}/changes","body":"json","query":["limit","cursor","scope","turnId"]}, input, options);
+    return this.#rest.pages<ChangedFilePage, ChangedFile>({"method":"GET","path":"/api/v1/sessions/{sessionId}/changes","body":"json","query":["limit","cursor","scope","turnId","checkpoint","ignoreWhitespace","fetch"]}, input, options);
   }
 
   /**
@@ -3502,7 +3514,7 @@ export class SessionChangesRest {
    * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/changes/diff`.
    */
   diff(input: SessionChangesDiffParams, options?: RequestOptions): Promise<Answer<FileDiff>> {
-    return this.#rest.request<FileDiff>({"method":"GET","path":"/api/v1/sessions/{sessionId}/changes/diff","body":"json","query":["from","to","path","oldPath"]}, input, options);
+    return this.#rest.request<FileDiff>({"method":"GET","path":"/api/v1/sessions/{sessionId}/changes/diff","body":"json","query":["from","to","path","oldPath","ignoreWhitespace"]}, input, options);
   }
 
   /**
@@ -3511,7 +3523,7 @@ export class SessionChangesRest {
    * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/changes/patch`.
    */
   patch(input: SessionChangesPatchParams, options?: RequestOptions): Promise<Answer<Response>> {
-    return this.#rest.request<Response>({"method":"GET","path":"/api/v1/sessions/{sessionId}/changes/patch","body":"bytes","query":["from","to"]}, input, options);
+    return this.#rest.request<Response>({"method":"GET","path":"/api/v1/sessions/{sessionId}/changes/patch","body":"bytes","query":["from","to","ignoreWhitespace"]}, input, options);
   }
 }
 

@@ -1208,6 +1208,16 @@ export interface ChangedFile {
   deletions: Count;
   /** Whether git treats the file as binary. */
   binary: boolean;
+  /**
+   * Identifies the change of this path, so that a client can remember that it was viewed. It stays the same when the change is committed,
+   * or other lines of the base change. In the scope `since`, it is that of the scope `branch` if that has the file.
+   */
+  fingerprint?: string;
+  /**
+   * True for a lock file or a generated file, whose lines a client may fold. Absent otherwise. The name decides, unless `.gitattributes`
+   * has `linguist-generated`, `gitlab-generated` or `-diff`. Only the attributes of the session's base count, not those that it has changed.
+   */
+  generated?: boolean;
   /** True if the working file differs from HEAD, so that a pull request would lack that part. Absent otherwise, and for a turn. */
   uncommitted?: boolean;
   /** True if the file is a git hook or configures hooks, and so may run on the machine of whoever checks it out. Absent otherwise. */
@@ -1250,7 +1260,7 @@ export interface ChangedFilePage {
   committedPersonal?: WorkspacePath[];
   /** Present on the first page of the scopes `branch` and `push` if a push would publish commits of the folder. */
   unpushed?: UnpushedCommits;
-  /** Commits up to `head` that belong to the scope, newest first, at most 100. */
+  /** Commits up to `head` that belong to the scope, newest first, at most 100. Empty for the scope `since`. */
   commits: CommitSummary[];
   /** Paths that the checkpoint does not contain. Absent if there are none. */
   skipped?: SkippedPath[];

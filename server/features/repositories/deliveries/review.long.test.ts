@@ -106,6 +106,58 @@ test("every kind of file is listed, compared and patched, and later pages keep t
   expect(await sh(folder, "git apply --index ../patch 2>/dev/null; git write-tree")).toBe(first.to);
 });
 
+test("generated files are marked by their names and the base's attributes, and whitespace can be ignored", async () => {
+  const folder = await createRepository({
+    ".gitattributes": "*.out linguist-generated\r\n*.svg -diff\r\n*.png binary\r\n",
+    a: "a b\nc\n",
+    b: "b\n",
+  });
+  await sh(
+    folder,
+    String.raw`seq 9 > old; mkdir own; printf '*.out -linguist-generated\n*.lock linguist-generated=false\n' > own/.gitattributes
+    git add .; git commit -qm Own`,
+  );
+  const { gateway, url, call, changes, work } = await startReview(folder);
+  await work(String.raw`echo '* linguist-generated' >> .gitattributes; git commit -qam Hide; mkdir .husky; printf '\0' > x.png
+    for name in x.out x.svg yarn.lock own/x.out own/yarn.lock own/x.svg .husky/x.out; do echo $name > $name; done
+    printf 'a  b\r\nd\n' > a; echo ' b' > b; rm old; (echo ' 1'; seq 2 10) > renamed`);
+  for (const scope of ["branch", "uncommitted"]) {
+    const generated = (await changes(`scope=${scope}`)).items.flatMap(({ path, generated }) => (generated ? path : []));
+    expect(generated).toEqual(["own/x.svg", "x.out", "x.svg", "yarn.lock"]);
+  }
+  const { items, from, to } = await changes("ignoreWhitespace=true");
+  expect(items.filter(({ path }) => !path.includes("."))).toMatchObject([
+    { path: "a", additions: 1, deletions: 1 },
+    { path: "b", additions: 0, deletions: 0 },
+    { path: "renamed", additions: 1, deletions: 0 },
+  ]);
+  const range = `from=${from}&to=${to}&ignoreWhitespace=true`;
+  expect(await call("GET", `/changes/diff?${range}&path=a`)).toMatchObject({ hunks: [{ lines: [" a  b\r", "-c", "+d"] }] });
+  expect(await (await gateway.request("GET", `${url}/changes/patch?${range}`)).text()).not.toContain("+ b");
+});
+
+test("fingerprints and the changes since a checkpoint leave out an update from the base", async () => {
+  const folder = await createRepository();
+  await sh(folder, "seq 20 > a; git add a; git commit -qm A");
+  const { call, changes, work } = await startReview(folder);
+  await work("(seq 17; echo ours; seq 18 20) > a");
+  const seen = await changes();
+  await sh(folder, "seq 0 20 > a; echo x > colleague; git add .; git commit -qm Theirs");
+  await work(`git commit -qam Ours; git pull -q --rebase '${folder}' main; echo new > b`);
+  const updated = await changes();
+  expect(updated.items[0]?.fingerprint).toBe(seen.items[0]?.fingerprint);
+  expect((await changes(`scope=since&checkpoint=${seen.checkpoint}`)).items).toEqual([updated.items[1]]);
+
+  // The line only moves, and the update is undone, as by a rewind.
+  await work(`git reset -q --hard ${seen.head}; (seq 16; echo ours; seq 17 20) > a`);
+  const { items } = await changes(`scope=since&checkpoint=${updated.checkpoint}&fetch=false`);
+  expect(items).toMatchObject([{ path: "a", additions: 1, deletions: 1, fingerprint: (await changes()).items[0]?.fingerprint }]);
+  expect(items[0]?.fingerprint).not.toBe(seen.items[0]?.fingerprint);
+  expect(await call("GET", `/changes?scope=since&checkpoint=${seen.to}`)).toMatchObject({ code: "NOT_FOUND" });
+  for (const query of ["scope=since", `checkpoint=${seen.checkpoint}`])
+    expect(await call("GET", `/changes?${query}`)).toMatchObject({ code: "INVALID_MESSAGE" });
+});
+
 test("a commit has the reviewed files, runs hooks, and leaves the other files as they were", async () => {
   const folder = await createRepository({ a: "1\n", b: "1\n" });
   await sh(folder, "git config user.name Grace; git config user.email grace@example.com");

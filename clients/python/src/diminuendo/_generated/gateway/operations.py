@@ -3320,8 +3320,11 @@ class SessionChangesOperations:
         session_id: SessionId,
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
-        scope: Optional[Literal["branch", "push", "uncommitted", "turn"]] = None,
+        scope: Optional[Literal["branch", "push", "uncommitted", "turn", "since"]] = None,
         turn_id: Optional[TurnId] = None,
+        checkpoint: Optional[GitObjectId] = None,
+        ignore_whitespace: Optional[bool] = None,
+        fetch: Optional[bool] = None,
     ) -> ChangedFilePage:
         """Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first.
 
@@ -3336,7 +3339,12 @@ class SessionChangesOperations:
           - `push`: like `branch`, but before the `unpushed` commits. A push of all work would publish these changes.
           - `uncommitted`: HEAD.
           - `turn`: the start of the turn `turnId` is compared with its end.
+          - `since`: the earlier `checkpoint`. Changes that an update from the base has brought are left out. Where they conflict with the
+          checkpoint, the tree `from` has conflict markers, so that the changes show the resolution.
         - turn_id: The turn. Required for the scope `turn`, and rejected for others.
+        - checkpoint: The `checkpoint` of earlier changes. Required for the scope `since`, and rejected for others.
+        - ignore_whitespace: If true, lines that differ only in whitespace are not counted. Their files are still listed.
+        - fetch: If false, the base is used as it was last fetched, which is faster. The scopes `uncommitted` and `turn` never fetch it.
         """
         request = Request(
             "GET",
@@ -3351,6 +3359,9 @@ class SessionChangesOperations:
                     "cursor": cursor,
                     "scope": scope,
                     "turnId": turn_id,
+                    "checkpoint": checkpoint,
+                    "ignoreWhitespace": ignore_whitespace,
+                    "fetch": fetch,
                 },
             ),
         )
@@ -3363,8 +3374,11 @@ class SessionChangesOperations:
         *,
         session_id: SessionId,
         limit: Optional[int] = None,
-        scope: Optional[Literal["branch", "push", "uncommitted", "turn"]] = None,
+        scope: Optional[Literal["branch", "push", "uncommitted", "turn", "since"]] = None,
         turn_id: Optional[TurnId] = None,
+        checkpoint: Optional[GitObjectId] = None,
+        ignore_whitespace: Optional[bool] = None,
+        fetch: Optional[bool] = None,
     ) -> AsyncIterator[ChangedFile]:
         """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
         request = Request(
@@ -3379,6 +3393,9 @@ class SessionChangesOperations:
                     "limit": limit,
                     "scope": scope,
                     "turnId": turn_id,
+                    "checkpoint": checkpoint,
+                    "ignoreWhitespace": ignore_whitespace,
+                    "fetch": fetch,
                 },
             ),
         )
@@ -3392,6 +3409,7 @@ class SessionChangesOperations:
         to: GitObjectId,
         path: str,
         old_path: Optional[str] = None,
+        ignore_whitespace: Optional[bool] = None,
     ) -> FileDiff:
         """Returns the difference of one file.
 
@@ -3403,6 +3421,7 @@ class SessionChangesOperations:
         - to: Tree with the changes.
         - path: Path of the file.
         - old_path: Earlier path of a renamed file.
+        - ignore_whitespace: If true, lines that differ only in whitespace count as unchanged, and have their new text.
         """
         request = Request(
             "GET",
@@ -3418,6 +3437,7 @@ class SessionChangesOperations:
                 },
                 {
                     "oldPath": old_path,
+                    "ignoreWhitespace": ignore_whitespace,
                 },
             ),
         )
@@ -3431,6 +3451,7 @@ class SessionChangesOperations:
         session_id: SessionId,
         from_: GitObjectId,
         to: GitObjectId,
+        ignore_whitespace: Optional[bool] = None,
     ) -> AsyncIterator[bytes]:
         """Downloads the difference as a patch for `git apply`, with binary files.
 
@@ -3440,6 +3461,7 @@ class SessionChangesOperations:
 
         - from_: Tree before the changes.
         - to: Tree with the changes.
+        - ignore_whitespace: If true, lines that differ only in whitespace count as unchanged. Such a patch is for reading, and may not apply.
         """
         request = Request(
             "GET",
@@ -3447,10 +3469,15 @@ class SessionChangesOperations:
             path_parameters={
                 "sessionId": session_id,
             },
-            query={
-                "from": from_,
-                "to": to,
-            },
+            query=gathered(
+                {
+                    "from": from_,
+                    "to": to,
+                },
+                {
+                    "ignoreWhitespace": ignore_whitespace,
+                },
+            ),
         )
         return self._requester.read(request)
 

@@ -3319,8 +3319,11 @@ class SyncSessionChangesOperations:
         session_id: SessionId,
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
-        scope: Optional[Literal["branch", "push", "uncommitted", "turn"]] = None,
+        scope: Optional[Literal["branch", "push", "uncommitted", "turn", "since"]] = None,
         turn_id: Optional[TurnId] = None,
+        checkpoint: Optional[GitObjectId] = None,
+        ignore_whitespace: Optional[bool] = None,
+        fetch: Optional[bool] = None,
     ) -> ChangedFilePage:
         """Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first.
 
@@ -3335,7 +3338,12 @@ class SyncSessionChangesOperations:
           - `push`: like `branch`, but before the `unpushed` commits. A push of all work would publish these changes.
           - `uncommitted`: HEAD.
           - `turn`: the start of the turn `turnId` is compared with its end.
+          - `since`: the earlier `checkpoint`. Changes that an update from the base has brought are left out. Where they conflict with the
+          checkpoint, the tree `from` has conflict markers, so that the changes show the resolution.
         - turn_id: The turn. Required for the scope `turn`, and rejected for others.
+        - checkpoint: The `checkpoint` of earlier changes. Required for the scope `since`, and rejected for others.
+        - ignore_whitespace: If true, lines that differ only in whitespace are not counted. Their files are still listed.
+        - fetch: If false, the base is used as it was last fetched, which is faster. The scopes `uncommitted` and `turn` never fetch it.
         """
         request = Request(
             "GET",
@@ -3350,6 +3358,9 @@ class SyncSessionChangesOperations:
                     "cursor": cursor,
                     "scope": scope,
                     "turnId": turn_id,
+                    "checkpoint": checkpoint,
+                    "ignoreWhitespace": ignore_whitespace,
+                    "fetch": fetch,
                 },
             ),
         )
@@ -3362,8 +3373,11 @@ class SyncSessionChangesOperations:
         *,
         session_id: SessionId,
         limit: Optional[int] = None,
-        scope: Optional[Literal["branch", "push", "uncommitted", "turn"]] = None,
+        scope: Optional[Literal["branch", "push", "uncommitted", "turn", "since"]] = None,
         turn_id: Optional[TurnId] = None,
+        checkpoint: Optional[GitObjectId] = None,
+        ignore_whitespace: Optional[bool] = None,
+        fetch: Optional[bool] = None,
     ) -> Generator[ChangedFile, None, None]:
         """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
         request = Request(
@@ -3378,6 +3392,9 @@ class SyncSessionChangesOperations:
                     "limit": limit,
                     "scope": scope,
                     "turnId": turn_id,
+                    "checkpoint": checkpoint,
+                    "ignoreWhitespace": ignore_whitespace,
+                    "fetch": fetch,
                 },
             ),
         )
@@ -3391,6 +3408,7 @@ class SyncSessionChangesOperations:
         to: GitObjectId,
         path: str,
         old_path: Optional[str] = None,
+        ignore_whitespace: Optional[bool] = None,
     ) -> FileDiff:
         """Returns the difference of one file.
 
@@ -3402,6 +3420,7 @@ class SyncSessionChangesOperations:
         - to: Tree with the changes.
         - path: Path of the file.
         - old_path: Earlier path of a renamed file.
+        - ignore_whitespace: If true, lines that differ only in whitespace count as unchanged, and have their new text.
         """
         request = Request(
             "GET",
@@ -3417,6 +3436,7 @@ class SyncSessionChangesOperations:
                 },
                 {
                     "oldPath": old_path,
+                    "ignoreWhitespace": ignore_whitespace,
                 },
             ),
         )
@@ -3430,6 +3450,7 @@ class SyncSessionChangesOperations:
         session_id: SessionId,
         from_: GitObjectId,
         to: GitObjectId,
+        ignore_whitespace: Optional[bool] = None,
     ) -> Generator[bytes, None, None]:
         """Downloads the difference as a patch for `git apply`, with binary files.
 
@@ -3439,6 +3460,7 @@ class SyncSessionChangesOperations:
 
         - from_: Tree before the changes.
         - to: Tree with the changes.
+        - ignore_whitespace: If true, lines that differ only in whitespace count as unchanged. Such a patch is for reading, and may not apply.
         """
         request = Request(
             "GET",
@@ -3446,10 +3468,15 @@ class SyncSessionChangesOperations:
             path_parameters={
                 "sessionId": session_id,
             },
-            query={
-                "from": from_,
-                "to": to,
-            },
+            query=gathered(
+                {
+                    "from": from_,
+                    "to": to,
+                },
+                {
+                    "ignoreWhitespace": ignore_whitespace,
+                },
+            ),
         )
         return self._requester.read(request)
 

@@ -2735,6 +2735,14 @@ class ChangedFile(TypedDict):
     """Number of deleted lines; 0 for a binary file."""
     binary: bool
     """Whether git treats the file as binary."""
+    fingerprint: NotRequired[str]
+    """Identifies the change of this path, so that a client can remember that it was viewed. It stays the same when the change is committed,
+    or other lines of the base change. In the scope `since`, it is that of the scope `branch` if that has the file.
+    """
+    generated: NotRequired[bool]
+    """True for a lock file or a generated file, whose lines a client may fold. Absent otherwise. The name decides, unless `.gitattributes`
+    has `linguist-generated`, `gitlab-generated` or `-diff`. Only the attributes of the session's base count, not those that it has changed.
+    """
     uncommitted: NotRequired[bool]
     """True if the working file differs from HEAD, so that a pull request would lack that part. Absent otherwise, and for a turn."""
     hook: NotRequired[bool]
