@@ -46,6 +46,11 @@ test("a task on a folder with uncommitted work ends as a reviewed commit on a br
   const review = await page.locator(".changes").innerText();
   for (const fact of ["5 changed files", "your own change", "file → executable", "renamed from old name.md", "git hook"])
     expect(review).toContain(fact);
+  await page.getByRole("treeitem", { name: /^cart\.js/ }).click();
+  await page.keyboard.press("h");
+  await page.locator(".diff-cell.removed :focus").waitFor();
+  await page.keyboard.press("v");
+  await page.getByText("1 of 5 viewed").waitFor();
   expect(await findingsInBothThemes(page)).toEqual([]);
   await page.setViewportSize(PHONE);
   await expectNoOverflow(page);

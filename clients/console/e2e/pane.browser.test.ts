@@ -31,9 +31,9 @@ test("comments on lines survive a reload and a change of the file, and go with t
   expect(await readFile(await download.path(), "utf8")).toBe(`${HEAD}sum += price * quantity;\n`);
   await button("27 unchanged lines").click();
   await page.getByRole("radio", { name: "Split" }).check();
-  await button("Line 30: comment").press("ArrowDown");
+  await button("Line 30: comment").press("Shift+ArrowDown");
   await page.keyboard.press("Enter");
-  await page.getByRole("textbox", { name: "Comment on cart.js:31" }).waitFor();
+  await page.getByRole("textbox", { name: "Comment on cart.js:30-31" }).waitFor();
   await page.keyboard.type("Default to 1.");
   await page.getByRole("separator").press("Home");
   expect(await findings(page)).toEqual([]);
@@ -47,6 +47,9 @@ test("comments on lines survive a reload and a change of the file, and go with t
     .locator(".split .diff-row", { has: button("Line 32: comment") })
     .getByText("Default to 1.")
     .waitFor();
+  await page.getByLabel("Which changes").selectOption("Since I last looked");
+  await expect.poll(() => page.locator(".diff-cell.added .content").allInnerTexts()).toContain("// New");
+  await page.getByLabel("Which changes").selectOption("branch");
 
   await page.setViewportSize(PHONE);
   await page.emulateMedia({ colorScheme: "dark" });

@@ -16,6 +16,7 @@ import { OtherComments } from "../review/comments/comment-card.tsx";
 import { ChangesFrame } from "../review/diff/changes-frame.tsx";
 import { numberedLines } from "../review/diff/diff-lines.ts";
 import { FileSection } from "../review/diff/file-section.tsx";
+import type { ListedFile } from "../review/diff/listed-file.ts";
 import { GitChanges } from "../review/git-changes.tsx";
 import { CloneNote } from "../review/repository-notes.tsx";
 import { originOf } from "../review/session-origin.ts";
@@ -29,9 +30,6 @@ import { Switch } from "../ui/switch.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { type FileChange, fileChanges, lastChanged } from "./changed-files.ts";
 import "../styles/changes.css";
-
-/** Number of files whose changes are shown at once. */
-const SHOWN = 30;
 
 /** The changes of a session: from git if its workspace is a repository, and otherwise from the versions of its files. */
 export function Changes(tab: TabProps): JSX.Element {
@@ -52,12 +50,13 @@ export function Changes(tab: TabProps): JSX.Element {
 function VersionChanges({ session, view, route, failure }: TabProps & { failure: ComponentChildren }): JSX.Element {
   const { id: sessionId } = session;
   const [isOfLastTurn, setOfLastTurn] = useState(false);
-  const [limit, setLimit] = useState(SHOWN);
   const last = lastChanged(view.turns);
   const named = view.turns.find(({ id }) => "turnId" in route && id === route.turnId);
   const turn = named ?? (isOfLastTurn ? last : undefined);
   const changes = fileChanges(turn === undefined ? view : { ...view, turns: [turn] }, isOfLastTurn || turn !== undefined);
-  const listed = changes.slice(0, limit);
+  const listed = changes
+    .map((change) => ({ ...listedFile(change), versions: change }))
+    .sort((one, other) => (one.path < other.path ? -1 : 1));
   const choice = (
     <Switch
       label="Which changes"
@@ -73,7 +72,12 @@ function VersionChanges({ session, view, route, failure }: TabProps & { failure:
     />
   );
   return (
-    <ChangesFrame scope={choice}>
+    <ChangesFrame
+      sessionId={sessionId}
+      scope={choice}
+      files={listed}
+      draw={({ path, versions }) => <Change key={path} {...versions} sessionId={sessionId} isChangeable={mayChange(session)} />}
+    >
       <div class="changes-notes">
         {failure}
         <h2>{counted(changes.length, "changed file")}</h2>
@@ -82,16 +86,13 @@ function VersionChanges({ session, view, route, failure }: TabProps & { failure:
         {turn === undefined && view.firstSeq > 1 && <EarlierChanges sessionId={sessionId} />}
       </div>
       <OtherComments sessionId={sessionId} listed={listed} />
-      {listed.map((change) => (
-        <Change key={change.path} {...change} sessionId={sessionId} isChangeable={mayChange(session)} />
-      ))}
-      {changes.length > limit && (
-        <div class="more-changes">
-          <Button onClick={() => setLimit(limit + SHOWN)}>Show {counted(changes.length - limit, "more file")}</Button>
-        </div>
-      )}
     </ChangesFrame>
   );
+}
+
+function listedFile({ path, oldPath, from, to }: FileChange): ListedFile {
+  const change = oldPath !== undefined ? "renamed" : to === null ? "deleted" : from === null ? "created" : "modified";
+  return { path, change, fingerprint: `${from} ${to} ${path}` };
 }
 
 /** The prompt of the turn whose changes are shown, and a button that rewinds it. */
@@ -130,7 +131,8 @@ function EarlierChanges({ sessionId }: { sessionId: string }): JSX.Element {
 
 type ChangeProps = FileChange & { readonly sessionId: string; readonly isChangeable: boolean };
 
-const Change = memo(({ sessionId, path, oldPath, from, to, size, isEarlierUnknown, isChangeable }: ChangeProps) => {
+const Change = memo(({ sessionId, isChangeable, ...change }: ChangeProps) => {
+  const { path, oldPath, from, to, size, isEarlierUnknown } = change;
   const element = useRef<HTMLElement>(null);
   const { value, problem } = useLoaded(
     () =>
@@ -153,7 +155,7 @@ const Change = memo(({ sessionId, path, oldPath, from, to, size, isEarlierUnknow
   return (
     <FileSection
       sessionId={sessionId}
-      path={path}
+      file={listedFile(change)}
       element={element}
       mayChange={isChangeable}
       isFile={to !== null}
@@ -161,7 +163,6 @@ const Change = memo(({ sessionId, path, oldPath, from, to, size, isEarlierUnknow
       removed={diff?.removed ?? 0}
       remarks={oldPath !== undefined ? [`renamed from ${oldPath}`] : to === null ? ["deleted"] : origin}
       lines={lines}
-      version={`${from} ${to}`}
       actions={
         <Link
           to={{ page: "file", sessionId, path, query: "?versions" }}

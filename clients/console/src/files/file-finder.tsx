@@ -3,9 +3,9 @@ import { useId, useState } from "preact/hooks";
 import { visibleText } from "../content/visible-text.tsx";
 import { rest } from "../gateway/rest.ts";
 import { open } from "../page/router.ts";
+import { baseName } from "../page/tree-rows.ts";
 import { Icon } from "../ui/icon.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { baseName } from "./tree-rows.ts";
 
 /** A field that finds files by a part of their path. While it has a text, the results take the place of its children. */
 export function FileFinder({ sessionId, children }: { sessionId: string; children: ComponentChildren }): JSX.Element {

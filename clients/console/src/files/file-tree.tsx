@@ -9,10 +9,10 @@ import { visibleText } from "../content/visible-text.tsx";
 import { imageTypeOf } from "../gateway/workspace-files.ts";
 import { number } from "../page/format.ts";
 import { open } from "../page/router.ts";
+import { foldersOf, type Row, rowStartingWith, treeAction } from "../page/tree-rows.ts";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { memo } from "../ui/memo.ts";
 import { Skeleton } from "../ui/status.tsx";
-import { foldersOf, type Row, rowStartingWith, treeAction } from "./tree-rows.ts";
 import type { WorkspaceTree } from "./workspace-tree.ts";
 
 const MARKS = {

@@ -6,6 +6,7 @@ import { visibleText } from "../content/visible-text.tsx";
 import { downloadWorkspaceFile } from "../gateway/workspace-files.ts";
 import { attempt } from "../page/problems.ts";
 import { open } from "../page/router.ts";
+import { baseName } from "../page/tree-rows.ts";
 import { NewTabButton } from "../preview/preview-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
@@ -18,7 +19,6 @@ import { Switch } from "../ui/switch.tsx";
 import { Editing } from "./editing.tsx";
 import { EditorItems } from "./editor-items.tsx";
 import { FileContent, isHtml, isMarkdown } from "./file-content.tsx";
-import { baseName } from "./tree-rows.ts";
 import { Versions } from "./versions.tsx";
 import type { WorkspaceFile } from "./workspace-file.ts";
 

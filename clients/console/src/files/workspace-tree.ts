@@ -2,7 +2,7 @@ import { computed, signal } from "@preact/signals";
 import { type FileEntry, GatewayError } from "#sdk";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { rest } from "../gateway/rest.ts";
-import { foldersOf, sorted, treeRows } from "./tree-rows.ts";
+import { foldersOf, sorted, treeRows } from "../page/tree-rows.ts";
 
 const PAGE_SIZE = 200;
 

@@ -11,10 +11,11 @@ const PERSONAL_REMARKS = {
 };
 
 /** Returns what the lines of a file's diff do not show. Pure. */
-export function remarksOn({ change, oldPath, mode, oldMode, uncommitted, personal }: ChangedFile): string[] {
+export function remarksOn({ change, oldPath, mode, oldMode, uncommitted, personal, generated }: ChangedFile): string[] {
   return [
     oldPath !== undefined ? `renamed from ${oldPath}` : change === "created" || change === "deleted" ? CHANGE_NAMES[change] : "",
     oldMode !== undefined ? `${MODE_NAMES[oldMode]} → ${MODE_NAMES[mode]}` : mode === "file" ? "" : MODE_NAMES[mode],
+    generated ? "generated" : "",
     personal === undefined ? "" : PERSONAL_REMARKS[personal],
     uncommitted ? "uncommitted" : "",
   ].filter((remark) => remark !== "");

@@ -1,25 +1,28 @@
+import Pilcrow from "lucide/dist/esm/icons/pilcrow.mjs";
 import RotateCw from "lucide/dist/esm/icons/rotate-cw.mjs";
 import type { ComponentChildren, JSX } from "preact";
-import { useState } from "preact/hooks";
-import { type ChangedFilePage, GatewayError } from "#sdk";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { type ChangedFile, type ChangedFilePage, GatewayError } from "#sdk";
 import { Counts } from "../content/counts.tsx";
 import { visibleText } from "../content/visible-text.tsx";
+import { identity } from "../gateway/client.ts";
 import { mayChange } from "../gateway/may-change.ts";
 import { rewinding } from "../gateway/rewinding.ts";
 import { counted } from "../page/format.ts";
 import { open } from "../page/router.ts";
+import { stored } from "../page/stored.ts";
 import type { TabProps } from "../page/tab-props.ts";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";
 import { Skeleton } from "../ui/status.tsx";
-import { PAGE } from "../ui/use-lists.ts";
 import { OtherComments } from "./comments/comment-card.tsx";
 import { AlsoPublished, CommitList } from "./delivery/also-published.tsx";
 import { DeliveryActions } from "./delivery/delivery-actions.tsx";
 import { ChangedFileCard } from "./diff/changed-file.tsx";
 import { ChangesFrame } from "./diff/changes-frame.tsx";
 import { GitIcon } from "./git-icons.tsx";
+import { lookBefore, looksAt, withLook } from "./last-look.ts";
 import { PullRequestCard } from "./pull-request.tsx";
 import { originOf } from "./session-origin.ts";
 import { type Scope, useChanges } from "./use-changes.ts";
@@ -29,6 +32,8 @@ const SKIP_REASONS = { size: "too large", repository: "nested repository", submo
 /** Number of characters of a prompt that name its turn. */
 const PROMPT_LENGTH = 60;
 
+const whitespaceChoice = stored("console.ignoreWhitespace", (json) => json === true);
+
 interface GitChangesProps extends TabProps {
   /** Draws the tab if the workspace turns out to be no git repository. */
   readonly withoutGit: (failure: ComponentChildren) => JSX.Element;
@@ -37,44 +42,96 @@ interface GitChangesProps extends TabProps {
 /** The changes of a session's repository, and the actions that deliver them. */
 export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: GitChangesProps): JSX.Element {
   const { id: sessionId } = session;
-  const [wanted, setWanted] = useState<"branch" | "push" | "uncommitted">("branch");
-  const [count, setCount] = useState(PAGE);
+  const [wanted, setWanted] = useState<"branch" | "push" | "uncommitted" | "since">("branch");
   const turnId = "turnId" in route ? route.turnId : undefined;
   const turn = view.turns.find(({ id }) => id === turnId);
   // The chosen turn may have been rewound. In a long session it may just not be loaded.
-  const scope: Scope = turnId !== undefined && (turn !== undefined || view.firstSeq > 1) ? `turn ${turnId}` : wanted;
-  const { value, problem, isBehind, reload } = useChanges(sessionId, view, scope, count, isPaneOpen ? route : null);
-  const failure = problem !== null && <Failure message={problem.message} onRetry={reload} />;
-  if (scope === "branch" && problem instanceof GatewayError && problem.code === "INVALID_STATE") return withoutGit(failure);
+  const isOfTurn = turnId !== undefined && (turn !== undefined || view.firstSeq > 1);
+  const looks = looksAt(sessionId, identity.value?.userId);
+  const lastTurnId = view.turns.at(-1)?.id ?? "";
+  const lastLook = lookBefore(looks.current.value, lastTurnId);
+  const since: Scope = lastLook === undefined ? "branch" : `since ${lastLook.checkpoint}`;
+  const scope: Scope = isOfTurn ? `turn ${turnId}` : wanted === "since" ? since : wanted;
+  const ignoreWhitespace = whitespaceChoice.current.value;
+  const { value, problem, isBehind, reload } = useChanges(sessionId, view, scope, ignoreWhitespace, isPaneOpen ? route : null);
   const shown = value?.scope === scope ? value.shown : null;
+  const isIdle = view.activeTurn === null && view.queue.length === 0;
+  const notes = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (shown === null || isBehind || !isIdle || scope === "uncommitted" || document.hidden || !notes.current?.offsetParent) return;
+    // An earlier turn does not show the current files.
+    if (isOfTurn && turnId !== lastTurnId) return;
+    looks.set(withLook(looks.current.value, { checkpoint: shown.checkpoint, tree: shown.to, turnId: lastTurnId }));
+  }, [shown, isBehind, isIdle]);
+  const code = problem instanceof GatewayError ? problem.code : undefined;
+  // The gateway may have lost the checkpoint of the last look, for example by restoring a backup.
+  const retry = code === "NOT_FOUND" && scope.startsWith("since ") ? () => looks.set({}) : reload;
+  const failure = problem !== null && <Failure message={problem.message} onRetry={retry} />;
+  if (scope === "branch" && code === "INVALID_STATE") return withoutGit(failure);
   const choose = (chosen: string) => {
-    const isTurn = chosen !== "branch" && chosen !== "push" && chosen !== "uncommitted";
+    const isTurn = chosen !== "branch" && chosen !== "push" && chosen !== "uncommitted" && chosen !== "since";
     if (!isTurn) setWanted(chosen);
-    setCount(PAGE);
     open(isTurn ? { page: "changes", sessionId, turnId: chosen.slice("turn ".length) } : { page: "changes", sessionId }, true);
   };
   const base = session.pullRequest?.state === "open" ? session.pullRequest.base : originOf(session)?.ref;
-  const isIdle = view.activeTurn === null && view.queue.length === 0;
+  const isSince = scope.startsWith("since ");
   const choice = (
-    <select class="agent-choice" aria-label="Which changes" value={scope} onChange={({ currentTarget }) => choose(currentTarget.value)}>
-      <option value="branch">{base === undefined ? "All changes" : `All changes against ${base}`}</option>
-      {(value?.branch.unpushed !== undefined || wanted === "push") && <option value="push">All that a push publishes</option>}
-      <option value="uncommitted">Uncommitted changes</option>
-      <optgroup label="Turns">
-        {view.turns.toReversed().map(({ id, start }) => (
-          <option key={id} value={`turn ${id}`} label={start?.text.slice(0, PROMPT_LENGTH) || "The agent continued by itself"} />
-        ))}
-        {turn === undefined && scope !== wanted && <option value={scope} label="An earlier turn" />}
-      </optgroup>
-    </select>
+    <>
+      <select
+        class="agent-choice"
+        aria-label="Which changes"
+        value={isSince ? "since" : scope}
+        onChange={({ currentTarget }) => choose(currentTarget.value)}
+      >
+        <option value="branch">{base === undefined ? "All changes" : `All changes against ${base}`}</option>
+        <option value="since" disabled={lastLook === undefined}>
+          Since I last looked
+        </option>
+        {(value?.branch.unpushed !== undefined || wanted === "push") && <option value="push">All that a push publishes</option>}
+        <option value="uncommitted">Uncommitted changes</option>
+        <optgroup label="Turns">
+          {view.turns.toReversed().map(({ id, start }) => (
+            <option key={id} value={`turn ${id}`} label={start?.text.slice(0, PROMPT_LENGTH) || "The agent continued by itself"} />
+          ))}
+          {turn === undefined && isOfTurn && <option value={scope} label="An earlier turn" />}
+        </optgroup>
+      </select>
+      <Button
+        variant="icon"
+        aria-label="Hide changes of whitespace"
+        title="Hide changes of whitespace"
+        aria-pressed={ignoreWhitespace}
+        onClick={() => whitespaceChoice.set(!ignoreWhitespace)}
+      >
+        <Drawing node={Pilcrow} size={15} />
+      </Button>
+    </>
   );
+  const draw = (file: ChangedFile) =>
+    shown !== null && (
+      <ChangedFileCard
+        key={`${scope} ${file.path}`}
+        sessionId={sessionId}
+        file={file}
+        from={shown.from}
+        to={shown.to}
+        mayChange={mayChange(session)}
+        ignoreWhitespace={ignoreWhitespace}
+      />
+    );
   return (
-    <ChangesFrame scope={choice}>
-      <div class="changes-notes">
+    <ChangesFrame sessionId={sessionId} scope={choice} files={shown?.items ?? []} draw={draw}>
+      <div ref={notes} class="changes-notes">
         <header class="review-header">
           {shown !== null && <h2>{counted(shown.totals.files, "changed file")}</h2>}
           {shown !== null && <Counts added={shown.totals.additions} removed={shown.totals.deletions} />}
+          {ignoreWhitespace && <span class="soft">without whitespace</span>}
           <span class="push" />
+          {scope === "branch" && shown !== null && lastLook !== undefined && lastLook.tree !== shown.to && (
+            <Button variant="quiet" onClick={() => choose("since")}>
+              Since I last looked
+            </Button>
+          )}
           {turn !== undefined && mayChange(session) && (
             <Button
               size="small"
@@ -94,7 +151,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
               session={session}
               view={view}
               shown={value.shown}
-              reviewed={value.scope.startsWith("turn ") ? value.branch : value.shown}
+              reviewed={value.scope.includes(" ") ? value.branch : value.shown}
               branch={value.branch}
               isBehind={isBehind}
               isInHeader={isPaneOpen}
@@ -104,30 +161,23 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
         </header>
         {failure}
         {shown === null && problem === null && <Skeleton lines={6} />}
-        {scope === wanted && session.pullRequest !== undefined && <PullRequestCard session={session} pullRequest={session.pullRequest} />}
+        {!isOfTurn && session.pullRequest !== undefined && <PullRequestCard session={session} pullRequest={session.pullRequest} />}
         {session.inPlace && shown !== null && shown.totals.files > 0 && (
           <p class="soft">These are the files in your own folder, so your edits are among the changes.</p>
         )}
         {shown !== null && <AlsoPublished changes={shown} onShow={scope === "branch" ? () => choose("push") : undefined} />}
         {shown !== null && <Remarks changes={shown} />}
-        {shown?.totals.files === 0 && <p class="empty">{scope === "uncommitted" ? "Everything is committed." : "No file was changed."}</p>}
+        {shown?.totals.files === 0 && (
+          <p class="empty">
+            {scope === "uncommitted"
+              ? "Everything is committed."
+              : isSince
+                ? "Nothing has changed since you last looked."
+                : "No file was changed."}
+          </p>
+        )}
       </div>
       {(shown ?? problem) !== null && <OtherComments sessionId={sessionId} listed={shown?.items ?? []} />}
-      {shown?.items.map((file) => (
-        <ChangedFileCard
-          key={`${scope} ${file.path}`}
-          sessionId={sessionId}
-          file={file}
-          from={shown.from}
-          to={shown.to}
-          mayChange={mayChange(session)}
-        />
-      ))}
-      {shown !== null && shown.nextCursor !== null && (
-        <div class="more-changes">
-          <Button onClick={() => setCount(count + PAGE)}>Show {counted(shown.totals.files - shown.items.length, "more file")}</Button>
-        </div>
-      )}
     </ChangesFrame>
   );
 }

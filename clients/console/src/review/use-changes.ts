@@ -2,17 +2,23 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import type { ChangedFilePage } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { rest } from "../gateway/rest.ts";
-import { PAGE } from "../ui/use-lists.ts";
-import { type Loaded, useLoaded } from "../ui/use-loaded.ts";
+import type { Loaded } from "../ui/use-loaded.ts";
 
-/** The files that are compared. A turn is named by `turn` and its ID. */
-export type Scope = "branch" | "push" | "uncommitted" | `turn ${string}`;
+/** The files that are compared. A turn is named by `turn` and its ID, an earlier state by `since` and its checkpoint. */
+export type Scope = "branch" | "push" | "uncommitted" | `turn ${string}` | `since ${string}`;
+
+/** Largest page that the gateway returns. */
+const PAGE = 200;
 
 interface Review {
   readonly scope: Scope;
+  readonly ignoreWhitespace: boolean;
+  /** Its later pages are added as they arrive. */
   readonly shown: ChangedFilePage;
   /** The changes of the whole branch. Their files may be missing. */
   readonly branch: ChangedFilePage;
+  /** The state of the turns when it was requested. */
+  readonly turns: string;
 }
 
 interface Changes extends Loaded<Review> {
@@ -21,19 +27,25 @@ interface Changes extends Loaded<Review> {
   readonly reload: () => void;
 }
 
+type Query = Parameters<typeof rest.sessionChanges.list>[0];
+
+function queryOf(sessionId: string, scope: Scope): Query {
+  if (scope === "branch" || scope === "push" || scope === "uncommitted") return { sessionId, scope, limit: PAGE };
+  const id = scope.slice(scope.indexOf(" ") + 1);
+  return { sessionId, limit: PAGE, ...(scope.startsWith("turn ") ? { scope: "turn", turnId: id } : { scope: "since", checkpoint: id }) };
+}
+
 /** Reads the changes of a session with at least `count` files, if it has that many. @throws GatewayError */
 export async function readChanges(sessionId: string, scope: Scope, count: number): Promise<ChangedFilePage> {
-  const compared =
-    scope === "branch" || scope === "push" || scope === "uncommitted"
-      ? { scope }
-      : { scope: "turn" as const, turnId: scope.slice("turn ".length) };
-  const query = { sessionId, ...compared, limit: Math.min(count, PAGE) };
+  const query = { ...queryOf(sessionId, scope), limit: Math.min(count, PAGE) };
   let { body: changes } = await rest.sessionChanges.list(query);
-  while (changes.nextCursor !== null && changes.items.length < count) {
-    const { items, nextCursor } = (await rest.sessionChanges.list({ ...query, cursor: changes.nextCursor })).body;
-    changes = { ...changes, items: [...changes.items, ...items], nextCursor };
-  }
+  while (changes.nextCursor !== null && changes.items.length < count) changes = await withNextPage(query, changes, changes.nextCursor);
   return changes;
+}
+
+async function withNextPage(query: Query, changes: ChangedFilePage, cursor: string): Promise<ChangedFilePage> {
+  const { items, nextCursor } = (await rest.sessionChanges.list({ ...query, cursor })).body;
+  return { ...changes, items: [...changes.items, ...items], nextCursor };
 }
 
 /**
@@ -42,11 +54,12 @@ export async function readChanges(sessionId: string, scope: Scope, count: number
  *
  * @param visit changes when the person returns to them; null while nobody sees them, and they are not renewed
  */
-export function useChanges(sessionId: string, view: SessionView, scope: Scope, count: number, visit: object | null): Changes {
+export function useChanges(sessionId: string, view: SessionView, scope: Scope, ignoreWhitespace: boolean, visit: object | null): Changes {
   const [reloads, setReloads] = useState(0);
   const reload = () => setReloads((earlier) => earlier + 1);
-  const latest = useRef<Promise<unknown>>(Promise.resolve());
-  const newest = useRef<object | null>(null);
+  const [loaded, setLoaded] = useState<Loaded<Review>>({ value: null, problem: null });
+  const known = useRef<Review | null>(null);
+  const running = useRef<Promise<unknown>>(Promise.resolve());
   const lastEvent = view.workspaceEvents.findLast(({ type }) => type !== "process.output" && type !== "checkpoint.failed");
   useEffect(() => {
     // The person may return from an editor that has changed the files.
@@ -55,20 +68,54 @@ export function useChanges(sessionId: string, view: SessionView, scope: Scope, c
   }, []);
   const turns = `${view.turns.length} ${view.activeTurn === null}`;
   const causes = useRef<readonly unknown[]>([]);
-  if (visit !== null) causes.current = [visit, scope, count, reloads, view.files, turns, lastEvent];
-  const loaded = useLoaded(async () => {
-    const request = {};
-    newest.current = request;
-    // One request runs at a time. Those that were replaced while they waited are skipped.
-    const review = latest.current.then(() => (newest.current === request ? readReview(sessionId, scope, count) : null));
-    latest.current = review.catch(() => undefined);
-    const read = await review;
-    return read && { ...read, turns };
-  }, causes.current);
+  if (visit !== null) causes.current = [visit, scope, ignoreWhitespace, reloads, view.files, turns, lastEvent];
+  useEffect(() => {
+    let isReplaced = false;
+    const show = (value: Review) => {
+      known.current = value;
+      setLoaded({ value, problem: null });
+    };
+    const read = async (fetch: boolean) => {
+      if (!isReplaced) await readReview(sessionId, { scope, ignoreWhitespace, turns }, fetch, known.current, show);
+    };
+    // One review is read at a time. Those that were replaced while they waited are skipped.
+    running.current = running.current
+      .then(async () => {
+        // The first files do not wait for the server of the base.
+        if (known.current?.scope !== scope && scope !== "uncommitted" && !scope.startsWith("turn ")) await read(false);
+        await read(true);
+      })
+      .catch((problem: Error) => {
+        if (isReplaced) return;
+        known.current = null;
+        setLoaded({ value: null, problem });
+      });
+    return () => {
+      isReplaced = true;
+    };
+  }, [...causes.current]);
   return { ...loaded, isBehind: loaded.value?.turns !== turns, reload };
 }
 
-async function readReview(sessionId: string, scope: Scope, count: number): Promise<Review> {
-  const shown = await readChanges(sessionId, scope, count);
-  return { scope, shown, branch: scope === "branch" ? shown : await readChanges(sessionId, "branch", 1) };
+/** Reads all pages of a review. Shows them as they arrive, unless that would shorten the list of the same scope. */
+async function readReview(
+  sessionId: string,
+  wanted: Omit<Review, "shown" | "branch">,
+  fetch: boolean,
+  known: Review | null,
+  show: (review: Review) => void,
+): Promise<void> {
+  const { scope, ignoreWhitespace } = wanted;
+  const query = { ...queryOf(sessionId, scope), ignoreWhitespace, fetch };
+  let { body: shown } = await rest.sessionChanges.list(query);
+  const branch = scope === "branch" ? shown : (await rest.sessionChanges.list({ sessionId, limit: 1, fetch: false })).body;
+  const earlier = known?.scope === scope ? known.shown : null;
+  if (earlier?.checkpoint === shown.checkpoint && earlier.from === shown.from && known?.ignoreWhitespace === ignoreWhitespace) {
+    shown = { ...shown, items: earlier.items, nextCursor: earlier.nextCursor };
+  }
+  while (shown.nextCursor !== null) {
+    if (earlier === null) show({ ...wanted, shown, branch });
+    shown = await withNextPage(query, shown, shown.nextCursor);
+  }
+  show({ ...wanted, shown, branch });
 }

@@ -16,6 +16,10 @@ const SHORTCUTS: [keys: string[], effect: string][] = [
   [["Esc", "Esc"], "Stop the turn"],
   [["Alt", "↑"], "Turn before"],
   [["Alt", "↓"], "Turn after"],
+  [["F"], "In the changes, next file; with Shift, the one before"],
+  [["H"], "In the changes, next hunk; with Shift, the one before"],
+  [["V"], "Mark the file as viewed, and go to the next one"],
+  [["Shift", "↓"], "On a line number, select lines; Enter comments on them"],
   [["?"], "This list"],
 ];
 

@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { visibleText } from "../../content/visible-text.tsx";
 import { Button } from "../../ui/button.tsx";
-import type { LineComment } from "./comment-prompt.ts";
+import { type LineComment, placeOf } from "./comment-prompt.ts";
 import { editedComment, removeComment, shownComments, writeComment } from "./line-comments.ts";
 
 interface CommentCardProps {
@@ -12,13 +12,13 @@ interface CommentCardProps {
   readonly isDetached?: boolean;
 }
 
-/** A comment on a line, or its text field. Only the button Delete discards text. */
+/** A comment on lines, or its text field. Only the button Delete discards text. */
 export function CommentCard({ sessionId, comment, isDetached = false }: CommentCardProps): JSX.Element {
-  const { id, path, line, quote } = comment;
+  const { id, startLine, line, quote } = comment;
   const card = useRef<HTMLDivElement>(null);
   const field = useRef<HTMLTextAreaElement>(null);
   const isEdited = editedComment.value === id;
-  const place = `${path}:${line}`;
+  const place = placeOf(comment);
   useLayoutEffect(() => {
     field.current?.focus({ preventScroll: true });
     field.current?.setSelectionRange(comment.text.length, comment.text.length);
@@ -34,6 +34,7 @@ export function CommentCard({ sessionId, comment, isDetached = false }: CommentC
     removeComment(sessionId, id);
   };
   const finish = comment.text.trim() === "" ? remove : close;
+  const isBegun = comment.text === "" && !quote.includes("\n") && !isDetached;
   const press = (event: KeyboardEvent) => {
     if (!(event.key === "Escape" || (event.key === "Enter" && (event.ctrlKey || event.metaKey)))) return;
     event.preventDefault();
@@ -62,7 +63,12 @@ export function CommentCard({ sessionId, comment, isDetached = false }: CommentC
         <p dir="auto">{comment.text}</p>
       )}
       <div class="comment-actions">
-        <span class="soft push">Goes with the next message</span>
+        <span class="soft push">
+          {startLine !== undefined && `Lines ${startLine}–${line} · `}
+          {isBegun
+            ? `${matchMedia("(pointer: coarse)").matches ? "Tap" : "Shift-click"} another number for a range`
+            : "Goes with the next message"}
+        </span>
         <Button variant="quiet" aria-label={`Delete the comment on ${place}`} onClick={remove}>
           Delete
         </Button>

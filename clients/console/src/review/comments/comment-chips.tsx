@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { open, route } from "../../page/router.ts";
 import { Button } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
+import { placeOf } from "./comment-prompt.ts";
 import { editedComment, pendingComments, removeComment } from "./line-comments.ts";
 
 /** The comments that go with the next prompt. Each opens its line in the tab Changes. */
@@ -14,15 +15,22 @@ export function CommentChips({ sessionId }: { sessionId: string }): JSX.Element 
   };
   return (
     <ul class="comment-chips" aria-label="Comments that go with the next message">
-      {comments.map(({ id, path, line, text: content }) => (
-        <li key={id}>
-          <Button variant="plain" title={content} aria-label={`Edit the comment on ${path}:${line}`} onClick={() => edit(id)}>
+      {comments.map((comment) => (
+        <li key={comment.id}>
+          <Button
+            variant="plain"
+            title={comment.text}
+            aria-label={`Edit the comment on ${placeOf(comment)}`}
+            onClick={() => edit(comment.id)}
+          >
             <Icon name="message" size={13} />
-            <code class="cut">
-              {path.slice(path.lastIndexOf("/") + 1)}:{line}
-            </code>
+            <code class="cut">{placeOf(comment).split("/").at(-1)}</code>
           </Button>
-          <Button variant="plain" aria-label={`Delete the comment on ${path}:${line}`} onClick={() => removeComment(sessionId, id)}>
+          <Button
+            variant="plain"
+            aria-label={`Delete the comment on ${placeOf(comment)}`}
+            onClick={() => removeComment(sessionId, comment.id)}
+          >
             <Icon name="close" size={13} />
           </Button>
         </li>

@@ -53,6 +53,11 @@ export function writeComment(sessionId: string, id: string, text: string): void 
   change(sessionId, (comments) => comments.map((comment) => (comment.id === id ? { ...comment, text } : comment)));
 }
 
+/** Gives a comment other lines. */
+export function moveComment(sessionId: string, { id, text }: LineComment, anchor: LineAnchor): void {
+  change(sessionId, (comments) => comments.map((comment) => (comment.id === id ? { ...anchor, id, text } : comment)));
+}
+
 export function removeComment(sessionId: string, id: string): void {
   change(sessionId, (comments) => comments.filter((comment) => comment.id !== id));
 }

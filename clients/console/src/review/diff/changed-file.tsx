@@ -13,7 +13,9 @@ import { shownComments } from "../comments/line-comments.ts";
 import { remarksOn } from "../file-remarks.ts";
 import { numberedLines } from "./diff-lines.ts";
 import { FileSection } from "./file-section.tsx";
+import { isFolded } from "./folding.ts";
 import { diffOfHunks } from "./hunk-parts.ts";
+import { expectedRows } from "./listed-file.ts";
 import { useIsInSight } from "./use-in-sight.ts";
 
 /** Maximum number of lines of a placeholder. */
@@ -27,77 +29,85 @@ interface ChangedFileProps {
   readonly from: string;
   readonly to: string;
   readonly mayChange: boolean;
+  readonly ignoreWhitespace?: boolean;
   /** If present, `from` and `to` are sides of this comparison instead of trees. */
   readonly comparisonId?: string;
 }
 
-/** A file that differs between two trees. Its diff is loaded, and loaded again for other trees, only while it is in sight or has comments. */
-export const ChangedFileCard = memo(({ sessionId, file, from, to, mayChange, comparisonId }: ChangedFileProps) => {
-  const { path, oldPath, additions, deletions, binary, change, mode } = file;
-  const element = useRef<HTMLElement>(null);
-  const isNeeded = useIsInSight(element) || shownComments(sessionId).some((comment) => comment.path === path);
-  const trees = useRef<{ from: string; to: string } | null>(null);
-  const [isAskedFor, setAskedFor] = useState(false);
-  const isHeldBack = additions + deletions > MAX_LINES && !isAskedFor;
-  if (isNeeded && !isHeldBack) trees.current = { from, to };
-  const range = trees.current;
-  const [attempt, setAttempt] = useState(0);
-  const { value: diff, problem } = useLoaded(async () => {
-    if (range === null || binary) return null;
-    const query = { ...range, path, ...(oldPath === undefined ? {} : { oldPath }) };
-    const request =
-      comparisonId === undefined ? rest.sessionChanges.diff({ sessionId, ...query }) : rest.comparisons.diff({ comparisonId, ...query });
-    return (await request).body;
-  }, [range?.from, range?.to, binary, attempt]);
-  // Changes of other files leave its rows and colours as they are.
-  const lines = useMemo(
-    () =>
-      binary || isHeldBack ? [] : diff && numberedLines(diffOfHunks(diff.hunks, diff.hunks.length === 0 ? "" : (diff.newContent ?? ""))),
-    [binary, isHeldBack, diff === null, diff?.oldContent, diff?.newContent],
-  );
-  const reason = diff?.tooLarge
-    ? "This file is too large to be shown."
-    : binary || diff?.binary
-      ? "This file is not text."
-      : diff?.newContent
-        ? "Its content is unchanged."
-        : "Empty";
-  const isFile = comparisonId === undefined && change !== "deleted" && (mode === "file" || mode === "executable");
-  const imageType = binary && isFile ? imageTypeOf(path) : null;
-  return (
-    <FileSection
-      sessionId={sessionId}
-      path={path}
-      element={element}
-      mayChange={mayChange}
-      isFile={isFile}
-      isSideBySide={comparisonId !== undefined}
-      added={additions}
-      removed={deletions}
-      remarks={remarksOn(file)}
-      lines={lines}
-      version={binary || isHeldBack || diff?.binary || diff?.tooLarge ? to : `${change} ${mode}`}
-      warning={file.hook ? "This file is a git hook or configures hooks. It can run on the machine of whoever checks it out." : undefined}
-    >
-      {isHeldBack ? (
-        <p class="soft padded long-diff">
-          This diff is long. Showing it may slow the page down.
-          <Button size="small" onClick={() => setAskedFor(true)}>
-            Show {number(additions + deletions)} changed lines
-          </Button>
-        </p>
-      ) : imageType !== null && range !== null ? (
-        <ChangedImage sessionId={sessionId} path={path} type={imageType} tree={range.to} />
-      ) : lines !== null ? (
-        <p class="soft padded">{reason}</p>
-      ) : problem !== null ? (
-        <Failure message={problem.message} onRetry={() => setAttempt(attempt + 1)} />
-      ) : (
-        <Skeleton lines={Math.min(PLACEHOLDER_LINES, additions + deletions + 1)} />
-      )}
-    </FileSection>
-  );
-});
+/** A file that differs between two trees. Its diff is loaded, and loaded again for other trees, only while it is unfolded, and in sight or has comments. */
+export const ChangedFileCard = memo(
+  ({ sessionId, file, from, to, mayChange, ignoreWhitespace = false, comparisonId }: ChangedFileProps) => {
+    const { path, oldPath, additions, deletions, binary, change, mode } = file;
+    const element = useRef<HTMLElement>(null);
+    const isNeeded = useIsInSight(element) || shownComments(sessionId).some((comment) => comment.path === path);
+    const trees = useRef<{ from: string; to: string; ignoreWhitespace: boolean } | null>(null);
+    const [isAskedFor, setAskedFor] = useState(false);
+    const isHeldBack = additions + deletions > MAX_LINES && !isAskedFor;
+    if (isNeeded && !isHeldBack && !isFolded(sessionId, file)) trees.current = { from, to, ignoreWhitespace };
+    const range = trees.current;
+    const [attempt, setAttempt] = useState(0);
+    const { value: diff, problem } = useLoaded(async () => {
+      if (range === null || binary) return null;
+      const query = { from: range.from, to: range.to, path, ...(oldPath === undefined ? {} : { oldPath }) };
+      const request =
+        comparisonId === undefined
+          ? rest.sessionChanges.diff({ sessionId, ...range, ...query })
+          : rest.comparisons.diff({ comparisonId, ...query });
+      return { ...(await request).body, range };
+    }, [range?.from, range?.to, range?.ignoreWhitespace, binary, attempt]);
+    // Changes of other files leave its rows and colours as they are.
+    const lines = useMemo(
+      () =>
+        binary || isHeldBack ? [] : diff && numberedLines(diffOfHunks(diff.hunks, diff.hunks.length === 0 ? "" : (diff.newContent ?? ""))),
+      [binary, isHeldBack, diff === null, diff?.oldContent, diff?.newContent, diff?.range.ignoreWhitespace],
+    );
+    const reason = diff?.tooLarge
+      ? "This file is too large to be shown."
+      : binary || diff?.binary
+        ? "This file is not text."
+        : diff?.newContent || diff?.oldContent
+          ? diff.newContent === diff.oldContent
+            ? "Its content is unchanged."
+            : "Only whitespace has changed."
+          : "Empty";
+    const isFile = comparisonId === undefined && change !== "deleted" && (mode === "file" || mode === "executable");
+    const imageType = binary && isFile ? imageTypeOf(path) : null;
+    return (
+      <FileSection
+        sessionId={sessionId}
+        file={file}
+        element={element}
+        mayChange={mayChange}
+        isFile={isFile}
+        isSideBySide={comparisonId !== undefined}
+        added={additions}
+        removed={deletions}
+        remarks={remarksOn(file)}
+        lines={lines}
+        warning={file.hook ? "This file is a git hook or configures hooks. It can run on the machine of whoever checks it out." : undefined}
+      >
+        {isHeldBack ? (
+          <p class="soft padded long-diff">
+            This diff is long. Showing it may slow the page down.
+            <Button size="small" onClick={() => setAskedFor(true)}>
+              Show {number(additions + deletions)} changed lines
+            </Button>
+          </p>
+        ) : imageType !== null && range !== null ? (
+          <ChangedImage sessionId={sessionId} path={path} type={imageType} tree={range.to} />
+        ) : lines !== null ? (
+          <p class="soft padded">{reason}</p>
+        ) : problem !== null ? (
+          <Failure message={problem.message} onRetry={() => setAttempt(attempt + 1)} />
+        ) : (
+          <div class="unloaded" style={{ "--rows": expectedRows(file) }}>
+            <Skeleton lines={Math.min(PLACEHOLDER_LINES, additions + deletions)} />
+          </div>
+        )}
+      </FileSection>
+    );
+  },
+);
 
 interface ChangedImageProps {
   readonly sessionId: string;

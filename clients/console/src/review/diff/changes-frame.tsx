@@ -1,17 +1,69 @@
 import { computed } from "@preact/signals";
+import ListTree from "lucide/dist/esm/icons/list-tree.mjs";
 import type { ComponentChildren, JSX } from "preact";
+import { useRef, useState } from "preact/hooks";
 import { isPhone } from "../../page/layout.ts";
 import { prefer, preferences } from "../../page/preferences.ts";
+import { stored } from "../../page/stored.ts";
+import { Button } from "../../ui/button.tsx";
+import { Drawing } from "../../ui/icon.tsx";
 import { Switch } from "../../ui/switch.tsx";
+import { ChangedTree } from "./changed-tree.tsx";
+import { FileList } from "./file-list.tsx";
+import type { ListedFile } from "./listed-file.ts";
+import { useNavigation } from "./use-navigation.ts";
 
 /** Whether diffs show both versions side by side. */
 export const isSplit = computed(() => preferences.value.splitDiff && !isPhone.value);
 
-/** The tab Changes: the choice of what is compared and of the layout, above a list that scrolls. */
-export function ChangesFrame({ scope, children }: { scope: ComponentChildren; children: ComponentChildren }): JSX.Element {
+const prefersTree = stored("console.changedTree", (json) => json !== false);
+
+interface ChangesFrameProps<File> {
+  readonly sessionId: string;
+  /** The controls that choose what is compared. */
+  readonly scope: ComponentChildren;
+  /** Sorted by path. */
+  readonly files: readonly File[];
+  /** Returns the section of a file, with a key. */
+  readonly draw: (file: File) => ComponentChildren;
+  /** The path of each note of other people, which the tree counts. */
+  readonly noted?: readonly string[];
+  /** Shown above the files. */
+  readonly children: ComponentChildren;
+}
+
+/** The tab Changes: the choice of what is compared and of the layout, the tree of the files, and a list of their diffs that scrolls. */
+export function ChangesFrame<File extends ListedFile>({
+  sessionId,
+  scope,
+  files,
+  draw,
+  noted = [],
+  children,
+}: ChangesFrameProps<File>): JSX.Element {
+  const scroller = useRef<HTMLDivElement>(null);
+  const { current, wanted, goTo } = useNavigation(sessionId, files, scroller);
+  // A phone has room for the tree only while a file is chosen.
+  const [isChoosing, setChoosing] = useState(false);
+  const hasTree = files.length > 1 && (isPhone.value ? isChoosing : prefersTree.current.value);
+  const choose = (path: string) => {
+    goTo({ path, takesFocus: isPhone.value });
+    setChoosing(false);
+  };
   return (
     <div class="changes">
       <div class="diff-tools">
+        {files.length > 1 && (
+          <Button
+            variant="icon"
+            aria-label="Tree of changed files"
+            title="Tree of changed files"
+            aria-pressed={hasTree}
+            onClick={() => (isPhone.value ? setChoosing : prefersTree.set)(!hasTree)}
+          >
+            <Drawing node={ListTree} size={16} />
+          </Button>
+        )}
         {scope}
         {!isPhone.value && (
           <Switch
@@ -25,9 +77,13 @@ export function ChangesFrame({ scope, children }: { scope: ComponentChildren; ch
           />
         )}
       </div>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus */}
-      <div class="pane-scroller" tabIndex={0}>
-        {children}
+      <div class="changes-body">
+        {hasTree && <ChangedTree sessionId={sessionId} files={files} noted={noted} current={current} onChoose={choose} />}
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus */}
+        <div ref={scroller} class="pane-scroller" tabIndex={0}>
+          {children}
+          <FileList sessionId={sessionId} files={files} wanted={wanted} draw={draw} />
+        </div>
       </div>
     </div>
   );

@@ -2,9 +2,10 @@ import { expect, test } from "vitest";
 import { diffOf } from "../../content/diff-parts.ts";
 import { highlight } from "../../content/highlight.ts";
 import { partsOfPrompt, promptWith } from "../comments/comment-prompt.ts";
-import { anchorOf, type DiffLine, diffRows, findCommentedLine, fingerprintOf, numberedLines } from "./diff-lines.ts";
+import { anchorOf, type DiffLine, diffRows, findCommentedLines, hunkStarts, linesBetween, numberedLines } from "./diff-lines.ts";
 import { diffOfHunks } from "./hunk-parts.ts";
 import { tokensByLine, tokensIn } from "./line-tokens.ts";
+import { changedRows } from "./listed-file.ts";
 import { marksOf } from "./word-marks.ts";
 
 const compare = (before: string, after: string) => numberedLines(diffOf(before, after));
@@ -57,25 +58,42 @@ test("a line within a comment has its colour, also in part", () => {
 });
 
 test("a comment follows its line, and never moves to another one", () => {
-  const anchor = anchorOf("a.js", added(compare("a\n", "a\nb\n")));
-  expect(findCommentedLine(anchor, compare("a\n", "top\na\nb\n"))?.new).toBe(3);
-  expect(findCommentedLine(anchor, compare("a\n", "a\nc\n"))).toBeUndefined();
-  expect(findCommentedLine(anchor, compare("a\n", "b\na\nb\n"))).toBeUndefined();
+  const anchor = anchorOf("a.js", [added(compare("a\n", "a\nb\n"))]);
+  expect(findCommentedLines(anchor, compare("a\n", "top\na\nb\n"))).toMatchObject([{ new: 3 }]);
+  expect(findCommentedLines(anchor, compare("a\n", "a\nc\n"))).toEqual([]);
+  expect(findCommentedLines(anchor, compare("a\n", "b\na\nb\n"))).toEqual([]);
 });
 
-test("a file stays viewed when its changes move, but not when they change", () => {
-  const viewed = fingerprintOf(compare("a\n", "a\nb\n"));
-  expect(fingerprintOf(compare("top\na\n", "top\na\nb\n"))).toBe(viewed);
-  expect(fingerprintOf(compare("a\n", "a\nc\n"))).not.toBe(viewed);
+test.each([
+  ["new", "a.js:1-3", "a\nc\n}"],
+  ["old", "a.js:1-3 (before the change)", "a\nb\n}"],
+  ["both", "a.js:1-3 (with removed lines)", "  a\n- b\n+ c\n  }"],
+] as const)("a range on the side %s is quoted, follows its lines, and is lost if one of them changes", (side, place, quote) => {
+  const lines = compare("a\nb\n}\n}\n", "a\nc\n}\n}\n");
+  const anchor = anchorOf("a.js", linesBetween(lines, side, lines[3] as DiffLine, lines[0] as DiffLine));
+  expect(partsOfPrompt(promptWith("", [{ ...anchor, id: "", text: "Why?" }]))).toEqual([{ about: { place, quote }, text: "Why?" }]);
+  expect(findCommentedLines(anchor, compare("top\na\nb\n}\n}\n", "top\na\nc\n}\n}\n")).at(-1)?.new).toBe(4);
+  expect(findCommentedLines(anchor, compare("a\nx\n}\n}\n", "a\ny\n}\n}\n"))).toEqual([]);
+});
+
+test("changes with at most six lines between them are one hunk, as in git", () => {
+  const text = (change: string) => `${change}1\n${"a\n".repeat(6)}${change}2\n${"b\n".repeat(7)}${change}3\n`;
+  expect(hunkStarts(compare(text("old"), text("new"))).map(({ text }) => text)).toEqual(["old1", "old3"]);
+});
+
+test("the tree joins folders that have only a folder, and keeps a file apart from the folder that replaces it", () => {
+  const files = ["a", "a/b/c/1", "a/b/d", "e/1", "e/2"].map((path) => ({ path, change: "modified" }) as const);
+  const rows = changedRows(files, new Set(["e/"])).map(({ level, name, files }) => `${level} ${name} ${files.length}`);
+  expect(rows).toEqual(["1 a 1", "1 a/b 2", "2 c 1", "3 1 1", "2 d 1", "1 e 2"]);
 });
 
 test("a prompt names and quotes the line of each comment", () => {
-  const comments = compare("  old\n", `${"x".repeat(400)}\n`).map((line) => ({ ...anchorOf("a.js", line), id: "", text: "Why?\n" }));
+  const comments = compare("  old\n", `${"x".repeat(400)}\n`).map((line) => ({ ...anchorOf("a.js", [line]), id: "", text: "Why?\n" }));
   expect(promptWith("", comments)).toBe(`\`a.js:1\` (removed line)\n> old\n\nWhy?\n\n\`a.js:1\`\n> ${"x".repeat(300)}…\n\nWhy?`);
 });
 
 test("a sent prompt is split into its own words and its comments again, and other text stays whole", () => {
-  const comments = compare("old\n", "\n").map((line) => ({ ...anchorOf("a.js", line), id: "", text: "Why?\n\n> Really" }));
+  const comments = compare("old\n", "\n").map((line) => ({ ...anchorOf("a.js", [line]), id: "", text: "Why?\n\n> Really" }));
   expect(partsOfPrompt(promptWith("See\n\nbelow", comments))).toEqual([
     { text: "See\n\nbelow" },
     { about: { place: "a.js:1 (removed line)", quote: "old" }, text: "Why?\n\n> Really" },

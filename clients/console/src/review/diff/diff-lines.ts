@@ -31,6 +31,11 @@ export interface Gap {
 
 export type DiffRow = LineRow | Gap;
 
+/** Git joins two changes if their three lines of context touch. */
+const MAX_LINES_WITHIN_HUNK = 6;
+const OF_OTHER_SIDE = { old: "added", new: "removed", both: null };
+const QUOTED_SIGNS = { same: "  ", removed: "- ", added: "+ " };
+
 /** Returns all lines of a diff with their numbers on both sides. Pure. */
 export function numberedLines({ parts }: Diff): DiffLine[] {
   const lines: DiffLine[] = [];
@@ -85,28 +90,50 @@ function rowsOfBlock(block: readonly DiffLine[], isSplit: boolean): LineRow[] {
   return block.map((line) => ({ line, partner: partners.get(line) }));
 }
 
-/** Returns the place of a comment on a line. Pure. */
-export function anchorOf(path: string, line: DiffLine): LineAnchor {
-  const side = line.kind === "removed" ? "old" : "new";
-  return { path, side, line: line[side], quote: quoteOf(line.text) };
+/** Returns the first changed line of each hunk. They are git's hunks, in their order. Pure. */
+export function hunkStarts(lines: readonly DiffLine[]): DiffLine[] {
+  const changed = lines.filter(({ kind }) => kind !== "same");
+  return changed.filter(({ index }, at) => index - (changed[at - 1]?.index ?? Number.NEGATIVE_INFINITY) - 1 > MAX_LINES_WITHIN_HUNK);
 }
 
-/** Finds the line of a comment, also after it has moved. Returns undefined if it has changed, or if several lines could be it. Pure. */
-export function findCommentedLine({ side, line: number, quote }: LineAnchor, lines: readonly DiffLine[]): DiffLine | undefined {
-  const onSide = lines.filter(({ kind }) => (kind === "removed") === (side === "old"));
-  const unmoved = onSide.find((line) => line[side] === number);
-  if (unmoved !== undefined && quoteOf(unmoved.text) === quote) return unmoved;
-  const alike = onSide.filter(({ text }) => quoteOf(text) === quote);
-  return alike.length === 1 && quote !== "" ? alike[0] : undefined;
+/** Returns the lines of a side from one line to another, in either direction. Pure. */
+export function linesBetween(lines: readonly DiffLine[], side: LineAnchor["side"], one: DiffLine, other: DiffLine): DiffLine[] {
+  return onSide(lines.slice(Math.min(one.index, other.index), Math.max(one.index, other.index) + 1), side);
 }
 
-/** Returns a hash (FNV-1a) of the changed lines. It stays the same when they are committed or only move. Pure. */
-export function fingerprintOf(lines: readonly DiffLine[]): string {
-  let hash = 0x811c9dc5;
-  for (const { kind, text } of lines) {
-    if (kind === "same") continue;
-    const content = `${kind} ${text}\n`;
-    for (let index = 0; index < content.length; index++) hash = Math.imul(hash ^ content.charCodeAt(index), 0x01000193);
-  }
-  return (hash >>> 0).toString(36);
+/** Returns the place of a comment on some lines of `linesBetween`. Pure. */
+export function anchorOf(path: string, lines: readonly DiffLine[]): LineAnchor {
+  const side = !lines.some(isRemoved) ? "new" : lines.some(({ kind }) => kind === "added") ? "both" : "old";
+  const numbers = side === "old" ? lines.map(({ old }) => old) : onSide(lines, "new").map((line) => line.new);
+  const [startLine = 0, line = 0] = [numbers[0], numbers.at(-1)];
+  return { path, side, ...(startLine !== line && { startLine }), line, quote: lines.map((each) => quoted(each, side)).join("\n") };
+}
+
+/** Finds the lines of a comment, also after they have moved. Returns none if one has changed, or if several places could be it. Pure. */
+export function findCommentedLines({ side, line, quote }: Omit<LineAnchor, "path">, lines: readonly DiffLine[]): DiffLine[] {
+  const candidates = onSide(lines, side);
+  const texts = candidates.map((each) => quoted(each, side));
+  const quotes = quote.split("\n");
+  const linesAt = (start: number) => candidates.slice(start, start + quotes.length);
+  const fits = (start: number) =>
+    quotes.every((text, at) => texts[start + at] === text) && (side !== "old" || linesAt(start).some(isRemoved));
+  const unmoved = candidates.findIndex(
+    (_, start) => candidates[start + quotes.length - 1]?.[side === "old" ? side : "new"] === line && fits(start),
+  );
+  if (unmoved !== -1) return linesAt(unmoved);
+  const first = texts.findIndex((_, start) => fits(start));
+  return first !== -1 && quote.trim() !== "" && first === texts.findLastIndex((_, start) => fits(start)) ? linesAt(first) : [];
+}
+
+/** Returns the lines that the earlier or the new file has. Pure. */
+export function onSide(lines: readonly DiffLine[], side: LineAnchor["side"]): DiffLine[] {
+  return lines.filter(({ kind }) => kind !== OF_OTHER_SIDE[side]);
+}
+
+function isRemoved({ kind }: DiffLine): boolean {
+  return kind === "removed";
+}
+
+function quoted({ kind, text }: DiffLine, side: LineAnchor["side"]): string {
+  return (side === "both" ? QUOTED_SIGNS[kind] : "") + quoteOf(text);
 }

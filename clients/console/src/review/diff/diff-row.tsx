@@ -7,8 +7,6 @@ import { counted } from "../../page/format.ts";
 import { Button } from "../../ui/button.tsx";
 import { Drawing } from "../../ui/icon.tsx";
 import { memo } from "../../ui/memo.ts";
-import { CommentCard } from "../comments/comment-card.tsx";
-import type { LineComment } from "../comments/comment-prompt.ts";
 import type { DiffLine, LineRow } from "./diff-lines.ts";
 import { type Token, tokensIn } from "./line-tokens.ts";
 import type { Colours } from "./use-colours.ts";
@@ -19,25 +17,30 @@ const SIGNS = { same: "", added: "+", removed: "−" } as const;
 const STEP = 20;
 
 interface RowProps extends LineRow {
-  readonly sessionId: string;
   readonly isSplit: boolean;
   readonly colours: Colours | null;
   /** Whether its number is the one of the diff that the Tab key reaches. */
   readonly isTabStop: boolean;
   /** The comments on `line` and on `right`. */
-  readonly comments: readonly LineComment[] | undefined;
-  readonly rightComments: readonly LineComment[] | undefined;
-  /** Undefined if the person cannot write to the agent. */
-  readonly onComment: ((line: DiffLine) => void) | undefined;
+  readonly comments: ComponentChildren;
+  readonly rightComments: ComponentChildren;
+  /** Whether `line` and `right` are selected, or in the range of a comment. */
+  readonly isMarked: boolean;
+  readonly isRightMarked: boolean;
+  readonly mayComment: boolean;
+  /** Index of the hunk that begins here, and its button. */
+  readonly hunk: number | undefined;
+  readonly action: ComponentChildren;
 }
 
 /** One line of a unified diff, or two of a split one, with their comments. */
-export const Row = memo(({ sessionId, line, right, partner, isSplit, colours, isTabStop, onComment, ...placed }: RowProps) => {
+export const Row = memo(({ line, right, partner, isSplit, colours, isTabStop, mayComment, hunk, action, ...placed }: RowProps) => {
   const other = right ?? partner;
   const [removed, added] = line?.kind === "added" ? [other, line] : [line, other];
   const marks = removed?.kind === "removed" && added !== undefined ? marksOf(removed.text, added.text) : undefined;
-  const cell = (shown: DiffLine | undefined, side: "old" | "new" | "both", comments: RowProps["comments"]) => {
-    if (shown === undefined) return <div class={`diff-cell absent ${side}`} />;
+  const cell = (shown: DiffLine | undefined, side: "old" | "new" | "both", comments: ComponentChildren, isMarked: boolean) => {
+    const end = action && side !== "old" && <span class="hunk-action">{action}</span>;
+    if (shown === undefined) return <div class={`diff-cell absent ${side}`}>{end}</div>;
     const { kind } = shown;
     const own = kind === "removed" ? "old" : "new";
     const numbers = (
@@ -52,16 +55,18 @@ export const Row = memo(({ sessionId, line, right, partner, isSplit, colours, is
       </>
     );
     // An unchanged line takes comments on the side of the new file.
-    const isCommentable = onComment !== undefined && (side !== "old" || kind === "removed");
+    const isCommentable = mayComment && (side !== "old" || kind === "removed");
     return (
-      <div class={`diff-cell ${kind} ${side} ${comments === undefined ? "" : "has-comment"}`}>
+      <div
+        class={`diff-cell ${kind} ${side} ${comments === undefined ? "" : "has-comment"} ${isMarked ? "marked" : ""}`}
+        data-line={shown.index}
+      >
         {isCommentable ? (
           <Button
             variant="plain"
             class="gutter"
             tabIndex={isTabStop && shown === (right ?? line) ? 0 : -1}
             aria-label={`${kind === "removed" ? "Removed line" : "Line"} ${shown[own]}: comment`}
-            onClick={() => onComment(shown)}
           >
             {numbers}
           </Button>
@@ -73,23 +78,16 @@ export const Row = memo(({ sessionId, line, right, partner, isSplit, colours, is
           {content(shown.text, colours?.[own][shown[own] - 1], kind === "same" ? undefined : marks?.[kind])}
           {shown.lacksLineFeed && <span class="no-line-feed">No line feed at the end of the file</span>}
         </span>
+        {end}
       </div>
     );
   };
-  const cards = (comments: RowProps["comments"], side: string) =>
-    comments !== undefined && (
-      <div class={`row-comments ${side}`}>
-        {comments.map((comment) => (
-          <CommentCard key={comment.id} sessionId={sessionId} comment={comment} />
-        ))}
-      </div>
-    );
   return (
-    <div class="diff-row">
-      {cell(line, isSplit ? "old" : "both", placed.comments)}
-      {isSplit && cell(right, "new", placed.rightComments)}
-      {cards(placed.comments, "old")}
-      {cards(placed.rightComments, "new")}
+    <div class="diff-row" data-hunks={hunk}>
+      {cell(line, isSplit ? "old" : "both", placed.comments, placed.isMarked)}
+      {isSplit && cell(right, "new", placed.rightComments, placed.isRightMarked)}
+      {placed.comments !== undefined && <div class="row-comments old">{placed.comments}</div>}
+      {placed.rightComments !== undefined && <div class="row-comments new">{placed.rightComments}</div>}
     </div>
   );
 });

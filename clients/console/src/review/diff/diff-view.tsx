@@ -1,17 +1,34 @@
-import type { ComponentChildren, JSX } from "preact";
-import { useCallback, useMemo, useRef, useState } from "preact/hooks";
-import { DetachedComments } from "../comments/comment-card.tsx";
-import type { LineComment } from "../comments/comment-prompt.ts";
-import { beginComment, editedComment, pendingComments } from "../comments/line-comments.ts";
-import { anchorOf, type DiffLine, type DiffRow, diffRows, findCommentedLine } from "./diff-lines.ts";
+import { type ComponentChildren, Fragment, type JSX } from "preact";
+import { useMemo, useRef, useState } from "preact/hooks";
+import { CommentCard, DetachedComments } from "../comments/comment-card.tsx";
+import { type LineComment, quoteOf } from "../comments/comment-prompt.ts";
+import { type DiffLine, type DiffRow, diffRows, findCommentedLines, hunkStarts, onSide } from "./diff-lines.ts";
 import { GapRow, Row } from "./diff-row.tsx";
 import { useColours } from "./use-colours.ts";
 import { useIsInSight } from "./use-in-sight.ts";
+import { useLineSelection } from "./use-line-selection.ts";
 
 /** Number of rows that are drawn together. */
 const CHUNK_ROWS = 100;
 
-interface DiffViewProps {
+/** Content below a line, such as the thread of a reviewer. It is left out if the diff lacks the line. */
+export interface LineNote {
+  readonly id: string;
+  readonly side: "old" | "new";
+  readonly line: number;
+  /** Content of the line, by which it is found after it has moved. */
+  readonly quote?: string | undefined;
+  readonly content: ComponentChildren;
+}
+
+/** Additions to the lines of a diff. */
+export interface DiffSlots {
+  readonly notes?: readonly LineNote[] | undefined;
+  /** Returns the button at the first changed line of a hunk. */
+  readonly hunkAction?: ((index: number) => ComponentChildren) | undefined;
+}
+
+interface DiffViewProps extends DiffSlots {
   readonly sessionId: string;
   readonly path: string;
   readonly lines: readonly DiffLine[];
@@ -22,57 +39,72 @@ interface DiffViewProps {
 }
 
 /** The lines of a file's diff. Their numbers are buttons for comments, with one tab stop: the arrow keys move between them. */
-export function DiffView({ sessionId, path, lines, isSplit, mayComment, comments }: DiffViewProps): JSX.Element {
+export function DiffView({ sessionId, path, lines, isSplit, mayComment, comments, notes = [], hunkAction }: DiffViewProps): JSX.Element {
   const colours = useColours(path, lines);
   const [revealed, setRevealed] = useState<ReadonlySet<number>>(new Set());
-  const placed = Map.groupBy(comments, (comment) => findCommentedLine(comment, lines));
+  const commented = new Map(comments.map((comment) => [comment, findCommentedLines(comment, lines)]));
+  const { selected, handlers } = useLineSelection({ sessionId, path, lines, isSplit, commented });
+  const ranges = [...commented.values()].filter(({ length }) => length > 1).flat();
+  const marked = new Set([...selected, ...ranges]);
+  const cards = [
+    ...notes.map((note) => ({ id: note.id, line: lineOfNote(note, lines), content: note.content })),
+    ...[...commented].map(([comment, own]) => ({
+      id: comment.id,
+      line: own.at(-1),
+      content: <CommentCard sessionId={sessionId} comment={comment} />,
+    })),
+  ];
+  const placed = Map.groupBy(cards, ({ line }) => line);
+  const needed = new Set([...placed.keys(), ...ranges]);
   const chunks = useMemo(() => {
-    const rows = diffRows(lines, isSplit, (line) => revealed.has(line.new) || placed.has(line));
+    const rows = diffRows(lines, isSplit, (line) => revealed.has(line.new) || needed.has(line));
     return chunksOf(rows);
-  }, [lines, isSplit, revealed, [...placed.keys()].map((line) => line?.index).join()]);
-  const comment = useCallback(
-    (line: DiffLine) => {
-      const existing = pendingComments(sessionId).find((each) => each.path === path && findCommentedLine(each, lines) === line);
-      if (existing === undefined) beginComment(sessionId, anchorOf(path, line));
-      else editedComment.value = existing.id;
-    },
-    [lines],
-  );
-  const first = chunks.flat().find((row) => !("hidden" in row));
-  const commentsOn = (line: DiffLine | undefined) => line && placed.get(line);
-  const draw = (row: DiffRow) =>
-    "hidden" in row ? (
-      <GapRow
-        key={`gap ${row.hidden[0]?.index}`}
-        hidden={row.hidden}
-        onReveal={(more) => setRevealed(new Set([...revealed, ...more.map((line) => line.new)]))}
-      />
-    ) : (
+  }, [lines, isSplit, revealed, [...needed].map((line) => line?.index).join()]);
+  const hunks = useMemo(() => new Map<DiffLine | undefined, number>(hunkStarts(lines).map((line, index) => [line, index])), [lines]);
+  const hunkOf = (row: DiffRow) => ("hidden" in row ? undefined : (hunks.get(row.line) ?? hunks.get(row.right)));
+  const first = chunks[0]?.find((row) => !("hidden" in row));
+  const commentsOn = (line: DiffLine | undefined) =>
+    line && placed.get(line)?.map(({ id, content }) => <Fragment key={id}>{content}</Fragment>);
+  const draw = (row: DiffRow) => {
+    if ("hidden" in row) {
+      const reveal = (more: readonly DiffLine[]) => setRevealed(new Set([...revealed, ...more.map((line) => line.new)]));
+      return <GapRow key={`gap ${row.hidden[0]?.index}`} hidden={row.hidden} onReveal={reveal} />;
+    }
+    const hunk = hunkOf(row);
+    return (
       <Row
         key={firstLineIndex(row)}
         {...row}
-        sessionId={sessionId}
         isSplit={isSplit}
         colours={colours}
         isTabStop={row === first}
         comments={row.line === row.right ? undefined : commentsOn(row.line)}
         rightComments={commentsOn(row.right)}
-        onComment={mayComment ? comment : undefined}
+        isMarked={row.line !== undefined && row.line !== row.right && marked.has(row.line)}
+        isRightMarked={row.right !== undefined && marked.has(row.right)}
+        mayComment={mayComment}
+        hunk={hunk}
+        action={hunk === undefined ? undefined : hunkAction?.(hunk)}
       />
     );
+  };
   const hasComment = (row: DiffRow) => !("hidden" in row) && (commentsOn(row.line) ?? commentsOn(row.right)) !== undefined;
   const digits = String(Math.max(10, lines.at(-1)?.old ?? 0, lines.at(-1)?.new ?? 0)).length;
   return (
     <>
-      <DetachedComments sessionId={sessionId} comments={placed.get(undefined) ?? []} />
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: it handles the events of its buttons */}
-      <div class={`diff-rows ${isSplit ? "split" : ""}`} style={{ "--digits": digits }} onKeyDown={moveFocus} onPointerDown={selectOneSide}>
+      <DetachedComments sessionId={sessionId} comments={comments.filter((comment) => commented.get(comment)?.length === 0)} />
+      <div class={`diff-rows ${isSplit ? "split" : ""}`} style={{ "--digits": digits }} data-hunk-count={hunks.size} {...handlers}>
         {chunks.map((rows, index) => (
-          <Chunk key={index} rows={rows} isNeeded={index === 0 || rows.some(hasComment)} draw={draw} />
+          <Chunk key={index} rows={rows} isNeeded={index === 0 || rows.some(hasComment)} draw={draw} hunkOf={hunkOf} />
         ))}
       </div>
     </>
   );
+}
+
+function lineOfNote({ side, line, quote }: LineNote, lines: readonly DiffLine[]): DiffLine | undefined {
+  if (quote === undefined) return onSide(lines, side).find((each) => each[side] === line);
+  return findCommentedLines({ side, line, quote: quoteOf(quote) }, lines)[0];
 }
 
 function firstLineIndex(row: DiffRow): number {
@@ -88,17 +120,20 @@ interface ChunkProps {
   /** Whether it is drawn even out of sight. */
   readonly isNeeded: boolean;
   readonly draw: (row: DiffRow) => ComponentChildren;
+  /** Returns the index of the hunk that begins in a row. */
+  readonly hunkOf: (row: DiffRow) => number | undefined;
 }
 
 /** Rows that are drawn once they come into sight. Until then they are plain text, which the browser's search finds. */
-function Chunk({ rows, isNeeded, draw }: ChunkProps): JSX.Element {
+function Chunk({ rows, isNeeded, draw, hunkOf }: ChunkProps): JSX.Element {
   const element = useRef<HTMLDivElement>(null);
   const isDrawn = useRef(false);
   const isInSight = useIsInSight(element);
   isDrawn.current ||= isNeeded || isInSight;
   const plain = useMemo(() => (isDrawn.current ? "" : rows.map(rowText).join("\n")), [rows]);
+  const hunks = isDrawn.current ? "" : rows.flatMap((row) => hunkOf(row) ?? []).join(" ");
   return (
-    <div ref={element} class={isDrawn.current ? undefined : "undrawn"} style={{ "--rows": rows.length }}>
+    <div ref={element} class={isDrawn.current ? undefined : "undrawn"} data-hunks={hunks || undefined} style={{ "--rows": rows.length }}>
       {isDrawn.current ? rows.map(draw) : plain}
     </div>
   );
@@ -106,23 +141,4 @@ function Chunk({ rows, isNeeded, draw }: ChunkProps): JSX.Element {
 
 function rowText(row: DiffRow): string {
   return "hidden" in row ? "" : [...new Set([row.line, row.right])].map((line) => line?.text ?? "").join(" ");
-}
-
-/** Moves the focus between line numbers: up and down by row, left and right between the sides. */
-function moveFocus(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
-  const { target, key, currentTarget } = event;
-  if (!(target instanceof HTMLElement) || !target.matches(".gutter") || event.altKey || !key.startsWith("Arrow")) return;
-  event.preventDefault();
-  const buttonsOf = (row: Element | null | undefined) => [...(row?.querySelectorAll<HTMLElement>("button.gutter") ?? [])];
-  const rows = [...currentTarget.querySelectorAll(".diff-row")];
-  const step = key === "ArrowDown" ? 1 : key === "ArrowUp" ? -1 : 0;
-  const isLeft = step === 0 ? key === "ArrowLeft" : target.closest(".old") !== null;
-  buttonsOf(rows[rows.findIndex((row) => row.contains(target)) + step])
-    .at(isLeft ? 0 : -1)
-    ?.focus();
-}
-
-/** Limits a selection to the side on which it begins, so that copied code has one version. */
-function selectOneSide({ target, currentTarget }: PointerEvent & { currentTarget: HTMLElement }): void {
-  if (target instanceof Element) currentTarget.dataset["side"] = target.closest(".old") === null ? "new" : "old";
 }

@@ -1,25 +1,25 @@
 import Download from "lucide/dist/esm/icons/download.mjs";
 import type { ComponentChildren, JSX, RefObject } from "preact";
-import { useMemo, useState } from "preact/hooks";
 import { Counts } from "../../content/counts.tsx";
 import { visibleText } from "../../content/visible-text.tsx";
 import { downloadWorkspaceFile } from "../../gateway/workspace-files.ts";
 import { counted } from "../../page/format.ts";
 import { isPhone } from "../../page/layout.ts";
 import { attempt } from "../../page/problems.ts";
-import { stored } from "../../page/stored.ts";
 import { Button } from "../../ui/button.tsx";
 import { Drawing, Icon } from "../../ui/icon.tsx";
 import { Link } from "../../ui/link.tsx";
 import { DetachedComments } from "../comments/comment-card.tsx";
 import { editedComment, shownComments } from "../comments/line-comments.ts";
 import { isSplit } from "./changes-frame.tsx";
-import { type DiffLine, fingerprintOf } from "./diff-lines.ts";
-import { DiffView } from "./diff-view.tsx";
+import type { DiffLine } from "./diff-lines.ts";
+import { type DiffSlots, DiffView } from "./diff-view.tsx";
+import { isFolded, isViewed, setFolded, toggleViewed } from "./folding.ts";
+import type { ListedFile } from "./listed-file.ts";
 
-interface FileSectionProps {
+interface FileSectionProps extends DiffSlots {
   readonly sessionId: string;
-  readonly path: string;
+  readonly file: ListedFile;
   readonly element: RefObject<HTMLElement | null>;
   readonly mayChange: boolean;
   /** Whether the workspace has it as a regular file, which can be downloaded. */
@@ -31,8 +31,6 @@ interface FileSectionProps {
   readonly remarks: readonly string[];
   /** Null while they are loaded; empty if there are none to show, as for a binary file. */
   readonly lines: readonly DiffLine[] | null;
-  /** Identifies the content if there are no lines. */
-  readonly version: string;
   /** Shown also while the file is folded. */
   readonly warning?: string | undefined;
   /** Further buttons of the header. */
@@ -42,16 +40,12 @@ interface FileSectionProps {
 }
 
 /** A changed file: a header that stays in sight, and its diff. "Viewed" folds it until its changes are other ones. */
-export function FileSection({ sessionId, path, element, lines, version, mayChange, isFile, ...shown }: FileSectionProps): JSX.Element {
-  const fingerprint = useMemo(() => lines && (lines.length === 0 ? version : fingerprintOf(lines)), [lines, version]);
-  const viewed = stored(`console.viewed ${sessionId}`, (json) => (Array.isArray(json) && json.every(Array.isArray) ? json : []));
-  const viewedAs: unknown = viewed.current.value.find(([name]) => name === path)?.[1];
-  const isViewed = viewedAs !== undefined && (fingerprint === null || viewedAs === fingerprint);
-  // The person's choice holds until the file becomes viewed or unviewed.
-  const [chosen, choose] = useState<{ isViewed: boolean; isOpen: boolean } | null>(null);
+export function FileSection({ sessionId, file, element, lines, mayChange, isFile, ...shown }: FileSectionProps): JSX.Element {
+  const { path } = file;
+  const isChecked = isViewed(sessionId, file);
+  const isOpen = !isFolded(sessionId, file);
   const comments = shownComments(sessionId).filter((comment) => comment.path === path);
   const isEdited = comments.some(({ id }) => id === editedComment.value);
-  const isOpen = isEdited || (chosen?.isViewed === isViewed ? chosen.isOpen : !isViewed);
   const fold = () => {
     if (isEdited) editedComment.value = null;
     // If its header is stuck at the top, the following files would jump out of sight.
@@ -60,19 +54,19 @@ export function FileSection({ sessionId, path, element, lines, version, mayChang
   };
   const toggle = () => {
     if (isOpen) fold();
-    choose({ isViewed, isOpen: !isOpen });
+    setFolded(file, isOpen);
   };
-  const toggleViewed = () => {
-    if (!isViewed) fold();
-    choose(null);
-    viewed.set([...viewed.current.value.filter(([name]) => name !== path), ...(isViewed ? [] : [[path, fingerprint]])]);
+  const check = () => {
+    if (!isChecked) fold();
+    toggleViewed(sessionId, [file]);
   };
   const hasLines = lines !== null && lines.length > 0;
   // Beside a new or a deleted file, half of the width would be empty.
   const hasBothSides = lines?.at(-1)?.old !== 0 && lines?.at(-1)?.new !== 0;
-  const remarks = [...shown.remarks, ...(isOpen || comments.length === 0 ? [] : [counted(comments.length, "comment")])];
+  const hidden = isOpen ? 0 : comments.length + (shown.notes?.length ?? 0);
+  const remarks = [...shown.remarks, ...(hidden === 0 ? [] : [counted(hidden, "comment")])];
   return (
-    <section ref={element} class="changed-file">
+    <section ref={element} class="changed-file" data-path={path}>
       <header>
         <h3>
           <Button variant="plain" aria-expanded={isOpen} onClick={toggle}>
@@ -100,7 +94,7 @@ export function FileSection({ sessionId, path, element, lines, version, mayChang
           </Button>
         )}
         <label class="check">
-          <input type="checkbox" aria-label={`Viewed ${path}`} checked={isViewed} disabled={fingerprint === null} onChange={toggleViewed} />
+          <input type="checkbox" aria-label={`Viewed ${path}`} checked={isChecked} onChange={check} />
           Viewed
         </label>
       </header>
@@ -113,6 +107,8 @@ export function FileSection({ sessionId, path, element, lines, version, mayChang
           isSplit={(shown.isSideBySide ? !isPhone.value : isSplit.value) && hasBothSides}
           mayComment={mayChange}
           comments={comments}
+          notes={shown.notes}
+          hunkAction={shown.hunkAction}
         />
       )}
       {isOpen && !hasLines && (

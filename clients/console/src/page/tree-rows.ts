@@ -15,9 +15,9 @@ export interface Row {
 }
 
 /** Effect of a key in the tree. */
-export interface TreeAction {
+export interface TreeAction<Shown extends Row> {
   readonly kind: "focus" | "activate";
-  readonly row: Row;
+  readonly row: Shown;
 }
 
 const BY_NAME = new Intl.Collator(undefined, { numeric: true });
@@ -48,10 +48,10 @@ export function treeRows(listings: ReadonlyMap<string, readonly FileEntry[]>, op
 }
 
 /** Returns the effect of a key on the row at an index, as in the tree pattern of WAI-ARIA; null if it has none. Pure. */
-export function treeAction(rows: readonly Row[], index: number, key: string): TreeAction | null {
+export function treeAction<Shown extends Row>(rows: readonly Shown[], index: number, key: string): TreeAction<Shown> | null {
   const [row, next] = [rows[index], rows[index + 1]];
   if (row === undefined) return null;
-  const focus = (target: Row | undefined) => ({ kind: "focus", row: target ?? row }) as const;
+  const focus = (target: Shown | undefined) => ({ kind: "focus", row: target ?? row }) as const;
   const activate = { kind: "activate", row } as const;
   switch (key) {
     case "ArrowDown":
