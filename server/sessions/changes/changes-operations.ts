@@ -37,6 +37,8 @@ export interface ChangesOperationsOptions {
 /** Scope, checkpoint, tree `from`, commit `since` or nothing, the number of files on earlier pages, and tree `base`. */
 type Position = [scope: string, checkpoint: string, from: string, since: string, offset: number, base: string];
 
+type AllChanges = Omit<ChangedFilePage, "nextCursor">;
+
 /** Number of diffs whose files are kept, and the limit on their files in total. */
 const CACHED_LISTS = 32;
 const CACHED_FILES = { maxBytes: 100_000, bytesOf: ({ length }: readonly unknown[]) => length };
@@ -45,6 +47,8 @@ const CACHED_FILES = { maxBytes: 100_000, bytesOf: ({ length }: readonly unknown
 export class ChangesOperations implements rest.SessionChangesOperations<SessionCall> {
   readonly #options: ChangesOperationsOptions;
   readonly #lists = new BoundedMap<string, ChangedFile[]>(CACHED_LISTS, CACHED_FILES);
+  /** Lists with further pages, which then need no git. */
+  readonly #paged = new BoundedMap<string, AllChanges>(CACHED_LISTS, { ...CACHED_FILES, bytesOf: ({ items }) => items.length });
   /** A review asks for many files of the same two trees. */
   readonly #paths = new BoundedMap<string, TreeChange[]>(CACHED_LISTS, CACHED_FILES);
 
@@ -61,6 +65,9 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
     const { tenantId } = membership;
     const { tracker, diffs } = this.#options;
     const isCounted = scope === "branch" && position === null && fetch && !ignoreWhitespace;
+    const keyOf = (listed: Position) => [...listed.with(4, 0), ignoreWhitespace, session.record.id].join();
+    const known = position === null ? undefined : this.#paged.use(keyOf(position));
+    if (position !== null && known !== undefined) return { status: 200, body: pageOf(known, position, limit) } as const;
     const review = async () => {
       const [diff, hooksPath] = await Promise.all([
         position === null ? this.#compare(input, call) : this.#resume(position, call),
@@ -76,16 +83,11 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
       ]);
       const totals = changeTotals(files);
       if (isCounted) await tracker.report(tenantId, session, checkpoint, totals);
-      const offset = position?.[4] ?? 0;
-      const { items, nextCursor } = paginate(files.slice(offset), limit, () =>
-        encodeCursor([scope, id, from, since ?? "", offset + limit, base] satisfies Position),
-      );
       const dirty = new Set(scope === "turn" ? [] : uncommitted.map(({ path }) => path));
       const warning = diff.warnings.filter((text) => text !== undefined).join(" ");
       const isWork = ({ path }: { path: string }) => (personal.uncommitted.get(path) ?? "edited") === "edited";
-      const body: ChangedFilePage = {
-        items: items.map((file) => withFlags(file, dirty, hooksPath, personal)),
-        nextCursor,
+      const all: AllChanges = {
+        items: files.map((file) => withFlags(file, dirty, hooksPath, personal)),
         from,
         to: tree,
         totals,
@@ -96,13 +98,14 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
         ...omitUndefined({
           onlyPersonalUncommitted: (uncommitted.length > 0 && !uncommitted.some(isWork)) || undefined,
           committedPersonal: personal.committed.size === 0 ? undefined : [...personal.committed.keys()].slice(0, MAX_NAMED_PATHS),
-          unpushed,
           branch: branch ?? undefined,
           skipped: skipped.length === 0 ? undefined : [...skipped],
-          warning: warning === "" ? undefined : safeMessage(warning),
         }),
       };
-      return { status: 200, body } as const;
+      const start: Position = position ?? [scope, id, from, since ?? "", 0, base];
+      if (files.length > limit) this.#paged.set(keyOf(start), all);
+      const ofFirstPage = omitUndefined({ unpushed, warning: warning === "" ? undefined : safeMessage(warning) });
+      return { status: 200, body: { ...pageOf(all, start, limit), ...ofFirstPage } } as const;
     };
     return reportingGitErrors(isCounted ? () => tracker.duringReview(tenantId, session, review) : review);
   }
@@ -166,6 +169,11 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
     if (session.record.changes === null && (await history.first(session)) === null) throw noRepository();
     return checkpoints.storeOf(membership.tenantId, session.record);
   }
+}
+
+function pageOf(all: AllChanges, position: Position, limit: number): ChangedFilePage {
+  const offset = position[4];
+  return { ...all, ...paginate(all.items.slice(offset), limit, () => encodeCursor(position.with(4, offset + limit))) };
 }
 
 /** @throws GatewayError INVALID_MESSAGE unless a request has a parameter exactly if it has the scope */

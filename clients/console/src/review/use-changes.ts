@@ -9,6 +9,8 @@ export type Scope = "branch" | "push" | "uncommitted" | `turn ${string}` | `sinc
 
 /** Largest page that the gateway returns. */
 const PAGE = 200;
+/** Time that the first diffs get before the base is fetched, in ms. */
+const FETCH_DELAY_MS = 1000;
 
 interface Review {
   readonly scope: Scope;
@@ -75,15 +77,15 @@ export function useChanges(sessionId: string, view: SessionView, scope: Scope, i
       known.current = value;
       setLoaded({ value, problem: null });
     };
-    const read = async (fetch: boolean) => {
-      if (!isReplaced) await readReview(sessionId, { scope, ignoreWhitespace, turns }, fetch, known.current, show);
-    };
+    let timer: ReturnType<typeof setTimeout> | undefined;
     // One review is read at a time. Those that were replaced while they waited are skipped.
     running.current = running.current
       .then(async () => {
+        if (isReplaced) return;
         // The first files do not wait for the server of the base.
-        if (known.current?.scope !== scope && scope !== "uncommitted" && !scope.startsWith("turn ")) await read(false);
-        await read(true);
+        const fetch = known.current?.scope === scope || scope === "uncommitted" || scope.startsWith("turn ");
+        await readReview(sessionId, { scope, ignoreWhitespace, turns }, fetch, known.current, show);
+        if (!fetch && !isReplaced) timer = setTimeout(reload, FETCH_DELAY_MS);
       })
       .catch((problem: Error) => {
         if (isReplaced) return;
@@ -92,6 +94,7 @@ export function useChanges(sessionId: string, view: SessionView, scope: Scope, i
       });
     return () => {
       isReplaced = true;
+      clearTimeout(timer);
     };
   }, [...causes.current]);
   return { ...loaded, isBehind: loaded.value?.turns !== turns, reload };

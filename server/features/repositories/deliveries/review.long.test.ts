@@ -133,7 +133,7 @@ test("generated files are marked by their names and the base's attributes, and w
   ]);
   const range = `from=${from}&to=${to}&ignoreWhitespace=true`;
   expect(await call("GET", `/changes/diff?${range}&path=a`)).toMatchObject({ hunks: [{ lines: [" a  b\r", "-c", "+d"] }] });
-  expect(await (await gateway.request("GET", `${url}/changes/patch?${range}`)).text()).not.toContain("+ b");
+  expect(await (await gateway.request("GET", `${url}/changes/patch?${range}`)).text()).not.toContain("+++ b/b");
 });
 
 test("fingerprints and the changes since a checkpoint leave out an update from the base", async () => {

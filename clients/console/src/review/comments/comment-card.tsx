@@ -14,7 +14,7 @@ interface CommentCardProps {
 
 /** A comment on lines, or its text field. Only the button Delete discards text. */
 export function CommentCard({ sessionId, comment, isDetached = false }: CommentCardProps): JSX.Element {
-  const { id, startLine, line, quote } = comment;
+  const { id, quote } = comment;
   const card = useRef<HTMLDivElement>(null);
   const field = useRef<HTMLTextAreaElement>(null);
   const isEdited = editedComment.value === id;
@@ -64,7 +64,6 @@ export function CommentCard({ sessionId, comment, isDetached = false }: CommentC
       )}
       <div class="comment-actions">
         <span class="soft push">
-          {startLine !== undefined && `Lines ${startLine}–${line} · `}
           {isBegun
             ? `${matchMedia("(pointer: coarse)").matches ? "Tap" : "Shift-click"} another number for a range`
             : "Goes with the next message"}

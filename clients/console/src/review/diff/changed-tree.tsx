@@ -6,13 +6,16 @@ import { visibleText } from "../../content/visible-text.tsx";
 import { counted, number } from "../../page/format.ts";
 import { treeAction } from "../../page/tree-rows.ts";
 import { Icon } from "../../ui/icon.tsx";
+import { memo } from "../../ui/memo.ts";
 import { shownComments } from "../comments/line-comments.ts";
 import { isViewed, toggleViewed } from "./folding.ts";
 import { type ChangedRow, changedRows, type ListedFile } from "./listed-file.ts";
 
 /** Numbers of rows that are drawn before and after the first one in sight. */
-const ROWS_BEFORE = 20;
-const ROWS_AFTER = 80;
+const ROWS_BEFORE = 10;
+const ROWS_AFTER = 60;
+/** Number of characters at the end of a name that are not cut. Similar names often differ there. */
+const KEPT_END = 8;
 const SIGNS = { created: "A", modified: "M", deleted: "D", renamed: "R" };
 
 interface ChangedTreeProps {
@@ -40,6 +43,8 @@ export function ChangedTree({ sessionId, files, noted, current, onChoose }: Chan
   );
   useLayoutEffect(() => void document.getElementById(`${id}-${active}`)?.scrollIntoView({ block: "nearest" }), [activePath]);
   const commented = [...noted, ...shownComments(sessionId).map(({ path }) => path)];
+  const commentsIn = ({ path, type, isOpen }: ChangedRow) =>
+    isOpen ? 0 : commented.filter((other) => (type === "directory" ? other.startsWith(path) : other === path)).length;
   const activate = ({ path, type }: ChangedRow) => {
     setMoved({ from: selected, path });
     if (type === "directory") setClosed(closed.symmetricDifference(new Set([path])));
@@ -91,7 +96,7 @@ export function ChangedTree({ sessionId, files, noted, current, onChoose }: Chan
               aria-expanded={row.type === "directory" ? row.isOpen : undefined}
               style={{ "--level": row.level, "--index": index }}
             >
-              <RowFacts sessionId={sessionId} row={row} commented={commented} />
+              <RowFacts sessionId={sessionId} row={row} comments={commentsIn(row)} />
             </div>
           ) : (
             []
@@ -103,13 +108,12 @@ export function ChangedTree({ sessionId, files, noted, current, onChoose }: Chan
 }
 
 /** The name and the numbers of a row. An open folder leaves the numbers to its files. */
-function RowFacts({ sessionId, row, commented }: { sessionId: string; row: ChangedRow; commented: readonly string[] }): JSX.Element {
-  const { path, name, type, isOpen, files } = row;
+const RowFacts = memo(({ sessionId, row, comments }: { sessionId: string; row: ChangedRow; comments: number }) => {
+  const { name, type, isOpen, files } = row;
   const file = type === "directory" ? undefined : files[0];
   const sum = (key: "additions" | "deletions") => files.reduce((total, each) => total + (each[key] ?? 0), 0);
-  const comments = isOpen ? 0 : commented.filter((other) => (file === undefined ? other.startsWith(path) : other === path)).length;
   const isDone = files.every((each) => isViewed(sessionId, each));
-  const facts = [file?.change, file?.generated && "generated", comments > 0 && counted(comments, "comment"), isDone && "viewed"];
+  const facts = [name, file?.change, file?.generated && "generated", comments > 0 && counted(comments, "comment"), isDone && "viewed"];
   return (
     <>
       {file === undefined ? (
@@ -119,7 +123,11 @@ function RowFacts({ sessionId, row, commented }: { sessionId: string; row: Chang
           {SIGNS[file.change]}
         </span>
       )}
-      <span class={`cut push ${isDone || file?.generated ? "soft" : ""}`}>{visibleText(name)}</span>
+      <span class={`changed-name ${isDone || file?.generated ? "soft" : ""}`} aria-hidden="true">
+        <span class="cut">{visibleText([...name].slice(0, -KEPT_END).join(""))}</span>
+        {visibleText([...name].slice(-KEPT_END).join(""))}
+      </span>
+      <span class="unseen">{facts.filter(Boolean).join(", ")}</span>
       {comments > 0 && (
         <span class="comment-count" aria-hidden="true">
           <Icon name="message" size={12} />
@@ -127,10 +135,9 @@ function RowFacts({ sessionId, row, commented }: { sessionId: string; row: Chang
         </span>
       )}
       {!isOpen && <Counts added={sum("additions")} removed={sum("deletions")} />}
-      <span class="unseen">{facts.filter(Boolean).join(", ")}</span>
       <span class={`tick ${isDone ? "done" : ""}`} title={isDone ? "Mark as not viewed" : "Mark as viewed"} aria-hidden="true">
-        <Icon name="check" size={14} />
+        {isDone && <Icon name="check" size={14} />}
       </span>
     </>
   );
-}
+});
