@@ -23,6 +23,7 @@ import { ChangedFileCard } from "./diff/changed-file.tsx";
 import { ChangesFrame } from "./diff/changes-frame.tsx";
 import { GitIcon } from "./git-icons.tsx";
 import { lookBefore, looksAt, withLook } from "./last-look.ts";
+import { openThreads } from "./pull-request/feedback.ts";
 import { PullRequestCard } from "./pull-request.tsx";
 import { originOf } from "./session-origin.ts";
 import { type Scope, useChanges } from "./use-changes.ts";
@@ -120,7 +121,13 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
       />
     );
   return (
-    <ChangesFrame sessionId={sessionId} scope={choice} files={shown?.items ?? []} draw={draw}>
+    <ChangesFrame
+      noted={openThreads(sessionId).flatMap(({ path }) => path ?? [])}
+      sessionId={sessionId}
+      scope={choice}
+      files={shown?.items ?? []}
+      draw={draw}
+    >
       <div ref={notes} class="changes-notes">
         <header class="review-header">
           {shown !== null && <h2>{counted(shown.totals.files, "changed file")}</h2>}

@@ -11,6 +11,7 @@ import { Skeleton } from "../../ui/status.tsx";
 import { useLoaded } from "../../ui/use-loaded.ts";
 import { shownComments } from "../comments/line-comments.ts";
 import { remarksOn } from "../file-remarks.ts";
+import { threadNotes } from "../pull-request/threads.tsx";
 import { numberedLines } from "./diff-lines.ts";
 import { FileSection } from "./file-section.tsx";
 import { isFolded } from "./folding.ts";
@@ -84,6 +85,7 @@ export const ChangedFileCard = memo(
         removed={deletions}
         remarks={remarksOn(file)}
         lines={lines}
+        notes={comparisonId === undefined ? threadNotes(sessionId, path, mayChange) : undefined}
         warning={file.hook ? "This file is a git hook or configures hooks. It can run on the machine of whoever checks it out." : undefined}
       >
         {isHeldBack ? (

@@ -26,10 +26,10 @@ export function useFeedback({ id: sessionId, pullRequest }: Session): Pick<Loade
   return { value, problem, reload: () => void load(sessionId, version ?? "") };
 }
 
-/** Returns the unresolved threads on lines of a file, as far as `useFeedback` has loaded them. */
-export function lineThreads(sessionId: string, path: string): PullRequestThread[] {
+/** Returns the unresolved threads whose lines have not changed, as far as `useFeedback` has loaded them. */
+export function openThreads(sessionId: string): PullRequestThread[] {
   const threads = loaded.value?.sessionId === sessionId ? (loaded.value.value?.threads ?? []) : [];
-  return threads.filter((thread) => thread.path === path && thread.line !== undefined && thread.status !== "resolved");
+  return threads.filter(({ status, outdated }) => status !== "resolved" && !outdated);
 }
 
 async function load(sessionId: string, version: string): Promise<void> {

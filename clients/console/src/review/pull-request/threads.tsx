@@ -5,6 +5,7 @@ import { markUnseen } from "../../../../../packages/text-files/unseen-characters
 import { Markdown } from "../../content/markdown/markdown.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Problem, useAction } from "../../ui/form.tsx";
+import { openThreads } from "./feedback.ts";
 import { HostLink } from "./host-link.tsx";
 import { sendFeedback } from "./steps.ts";
 
@@ -12,6 +13,20 @@ interface ItemProps<Item> {
   readonly sessionId: string;
   readonly item: Item;
   readonly maySend: boolean;
+}
+
+/** Returns the threads on lines of a file, for its diff. */
+export function threadNotes(sessionId: string, path: string, maySend: boolean) {
+  return openThreads(sessionId).flatMap((thread) => {
+    const { id, side = "new", line, quote } = thread;
+    if (thread.path !== path || line === undefined) return [];
+    const content = (
+      <div class="line-comment">
+        <Thread sessionId={sessionId} item={thread} maySend={maySend} />
+      </div>
+    );
+    return [{ id, side, line, quote, content }];
+  });
 }
 
 /** A reviewer's comment with its replies. */
