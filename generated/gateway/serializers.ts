@@ -2662,6 +2662,7 @@ function logToolCallUpdate(value: LogBody<ToolCallUpdate>, head: string): string
   if (value.locations !== undefined) json += ",\"locations\":" + `[${value.locations.map(serializeToolLocation).join(",")}]`;
   if (value.content !== undefined) json += ",\"content\":" + `[${value.content.map(serializeToolContent).join(",")}]`;
   if (value.output !== undefined) json += ",\"output\":" + (JSON.stringify(value.output) ?? "null");
+  if (value.allowedByRule !== undefined) json += ",\"allowedByRule\":" + value.allowedByRule;
   return json + "}";
 }
 
@@ -2705,6 +2706,7 @@ function logQuestionAnswered(value: LogBody<QuestionAnswered>, head: string): st
 function logApprovalResolved(value: LogBody<ApprovalResolved>, head: string): string {
   let json = "{\"type\":\"approval_resolved\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"requestId\":" + JSON.stringify(value.requestId) + ",\"approved\":" + value.approved + ",\"userId\":" + JSON.stringify(value.userId);
   if (value.optionId !== undefined) json += ",\"optionId\":" + JSON.stringify(value.optionId);
+  if (value.byPolicy !== undefined) json += ",\"byPolicy\":" + value.byPolicy;
   return json + "}";
 }
 

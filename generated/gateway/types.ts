@@ -882,6 +882,8 @@ export interface ApprovalResolved {
   approved: boolean;
   /** User who decided or stopped the turn; `system` if the request ended for another reason. */
   userId: UserId;
+  /** True if the policy of the turn, for example that of an automation, has decided in the name of the user. */
+  byPolicy?: boolean;
 }
 
 /** Decision of a person. The step succeeds when somebody approves it. */
@@ -9279,6 +9281,8 @@ export interface ToolCallUpdate {
   content?: ToolContent[];
   /** Everything that the tool has returned so far. */
   output?: unknown;
+  /** True if the gateway has allowed the tool call without a request, because a user chose earlier to always allow such calls. */
+  allowedByRule?: boolean;
 }
 
 /** Output of a tool for display. */

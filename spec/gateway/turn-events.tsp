@@ -248,6 +248,9 @@ model ToolCallUpdate {
 
   /** Everything that the tool has returned so far. */
   output?: unknown;
+
+  /** True if the gateway has allowed the tool call without a request, because a user chose earlier to always allow such calls. */
+  allowedByRule?: boolean;
 }
 
 /** A tool call succeeded. */
@@ -374,6 +377,9 @@ model ApprovalResolved {
 
   /** User who decided or stopped the turn; `system` if the request ended for another reason. */
   userId: UserId;
+
+  /** True if the policy of the turn, for example that of an automation, has decided in the name of the user. */
+  byPolicy?: boolean;
 }
 
 /** A chunk of terminal output. */

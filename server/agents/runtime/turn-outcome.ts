@@ -21,4 +21,6 @@ export interface RequestAnswer {
   readonly answers?: Readonly<Record<string, unknown>>;
   readonly optionId?: string;
   readonly dismissed: boolean;
+  /** Whether the policy of the turn gave the answer, and no person. */
+  readonly byPolicy?: boolean;
 }

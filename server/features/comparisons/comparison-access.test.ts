@@ -96,5 +96,5 @@ test("attempts get the attachments, and the policy answers their requests", asyn
   const { id } = await ada.start(origin, "Fix it", ["coding-agent", "echo"], { permissions: "allow", attachments });
   const sessionId = (await ada.until(id)).attempts[0]?.sessionId ?? "";
   expect(await ada.events(sessionId, "turn_started")).toMatchObject([{ attachments }]);
-  expect((await ada.events(sessionId, "approval_resolved"))[0]).toMatchObject({ approved: true });
+  expect((await ada.events(sessionId, "approval_resolved"))[0]).toMatchObject({ approved: true, byPolicy: true });
 });

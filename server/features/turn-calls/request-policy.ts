@@ -24,7 +24,7 @@ export function answerRequests(call: SessionCall, turnId: string, policy: Reques
   for (const request of session.state.requests.values()) {
     const answer = request.turnId === turnId ? answerByPolicy(request, policy) : null;
     if (answer === null) continue;
-    session.turn.answer(request.requestId, answer, membership.userId).catch((error: unknown) => {
+    session.turn.answer(request.requestId, { ...answer, byPolicy: true }, membership.userId).catch((error: unknown) => {
       // It was answered already, or waits for somebody who may approve.
       const isExpected = error instanceof GatewayError && ["QUESTION_NOT_FOUND", "FORBIDDEN"].includes(error.code);
       if (!isExpected) call.logger.warn({ sessionId: session.record.id, error }, "answering a request by policy failed");

@@ -50,6 +50,7 @@ export function resolution(request: OpenRequest, given: RequestAnswer, userId: s
     approved: option?.kind.startsWith("allow") ?? false,
     userId,
     ...(option === undefined ? {} : { optionId: option.optionId }),
+    ...(given.byPolicy ? { byPolicy: true } : {}),
   };
 }
 

@@ -73,8 +73,8 @@ export function itemsOf(event: DurableEvent): readonly TurnItem[] {
       return [tool(toolCallId, { name: toolName, status: "in_progress", input, locations })];
     }
     case "tool_call_update": {
-      const { toolCallId, title, kind, status, input, locations, content, output } = event;
-      return [tool(toolCallId, { title, kind, status, input, locations, content, output })];
+      const { toolCallId, title, kind, status, input, locations, content, output, allowedByRule } = event;
+      return [tool(toolCallId, { title, kind, status, input, locations, content, output, allowedByRule })];
     }
     case "tool_result": {
       const { toolCallId, output, content, durationMs, ts } = event;

@@ -217,6 +217,8 @@ export interface ToolItem extends Item<"tool"> {
   readonly output?: unknown;
   /** Terminals of the tool call, with their output. */
   readonly terminals: readonly TerminalView[];
+  /** True if it needed no request, because a user chose earlier to always allow such calls. */
+  readonly allowedByRule?: boolean;
   /** Reason why the tool call failed. */
   readonly error?: string;
   /** Unix milliseconds. */

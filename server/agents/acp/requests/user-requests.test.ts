@@ -15,10 +15,12 @@ test.each<[string, AgentContext["isAllowed"], number, string]>([
   ["rules that fail allow nothing", () => Promise.reject(new Error("FORBIDDEN")), 1, "always"],
 ])("%s", async (_name, isAllowed, questions, optionId) => {
   let asked = 0;
+  const events: unknown[] = [];
   const turn = {
-    mapper: { toolCall: () => ({ input: { command: "make" } }) },
+    mapper: { toolCall: () => ({ toolCallId: "c", input: { command: "make" } }) },
     askUser: (signal: AbortSignal, ask: (signal: AbortSignal) => unknown) => ask(signal),
     output: {
+      emit: (event: unknown) => events.push(event),
       async requestPermission() {
         asked++;
         return { dismissed: false, optionId: "always" };
@@ -31,4 +33,5 @@ test.each<[string, AgentContext["isAllowed"], number, string]>([
     new AbortController().signal,
   );
   expect([asked, outcome]).toEqual([questions, { outcome: "selected", optionId }]);
+  expect(events).toEqual(asked === 0 ? [{ type: "tool_call_update", toolCallId: "c", allowedByRule: true }] : []);
 });

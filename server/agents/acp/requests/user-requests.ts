@@ -10,7 +10,7 @@ import type { PermissionOption } from "../../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../../generated/runtime/validation.ts";
 import { truncate } from "../../../core/security/error-message.ts";
 import { isRecord } from "../../../core/util/objects.ts";
-import type { AgentContext, AgentPermission } from "../../runtime/agent-runtime.ts";
+import type { AgentContext, AgentPermission, TurnOutput } from "../../runtime/agent-runtime.ts";
 import type { RequestAnswer } from "../../runtime/turn-outcome.ts";
 import type { AcpTurn } from "../acp-turn.ts";
 import { keepLargeMedia } from "../updates/content-blocks.ts";
@@ -52,9 +52,7 @@ export async function requestPermission(
   const offered = options.slice(0, MAX_OPTIONS).map(offer);
   if (offered.length === 0) return CANCELLED;
   const request = { title: "The agent asks for permission.", ...asked, options: offered };
-  const answer = await turn.askUser(withdrawn, (signal) =>
-    answerWithRules(request, isAllowed, () => turn.output.requestPermission(request, signal)),
-  );
+  const answer = await turn.askUser(withdrawn, (signal) => answerWithRules(request, isAllowed, turn.output, signal));
   const chosen = answer === null ? -1 : selectedIndex(offered, answer);
   const option = options[chosen];
   return option === undefined ? CANCELLED : { outcome: { outcome: "selected", optionId: option.optionId } };
@@ -65,10 +63,13 @@ export async function requestPermission(
  * stored itself could not be withdrawn, and would hold for other users or repositories.
  */
 async function answerWithRules(
-  { content: _, ...request }: AgentPermission,
+  permission: AgentPermission,
   isAllowed: AgentContext["isAllowed"],
-  ask: () => Promise<RequestAnswer>,
+  output: TurnOutput,
+  signal: AbortSignal,
 ): Promise<RequestAnswer> {
+  const { content: _, ...request } = permission;
+  const ask = () => output.requestPermission(permission, signal);
   const [once] = request.options.filter(({ kind }) => kind === "allow_once");
   const always = request.options.filter(({ kind }) => kind === "allow_always");
   if (isAllowed === undefined || once === undefined || always.length === 0) return ask();
@@ -76,7 +77,11 @@ async function answerWithRules(
   // Rules that cannot be read, or whose user may no longer approve, allow nothing.
   const hasRule = (optionId?: string) => isAllowed(request, optionId).catch(() => false);
   const allowed = { dismissed: false, optionId: once.optionId };
-  if (await hasRule()) return allowed;
+  if (await hasRule()) {
+    const { toolCallId } = request;
+    if (toolCallId !== undefined && !signal.aborted) output.emit({ type: "tool_call_update", toolCallId, allowedByRule: true });
+    return allowed;
+  }
   const answer = await ask();
   const isAlways = !answer.dismissed && always.some(({ optionId }) => optionId === answer.optionId);
   return isAlways && (await hasRule(answer.optionId)) ? allowed : answer;

@@ -99,7 +99,8 @@ export class AgentTools implements ToolSet {
       const request = { toolCallId: run.toolCallId, title, toolName: name, kind: tool.kind, input, ...details };
       await permissions.ask(action.permission, request, run);
     } else {
-      run.output.emit({ type: "tool_call_update", toolCallId: run.toolCallId, title });
+      const rule = permissions.isRemembered(action.permission) ? { allowedByRule: true } : {};
+      run.output.emit({ type: "tool_call_update", toolCallId: run.toolCallId, title, ...rule });
     }
     await whenNotHeld();
     run.signal.throwIfAborted();

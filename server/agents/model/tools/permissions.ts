@@ -31,7 +31,12 @@ export class Permissions {
 
   /** Whether a call has to ask first. */
   isNeeded(permission: NeededPermission | null): permission is NeededPermission {
-    return permission !== null && this.#modes.asksFor(permission.group) && !this.#allowed.includes(permissionKey(permission));
+    return permission !== null && this.#modes.asksFor(permission.group) && !this.isRemembered(permission);
+  }
+
+  /** Whether a user has allowed such calls for the rest of the session. */
+  isRemembered(permission: NeededPermission | null): boolean {
+    return permission !== null && this.#allowed.includes(permissionKey(permission));
   }
 
   /**

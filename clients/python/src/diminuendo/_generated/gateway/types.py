@@ -1658,6 +1658,8 @@ class ApprovalResolved(TypedDict):
     """True if the permission was granted."""
     userId: UserId
     """User who decided or stopped the turn; `system` if the request ended for another reason."""
+    byPolicy: NotRequired[bool]
+    """True if the policy of the turn, for example that of an automation, has decided in the name of the user."""
 
 
 class ApprovalStep(TypedDict):
@@ -4048,6 +4050,8 @@ class ToolCallUpdate(TypedDict):
     """Everything that the tool has produced for display so far."""
     output: NotRequired[Any]
     """Everything that the tool has returned so far."""
+    allowedByRule: NotRequired[bool]
+    """True if the gateway has allowed the tool call without a request, because a user chose earlier to always allow such calls."""
 
 
 class ToolResult(TypedDict):
