@@ -143,6 +143,7 @@ export class Conversation {
     if (this.#isOver || event.type === "queue") return;
     const { text, state } = render(this.#renderState, event, {
       style: this.#style,
+      cwd: this.#session.snapshot.session.cwd,
       isTyped: (clientTurnId) => this.#screen.interactive && clientTurnId !== undefined && this.#typed.has(clientTurnId),
     });
     this.#renderState = state;
@@ -271,7 +272,13 @@ export class Conversation {
         break;
       case "history":
         this.#runTask(async () =>
-          this.#printLine(formatHistory((await this.#client.getHistory({ sessionId, limit: HISTORY_LENGTH })).messages, this.#style)),
+          this.#printLine(
+            formatHistory(
+              (await this.#client.getHistory({ sessionId, limit: HISTORY_LENGTH })).messages,
+              this.#style,
+              this.#session.snapshot.session.cwd,
+            ),
+          ),
         );
         break;
       case "rewind":

@@ -98,9 +98,9 @@ test.each<[string, Fields[], string]>([
       { type: "tool_call_start", toolCallId: "c", toolName: "run", title: "Run it" },
       { type: "tool_call_delta", toolCallId: "c", delta: "{" },
       { type: "tool_call", toolCallId: "c", toolName: "run", input: {} },
-      { type: "tool_result", toolCallId: "c", output: { ok: true }, durationMs: 12 },
+      { type: "tool_result", toolCallId: "c", output: "ok", durationMs: 2012 },
     ],
-    '● Run it\n✓ Run it 12 ms\n  {"ok":true}\n',
+    "● Run it\n✓ Run it · ok · 2 s\n",
   ],
   ["a tool call without a title by its name", [{ type: "tool_call_start", toolCallId: "c", toolName: "run" }], "● run\n"],
   [
@@ -108,11 +108,11 @@ test.each<[string, Fields[], string]>([
     [{ type: "tool_call", toolCallId: "c", toolName: "edit", input: {}, locations: [{ path: "a.ts", line: 3 }, { path: "b.ts" }] }],
     "● edit\n  a.ts:3, b.ts\n",
   ],
-  ["a failed tool", [{ type: "tool_error", toolCallId: "c", message: "No\nsuch file" }], "✗ c: No such file\n"],
+  ["a failed tool", [{ type: "tool_error", toolCallId: "c", message: "No\nsuch file" }], "✗ c · failed\n  No\n  such file\n"],
   [
     "the diff of a tool's result",
     [{ type: "tool_result", toolCallId: "c", output: null, content: [{ type: "diff", path: "a.txt", oldText: "1\n", newText: "2\n" }] }],
-    "✓ c\n  a.txt\n  - 1\n  + 2\n",
+    "✓ c · +1 −1\n  a.txt\n  - 1\n  + 2\n",
   ],
   [
     "the text of a tool's result, and neither a terminal, which has printed by itself, nor what is newer than this client",
@@ -124,7 +124,7 @@ test.each<[string, Fields[], string]>([
         content: [{ type: "text", text: "one\ntwo\n" }, { type: "terminal", terminalId: "t1" }, { type: "hologram" }],
       },
     ],
-    "✓ c\n  one\n  two\n",
+    "✓ c · one\n  one\n  two\n",
   ],
   [
     "a terminal's output behind a margin, whatever its pieces",
@@ -208,6 +208,25 @@ test.each<[string, Fields[], string]>([
     ],
     "May I?\n? Run it\n  1) Yes\n  2) No\n  allowed by ann: Run it\n",
   ],
+  [
+    "the whole command of a permission, with what would not be seen",
+    [{ type: "permission_requested", title: "Clean", input: { command: `rm ${"a".repeat(300)}\nrm \u202eb` }, options: [] }],
+    `? Run rm ${"a".repeat(300)}\n  rm [U+202E]b\n  Clean\n`,
+  ],
+  [
+    "a plan that waits for approval",
+    [{ type: "permission_requested", title: "Exit", kind: "switch_mode", input: { plan: "# Fix\n1. Edit `a`\n" }, options: [] }],
+    "? Approve this plan?\n  Fix\n  1. Edit a\n",
+  ],
+  [
+    "what a rule or a policy has allowed",
+    [
+      { type: "tool_call_update", toolCallId: "c", allowedByRule: true },
+      { type: "tool_result", toolCallId: "c", output: null },
+      { type: "approval_resolved", requestId: "r", approved: true, userId: "ann", byPolicy: true },
+    ],
+    "✓ c · done · always allowed\n  allowed by policy: r\n",
+  ],
   ["a rejection", [{ type: "approval_resolved", requestId: "r", approved: false, userId: "system" }], "  rejected by system: r\n"],
   [
     "a question, its options and its answer",
@@ -245,7 +264,7 @@ test.each<[string, Fields[], string]>([
       { type: "tool_result", toolCallId: "b", output: null },
       { type: "turn_stopped", partialText: "", usage },
     ],
-    "> go  ann\n● Read it\n● write\n✓ write\n✗ Read it: interrupted\nStopped. — 1 tokens in, 2 out\n",
+    "> go  ann\n● Read it\n● write\n✓ write · done\n✗ Read it: interrupted\nStopped. — 1 tokens in, 2 out\n",
   ],
   [
     "why a turn ended early, and what it cost",
@@ -403,12 +422,11 @@ test("the work of a sub-agent is labelled, a notice has its own lines, and a tur
   expect(lines).toEqual([
     "● Explore",
     "  [Explore] ● Read",
-    "  [Explore] ✓ Read",
-    "  [Explore]   one",
+    "  [Explore] ✓ Read · one",
     "  [Explore] Found",
     "  [Explore] it",
     "Done",
-    "✓ Explore",
+    "✓ Explore · done",
     "! Limit is near",
     "  It resets soon.",
     "! The disk is almost full.",

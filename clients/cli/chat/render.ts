@@ -26,12 +26,14 @@ export interface RenderOptions {
   readonly style: Style;
   /** Whether a turn was typed in this terminal, so that its text is already visible. */
   readonly isTyped: (clientTurnId: string | undefined) => boolean;
+  /** The user's own folder, if the session works in it. */
+  readonly cwd?: string | undefined;
 }
 
 export const INITIAL_STATE: RenderState = { flow: "none", atLineStart: true, thoughtSeen: false, view: EMPTY_VIEW };
 
 /** Formats an event of a session for a terminal. Pure. */
-export function render(before: RenderState, event: SessionItem, { style, isTyped }: RenderOptions): Rendered {
+export function render(before: RenderState, event: SessionItem, { style, isTyped, cwd }: RenderOptions): Rendered {
   const state = remember(before, event);
   // A turn that was withdrawn from the queue has never run.
   if ((event.type === "turn_started" || event.type === "turn_stopped") && event.withdrawn) return { text: "", state };
@@ -65,7 +67,7 @@ export function render(before: RenderState, event: SessionItem, { style, isTyped
       if (isTyped(event.clientTurnId)) return { text: "", state };
       return line(state, `${style("bold", `> ${harmless(event.text)}`)}${style("dim", `  ${harmless(event.userId)}`)}`);
     default: {
-      const said = formatEvent(event, before.view, style);
+      const said = formatEvent(event, before.view, style, cwd);
       return said === "" ? { text: "", state } : line(state, said);
     }
   }

@@ -4,28 +4,39 @@ import type {
   ModelRetry,
   PermissionRequested,
   PlanEntry,
-  QuestionRequested,
   SessionItem,
   SessionRewound,
   ToolContent,
+  ToolError,
+  ToolResult,
   TurnUsage,
 } from "#sdk";
 import { type SessionView, type ToolItem, type TurnView, titleOf } from "#sdk/view";
 import { updateText } from "../../shared/branch-text.ts";
+import { markUnseen } from "../../../packages/text-files/unseen-characters.ts";
+import { summaryOf } from "../../shared/call-summary.ts";
+import { creditText, moneyText } from "../../shared/cost-text.ts";
 import { type DiffLine, diffLines } from "../../shared/line-diff.ts";
+import { readableTitle, subjectOf } from "../../shared/request-subject.ts";
 import { failureText, withoutFence } from "../../shared/turn-text.ts";
 import { fewLines, harmless, oneLine, type Style } from "../style.ts";
 
 const TITLE_LENGTH = 200;
 const SUBAGENT_LENGTH = 30;
 const RESULT_LENGTH = 160;
+const OUTPUT_LENGTH = 1000;
 const RESULT_LINES = 12;
 const DIFF_LINES = 40;
 const NOTICE_COLORS = { info: "dim", warning: "yellow", error: "red" } as const;
 
-/** Formats an event as complete lines; empty if it is not shown. Pure. @param view the session before the event */
-export function formatEvent(event: SessionItem, view: Pick<SessionView, "activeTurn" | "context">, style: Style): string {
-  const lines = eventLines(event, view, style);
+/**
+ * Formats an event as complete lines; empty if it is not shown. Pure.
+ *
+ * @param view the session before the event
+ * @param cwd the user's own folder, if the session works in it
+ */
+export function formatEvent(event: SessionItem, view: Pick<SessionView, "activeTurn" | "context">, style: Style, cwd?: string): string {
+  const lines = eventLines(event, view, style, cwd);
   const parentId = parentToolCallId(event, view.activeTurn);
   return parentId === undefined || lines === "" ? lines : lines.replace(/^/gm, () => subagentMargin(parentId, view.activeTurn, style));
 }
@@ -56,11 +67,16 @@ function progressLines(output: unknown, before: unknown): string[] {
   return lines.slice(-RESULT_LINES).map((line) => `  ${oneLine(line, RESULT_LENGTH)}`);
 }
 
-function eventLines(event: SessionItem, { activeTurn: turn, context }: Pick<SessionView, "activeTurn" | "context">, style: Style): string {
-  const called = (id: string) => oneLine(titleIn(turn, id) ?? id, TITLE_LENGTH);
+function eventLines(
+  event: SessionItem,
+  { activeTurn: turn, context }: Pick<SessionView, "activeTurn" | "context">,
+  style: Style,
+  cwd: string | undefined,
+): string {
+  const titled = (title: string) => oneLine(readableTitle(title, [], { cwd }), TITLE_LENGTH);
   switch (event.type) {
     case "tool_call_start":
-      return `${style("cyan", "●")} ${oneLine(event.title ?? event.toolName, TITLE_LENGTH)}`;
+      return `${style("cyan", "●")} ${titled(event.title ?? event.toolName)}`;
     case "tool_call": {
       const places = (event.locations ?? []).map(({ path, line }) => (line === undefined ? path : `${path}:${line}`));
       const start = titleIn(turn, event.toolCallId) !== undefined ? [] : [`${style("cyan", "●")} ${oneLine(event.toolName, TITLE_LENGTH)}`];
@@ -70,16 +86,9 @@ function eventLines(event: SessionItem, { activeTurn: turn, context }: Pick<Sess
       return progressLines(event.output, toolIn(turn, event.toolCallId)?.output)
         .map((line) => style("dim", line))
         .join("\n");
-    case "tool_result": {
-      const duration = event.durationMs === undefined ? "" : style("dim", ` ${event.durationMs} ms`);
-      const head = `${style("green", "✓")} ${called(event.toolCallId)}${duration}`;
-      return [
-        head,
-        ...(event.content === undefined ? shortResult(event.output) : event.content.flatMap((block) => blockLines(block, style))),
-      ].join("\n");
-    }
+    case "tool_result":
     case "tool_error":
-      return `${style("red", "✗")} ${called(event.toolCallId)}: ${oneLine(withoutFence(event.message), RESULT_LENGTH)}`;
+      return endLines(event, turn, style, cwd).join("\n");
     case "terminal.complete":
       return style("dim", `    └ ${event.signal === undefined ? `exit ${event.exitCode ?? "unknown"}` : harmless(event.signal)}`);
     case "plan.updated":
@@ -94,15 +103,21 @@ function eventLines(event: SessionItem, { activeTurn: turn, context }: Pick<Sess
       return [style("yellow", `Turns were rewound by ${harmless(event.userId)}.`), ...leftFiles(event, style)].join("\n");
     case "permission_requested":
     case "question_requested": {
-      const question = event.type === "permission_requested" ? event.title : event.question;
+      const asked =
+        event.type === "permission_requested" ? permissionLines(event, turn, style, cwd) : [style("bold", harmless(event.question))];
       const options = (event.options ?? []).map((option, index) => {
         const detail = "description" in option && option.description ? style("dim", `  ${oneLine(option.description, RESULT_LENGTH)}`) : "";
         return `  ${index + 1}) ${oneLine(option.name, TITLE_LENGTH)}${detail}`;
       });
-      return [`${style("yellow", "?")} ${style("bold", harmless(question))}`, ...askedFor(event, style), ...options].join("\n");
+      return `${style("yellow", "?")} ${[...asked, ...options].join("\n")}`;
     }
-    case "approval_resolved":
-      return style("dim", `  ${event.approved ? "allowed" : "rejected"} by ${harmless(event.userId)}: ${called(event.requestId)}`);
+    case "approval_resolved": {
+      const by = event.byPolicy ? "policy" : harmless(event.userId);
+      return style(
+        "dim",
+        `  ${event.approved ? "allowed" : "rejected"} by ${by}: ${titled(titleIn(turn, event.requestId) ?? event.requestId)}`,
+      );
+    }
     case "question_answered": {
       const answer = event.dismissed ? "dismissed" : oneLine(JSON.stringify(event.answers ?? {}), RESULT_LENGTH);
       return style("dim", `  answered by ${harmless(event.userId)}: ${answer}`);
@@ -230,23 +245,59 @@ function contextLine({ how, messages, leftOut = 0, reason }: ContextRestored, st
   return style("dim", `  The agent was restarted with the last ${messages} messages of the conversation.${older}`);
 }
 
-/** Describes the subject of a permission request: the content of the tool call, or else its input. */
-function askedFor(event: PermissionRequested | QuestionRequested, style: Style): string[] {
-  if (event.type !== "permission_requested") return [];
-  const shown = (event.content ?? []).flatMap((block) => blockLines(block, style));
-  return shown.length > 0 || event.input === undefined ? shown : shortResult(event.input);
+/** Returns the line of a tool call that has ended, with its result, and what people need of its output. */
+function endLines(event: ToolResult | ToolError, turn: TurnView | null, style: Style, cwd: string | undefined): string[] {
+  const { toolCallId: id } = event;
+  const known = toolIn(turn, id) ?? { type: "tool", key: id, id, terminals: [] };
+  const tool: ToolItem =
+    event.type === "tool_error"
+      ? { ...known, status: event.interrupted ? "interrupted" : "failed", error: event.message }
+      : { ...known, status: "completed", output: event.output, ...(event.content && { content: event.content }) };
+  const { kind, title, result, hasFailed, text, diffs, added, removed } = summaryOf(tool, { cwd });
+  const counts = [added > 0 && `+${added}`, removed > 0 && `−${removed}`].filter(Boolean).join(" ");
+  const took = event.type === "tool_result" && (event.durationMs ?? 0) >= 1000 && seconds(event.durationMs ?? 0);
+  const facts = [oneLine(result, RESULT_LENGTH), counts, took, tool.allowedByRule && "always allowed"].filter(Boolean);
+  const mark = hasFailed || tool.status === "interrupted" ? style("red", "✗") : style("green", "✓");
+  const isShown = text !== "" && text !== result && (hasFailed || !["read", "search", "plan"].includes(kind));
+  // A command reports its failure at the end.
+  const lines = hasFailed && kind === "execute" ? harmless(text).split("\n").slice(-RESULT_LINES) : fewLines(text, RESULT_LINES);
+  return [
+    `${mark} ${oneLine(title, TITLE_LENGTH)}${style("dim", facts.map((fact) => ` · ${fact}`).join(""))}`,
+    ...(isShown ? lines.map((line) => `  ${line.length > OUTPUT_LENGTH ? oneLine(line, OUTPUT_LENGTH) : line}`) : []),
+    ...diffs.flatMap((block) => blockLines(block, style)),
+  ];
+}
+
+/** Describes everything that a permission allows. Commands and plans are not cut. */
+function permissionLines(event: PermissionRequested, turn: TurnView | null, style: Style, cwd: string | undefined): string[] {
+  const { text, isCommand, note, plan, details, content } = subjectOf(event, { sessionId: event.sessionId, cwd });
+  const indented = (lines: string) => markUnseen(lines.trimEnd().replaceAll("\r\n", "\n")).replace(/^/gm, "  ");
+  // Codex also writes its plan as a message.
+  const isPrinted = turn?.items.findLast((item) => item.type === "text")?.text.trim() === plan?.trim();
+  return [
+    style("bold", plan !== null ? "Approve this plan?" : indented(isCommand ? `Run ${text}` : text).trimStart()),
+    ...(note === null ? [] : [style("dim", indented(note))]),
+    ...(plan === null || isPrinted ? [] : [styledPlan(indented(plan), style)]),
+    ...details.map(([name, value]) => indented(`${name}: ${value.replaceAll("\n", "\n  ")}`)),
+    ...content.flatMap((block) => blockLines(block, style)),
+  ];
+}
+
+/** Shows the headings, emphasis and code of Markdown with the styles of a terminal. Code blocks stay as they are. */
+function styledPlan(plan: string, style: Style): string {
+  return plan.replace(
+    /```[^`]*```|`([^`\n]+)`|\*\*([^*\n]+)\*\*|(?<=^ {2})#+ (.+)/gm,
+    (whole, code?: string, strong?: string, heading?: string) => {
+      const bold = strong ?? heading;
+      return code !== undefined ? style("cyan", code) : bold !== undefined ? style("bold", bold) : whole;
+    },
+  );
 }
 
 function planLine({ content, status }: PlanEntry, style: Style): string {
   const text = oneLine(content, TITLE_LENGTH);
   if (status === "completed") return `  ${style("green", "[x]")} ${style("dim", text)}`;
   return status === "in_progress" ? `  ${style("yellow", "[~]")} ${text}` : `  [ ] ${text}`;
-}
-
-function shortResult(output: unknown): string[] {
-  const text = typeof output === "string" ? output : (JSON.stringify(output) ?? "");
-  const short = oneLine(text, RESULT_LENGTH);
-  return short === "" || short === "null" ? [] : [`  ${short}`];
 }
 
 function blockLines(block: ToolContent, style: Style): string[] {
@@ -283,8 +334,8 @@ function usage(
   { inputTokens, cacheWriteTokens, outputTokens, cost, credits, unchargedCredits }: TurnUsage,
   context: ContextSize | undefined,
 ): string {
-  const price = credits !== undefined ? `, ${credits} credits` : cost === undefined ? "" : `, ${cost.amount} ${cost.currency}`;
-  const uncharged = unchargedCredits === undefined ? "" : `, ${unchargedCredits} credits (not charged)`;
+  const price = credits !== undefined ? `, ${creditText(credits)}` : cost === undefined ? "" : `, ${harmless(moneyText(cost))}`;
+  const uncharged = unchargedCredits === undefined ? "" : `, ${creditText(unchargedCredits)} (not charged)`;
   const written = cacheWriteTokens === undefined ? "" : ` (${cacheWriteTokens} written to the cache)`;
   const size = context === undefined ? "" : `; context ${context.used} of ${context.size} tokens`;
   return `${inputTokens} tokens in${written}, ${outputTokens} out${price}${uncharged}${size}`;

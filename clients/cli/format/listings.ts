@@ -1,4 +1,5 @@
 import type { FileContent, FileEntry, HistoryMessage, Identity, Session } from "#sdk";
+import { readableTitle } from "../../shared/request-subject.ts";
 import { shortId } from "../session-reference.ts";
 import { harmless, oneLine, type Style } from "../style.ts";
 
@@ -13,16 +14,20 @@ export function formatHeading(session: Session, url: string, { email, userId, ro
   ].join("\n");
 }
 
-/** Formats the messages of a session, the oldest first. */
-export function formatHistory(messages: readonly HistoryMessage[], style: Style): string {
+/** Formats the messages of a session, the oldest first. @param cwd the user's own folder, if the session works in it */
+export function formatHistory(messages: readonly HistoryMessage[], style: Style, cwd?: string): string {
   if (messages.length === 0) return style("dim", "No messages yet.");
-  return messages.map((message) => formatMessage(message, style)).join("\n");
+  return messages.map((message) => formatMessage(message, style, cwd)).join("\n");
 }
 
-function formatMessage({ role, text, separatedText = text, toolCalls = [], stopReason }: HistoryMessage, style: Style): string {
+function formatMessage(
+  { role, text, separatedText = text, toolCalls = [], stopReason }: HistoryMessage,
+  style: Style,
+  cwd?: string,
+): string {
   if (role === "user") return style("bold", `> ${harmless(text)}`);
   const tools = toolCalls.map(({ title, toolName, status }) =>
-    style("dim", `  ${mark(status)} ${oneLine(title ?? toolName, NAME_LENGTH)}`),
+    style("dim", `  ${mark(status)} ${oneLine(readableTitle(title ?? toolName, [], { cwd }), NAME_LENGTH)}`),
   );
   const end = stopReason === undefined || stopReason === "end_turn" ? [] : [style("yellow", `  (${stopReason.replaceAll("_", " ")})`)];
   return [...tools, ...(text === "" ? [] : [harmless(separatedText)]), ...end].join("\n");

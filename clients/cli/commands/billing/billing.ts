@@ -1,4 +1,5 @@
 import type { LedgerEntry } from "#sdk";
+import { roundedAmount, roundedBalance } from "../../../shared/cost-text.ts";
 import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
 import { memberNames } from "../../format/member-names.ts";
@@ -18,7 +19,8 @@ export const COMMANDS = [
     options: COMMON,
     async run({ rest }) {
       const { body } = await rest.billing.balance();
-      if (body.charged) return { json: body, text: `${body.available} credits, and ${body.reserved} reserved for turns that run or wait` };
+      const text = `${roundedBalance(body.available)} credits, and ${roundedAmount(body.reserved)} reserved for turns that run or wait`;
+      if (body.charged) return { json: body, text };
       return { json: body, text: "Turns are not charged, because the tenant was never granted credits. Limits apply all the same." };
     },
   }),
@@ -54,7 +56,7 @@ export const COMMANDS = [
         ({ createdAt, kind, amount, userId = "", sessionId = "", note = "" }) => [
           createdAt.slice(0, 19).replace("T", " "),
           kind,
-          amount,
+          roundedAmount(amount),
           nameOf(userId),
           oneLine(note === "" ? sessionId : note, NOTE_LENGTH),
         ],

@@ -1,3 +1,4 @@
+import { roundedAmount } from "../../../shared/cost-text.ts";
 import type { Options } from "../../arguments.ts";
 import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
@@ -44,8 +45,8 @@ export const COMMANDS = [
         ({ key, name, turns, inputTokens, cachedInputTokens, cacheWriteTokens = 0, outputTokens, credits, unchargedCredits = "0" }) => [
           oneLine(name ?? key, NAME_LENGTH) || "-",
           ...[turns, inputTokens, cachedInputTokens, ...(hasWrites ? [cacheWriteTokens] : []), outputTokens].map(String),
-          credits,
-          ...(hasUncharged ? [unchargedCredits] : []),
+          roundedAmount(credits),
+          ...(hasUncharged ? [roundedAmount(unchargedCredits)] : []),
         ],
       );
       return ofTenant === null && !options.own ? { ...table, note: "These are your own turns. Those of others need billing:read." } : table;

@@ -1,6 +1,7 @@
 import type { Attempt, Comparison, ComparisonEstimate, TestChange, TestRun, TurnUsage } from "#sdk";
 import { describeTestChanges, describeTestRun, describeVerdict, type ResultText } from "#sdk/view/comparison-text";
 import { columns } from "../../../../packages/text-files/columns.ts";
+import { creditText, moneyText } from "../../../shared/cost-text.ts";
 import { formatPath, formatTotals } from "../../format/changed-files.ts";
 import { shortId } from "../../session-reference.ts";
 import { harmless, oneLine, type Style } from "../../style.ts";
@@ -10,9 +11,9 @@ const TEXT_LENGTH = 200;
 const TONES = { good: "green", bad: "red", warning: "yellow", neutral: "dim" } as const;
 
 /** Formats the credits and test runs that a comparison needs. Pure. */
-export function formatEstimate({ attempts, reservedCredits = "no", testRuns, testCommand }: ComparisonEstimate): string {
+export function formatEstimate({ attempts, reservedCredits, testRuns, testCommand }: ComparisonEstimate): string {
   const tests = testCommand === undefined ? "No test runs." : `Up to ${testRuns} test runs of: ${oneLine(testCommand, TEXT_LENGTH)}`;
-  return `${attempts.length} attempts reserve ${reservedCredits} credits. ${tests}`;
+  return `${attempts.length} attempts reserve ${reservedCredits === undefined ? "no credits" : creditText(reservedCredits)}. ${tests}`;
 }
 
 /** Formats the progress of a comparison as one line. Pure. */
@@ -111,13 +112,13 @@ function toned({ text, tone }: ResultText, style: Style): string {
 }
 
 function costText({ credits, cost, inputTokens, outputTokens }: TurnUsage): string | undefined {
-  if (credits !== undefined) return `${credits} credits`;
-  if (cost !== undefined) return harmless(`${cost.amount} ${cost.currency}`);
+  if (credits !== undefined) return creditText(credits);
+  if (cost !== undefined) return harmless(moneyText(cost));
   return inputTokens + outputTokens === 0 ? undefined : `${inputTokens + outputTokens} tokens`;
 }
 
 function unchargedOf({ unchargedCredits }: TurnUsage): string | undefined {
-  return unchargedCredits && `${unchargedCredits} credits (not charged)`;
+  return unchargedCredits && `${creditText(unchargedCredits)} (not charged)`;
 }
 
 function durationText(ms: number | undefined): string | undefined {

@@ -90,7 +90,7 @@ export class ScriptedTurn {
       // A script's log has to explain a delay of minutes, missing tools, killed programs and rejected hosts, too.
       const isImportant = IMPORTANT.includes(event.type) || (event.type === "agent.notice" && IMPORTANT_NOTICES.includes(event.code));
       if (isImportant && !process.stderr.isTTY) process.stderr.write(`${formatEvent(event, before, this.#style)}\n`);
-      else if (event.type !== "turn_started") this.report(formatEvent(event, before, this.#style));
+      else if (event.type !== "turn_started") this.report(formatEvent(event, before, this.#style, this.#session.snapshot.session.cwd));
     }
     const end = await turn.ended;
     this.#endLine();

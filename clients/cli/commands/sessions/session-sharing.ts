@@ -1,5 +1,6 @@
 import type { PrivateSession, RestClient, Session } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
+import { moneyText } from "../../../shared/cost-text.ts";
 import { command } from "../../command.ts";
 import { memberNames, type NameOf } from "../../format/member-names.ts";
 import { VISIBILITY_OPTION } from "../../options/new-session.ts";
@@ -88,6 +89,6 @@ function privateSessionRow(
   { id, createdBy, agentType, updatedAt, usage: { inputTokens, outputTokens, cost } }: PrivateSession,
   nameOf: NameOf,
 ): string[] {
-  const price = cost === null ? "" : harmless(`${cost.amount} ${cost.currency}`);
+  const price = cost === null ? "" : harmless(moneyText(cost));
   return [id, nameOf(createdBy), agentType, updatedAt.slice(0, 16).replace("T", " "), String(inputTokens + outputTokens), price];
 }

@@ -4,6 +4,7 @@ import { pipeline } from "node:stream/promises";
 import type { ReadableStream } from "node:stream/web";
 import type { Session } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
+import { moneyText } from "../../../shared/cost-text.ts";
 import { command } from "../../command.ts";
 import { isConfirmed } from "../../confirmation.ts";
 import { UsageError } from "../../errors.ts";
@@ -135,9 +136,9 @@ export const COMMANDS = [
             ]
           : []),
         ["Updated", session.updatedAt],
-        ["Usage", `${inputTokens} tokens in, ${outputTokens} out${cost === null ? "" : `, ${cost.amount} ${cost.currency}`}`],
+        ["Usage", `${inputTokens} tokens in, ${outputTokens} out${cost === null ? "" : `, ${moneyText(cost)}`}`],
       ]);
-      const text = `${style("bold", oneLine(session.name, NAME_LENGTH))}\n${facts}\n\n${formatHistory(page.items, style)}`;
+      const text = `${style("bold", oneLine(session.name, NAME_LENGTH))}\n${facts}\n\n${formatHistory(page.items, style, session.cwd)}`;
       return { json: { ...session, messages: page.items }, text };
     },
   }),
