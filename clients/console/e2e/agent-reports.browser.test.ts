@@ -11,8 +11,12 @@ test("a session shows the work of a sub-agent, a notice, an exceeded limit, the 
   const gateway = await startTestGateway({ catalogue: agents.catalogue });
   const client = await gateway.connect();
   const sessionId = await client.createSession("scripted");
+  await client.join(sessionId);
   await client.request({ type: "run_turn", sessionId, text: "Why does the login fail?" }, "ack");
   const { output, complete } = await agents.next();
+  const { turnId } = await client.next("turn_started");
+  output.emit({ type: "tool_call_start", toolCallId: "list", toolName: "List" });
+  output.emit({ type: "tool_result", toolCallId: "list", output: null });
   const parentToolCallId = "task";
   output.emit({ type: "tool_call_start", toolCallId: "task", toolName: "Agent", title: "Explore the login", kind: "think" });
   output.emit({ type: "tool_call_start", toolCallId: "read", toolName: "Read", title: "Read login.ts", kind: "read", parentToolCallId });
@@ -31,6 +35,10 @@ test("a session shows the work of a sub-agent, a notice, an exceeded limit, the 
   await page.getByText("50,000 of 200,000 tokens").waitFor();
   await page.getByText("The usage limit is near: It resets at noon.").waitFor();
   expect(await page.locator(".note.bad").innerText()).toMatch(/memory limit of 4 GiB.*"node" was killed.*SANDBOX_MEMORY/);
-  expect(await page.locator(".subagent").innerText()).toMatch(/^Read login\.ts\s+The cookie expires at once\.$/);
+  // The call is folded until a result of the search leads to it.
+  expect(await page.getByText("The cookie expires at once.").isVisible()).toBe(false);
+  await page.goto(`${gateway.url}/s/${sessionId}/turns/${turnId}?call=login.ts`);
+  await page.getByText("The cookie expires at once.").waitFor();
+  expect(await page.locator("summary:focus").innerText()).toMatch(/^Read login\.ts\s+1 line$/);
   expect(await findingsInBothThemes(page)).toEqual([]);
 });

@@ -161,12 +161,13 @@ test("a gateway that is killed in the middle of a turn and returns leaves the pa
   await page.setInputFiles("input[type=file]", { name: "dot.png", mimeType: "image/png", buffer: PNG });
   await page.getByText("Files go with the next task").waitFor();
   await page.getByRole("button", { name: "Remove dot.png" }).click();
-  await page.getByRole("radio", { name: "Guide now" }).waitFor({ state: "attached" });
+  await page.getByText("Files go with the next task").waitFor({ state: "detached" });
   await page.clock.install();
   await gateway.kill();
   await page.getByText("Reconnecting … What you send waits until then.").waitFor();
   const field = page.getByRole("textbox", { name: "Guide the agent while it works" });
   await field.fill("/plan later");
+  expect(await page.getByLabel("When the agent gets the message").inputValue()).toBe("now");
   await field.press("Control+Enter");
   const waiting = page.getByText("Will be sent when the connection is back:");
   await waiting.waitFor();

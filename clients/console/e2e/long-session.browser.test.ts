@@ -144,6 +144,7 @@ test("of a long output, the page has the end, and saves the whole", async () => 
   await page.getByRole("textbox", { name: "Describe a task" }).fill("print 100000");
   await page.keyboard.press("Enter");
   await page.getByText(/^Done ·/).waitFor();
+  await page.locator(".call > summary").click();
   const terminal = page.locator(".terminal");
   expect(await terminal.locator("pre").innerText()).toMatch(/^98001\n.*\n100000$/s);
   const [download] = await Promise.all([page.waitForEvent("download"), terminal.getByRole("button", { name: "Save all output" }).click()]);

@@ -164,8 +164,8 @@ test("two people in one session see who has asked, answered and guided", async (
   await eve.page.getByText("Guidance by you").waitFor();
   await waitUntilRead(eve.page);
   await eve.page.getByRole("button", { name: "Run it", exact: true }).click();
-  await ada.page.getByRole("log").getByText("allowed by eve").waitFor();
-  await eve.page.getByRole("log").getByText("allowed by you").waitFor();
+  await ada.page.getByRole("log").getByText("allowed by eve").waitFor({ state: "attached" });
+  await eve.page.getByRole("log").getByText("allowed by you").waitFor({ state: "attached" });
   await permission.waitFor({ state: "detached" });
   await eve.page.getByTitle("ada", { exact: true }).waitFor();
   expect([...ada.complaints, ...eve.complaints]).toEqual([]);

@@ -20,7 +20,6 @@ import { Link } from "../ui/link.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
 import { all, PAGE, useAgents, useListed } from "../ui/use-lists.ts";
-import { creditAmount } from "../usage/usage-cost.ts";
 import { SignInDialog, SignOutDialog } from "./sign-in-dialogs.tsx";
 
 const KINDS: Readonly<Record<string, string>> = { demo: "Demo", acp: "Program", ensemble: "Language model", podium: "Podium" };
@@ -191,6 +190,11 @@ function agentFacts({ kind, editable, models: [first, ...others] = [], pricing, 
     ...isolation,
     ...metering,
   ];
+}
+
+/** Formats a price as it was entered, without rounding. */
+function creditAmount(credits: string): string {
+  return `${credits} ${credits === "1" ? "credit" : "credits"}`;
 }
 
 /** @param tokens price of one of the agent's models */

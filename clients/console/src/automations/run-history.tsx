@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { RecordedRun, RunCause } from "#sdk";
+import { creditText } from "../../../shared/cost-text.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { clockTime, duration } from "../page/format.ts";
@@ -74,7 +75,7 @@ function RunRow({ run, createdBy, isWorkflow, onChanged }: RunRowProps): JSX.Ele
     ...(run.retryOf === undefined ? [] : ["repeats an earlier run"]),
     ...(run.retriedBy === undefined ? [] : ["was run again"]),
     ...(startedAt === undefined || endedAt === undefined ? [] : [duration(Date.parse(endedAt) - Date.parse(startedAt))]),
-    ...(cost === undefined ? [] : [`${cost} credits`]),
+    ...(cost === undefined ? [] : [creditText(cost)]),
   ];
   return (
     <div class="setting run-row">

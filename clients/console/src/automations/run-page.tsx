@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useId, useState } from "preact/hooks";
 import type { RecordedRun, RecordedStep, StepStatus } from "#sdk";
+import { creditText } from "../../../shared/cost-text.ts";
 import { Markdown } from "../content/markdown/markdown.tsx";
 import { may } from "../gateway/client.ts";
 import { nameInSentence } from "../gateway/names.ts";
@@ -124,7 +125,7 @@ function StepItem({ step, runId, onChanged }: { step: RecordedStep; runId: strin
     ...(type === "agent" && startedAt !== undefined && endedAt !== undefined
       ? [duration(Date.parse(endedAt) - Date.parse(startedAt))]
       : []),
-    ...(cost === undefined ? [] : [`${cost} credits`]),
+    ...(cost === undefined ? [] : [creditText(cost)]),
   ];
   return (
     <li>

@@ -3,6 +3,7 @@ import type { JSX } from "preact";
 import { useRef, useState } from "preact/hooks";
 import type { NewComparison } from "#sdk";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { creditText } from "../../../shared/cost-text.ts";
 import { Composer, type Message } from "../composer/composer.tsx";
 import type { FindFiles } from "../composer/find-files.ts";
 import { SandboxNote } from "../composer/sandbox-note.tsx";
@@ -18,7 +19,6 @@ import { Choice, entriesOf } from "../ui/fields.tsx";
 import { Problem } from "../ui/form.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { creditAmount } from "../usage/usage-cost.ts";
 import { TestCommandHint } from "./test-command-hint.tsx";
 
 const PERMISSION_CHOICES = { ask: "Ask me", allow: "Allow it", reject: "Reject it" };
@@ -76,7 +76,7 @@ export function StartDialog({ draft, agentType, origin, repositoryId, findFiles,
           problem === null && "Loading …"
         ) : (
           <strong>
-            Reserves {creditAmount(estimate.reservedCredits ?? "no")} ·{" "}
+            Reserves {estimate.reservedCredits === undefined ? "no credits" : creditText(estimate.reservedCredits)} ·{" "}
             {estimate.testRuns === 0 ? "no test runs" : `up to ${estimate.testRuns} test runs of`}
           </strong>
         )}{" "}

@@ -1,34 +1,41 @@
 import type { JSX } from "preact";
 import { useId, useState } from "preact/hooks";
 import type { SessionOption } from "#sdk";
-import { type AgentSettings, distinctOptions } from "#sdk/view";
+import { type AgentSettings, distinctOptions, type SessionView } from "#sdk/view";
 import { accountText } from "../../../shared/account-text.ts";
 import { isAutomaticMode, lacksSandbox } from "../../../shared/sandbox-notes.ts";
 import { agents } from "../gateway/agents.ts";
 import { client } from "../gateway/client.ts";
 import { Menu } from "../ui/menu.tsx";
+import { namedModels } from "./main-settings.ts";
 
 interface AgentControlsProps {
   readonly sessionId: string;
   readonly agentType: string | undefined;
-  readonly settings: AgentSettings;
+  readonly view: Pick<SessionView, "settings" | "turns">;
 }
 
+const NO_SETTINGS: AgentSettings = { modes: null, options: [] };
+
 /** Mode and options of a session's agent. Changes are shown once the agent has confirmed them. */
-export function AgentControls({ sessionId, agentType, settings }: AgentControlsProps): JSX.Element {
+export function AgentControls({ sessionId, agentType, view }: AgentControlsProps): JSX.Element {
   const [isChanging, setChanging] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
+  const settings = view.settings ?? NO_SETTINGS;
   const { modes, account } = settings;
   const options = distinctOptions(settings);
   const model = options.find(({ category, kind }) => category === "model" && kind === "select");
-  const hasMenu = options.some((option) => option !== model) || account !== undefined;
+  const others = options.filter((option) => option !== model);
+  const hasMenu = others.length > 0 || account !== undefined;
   const change = async (request: Promise<unknown>) => {
     setChanging(true);
     setProblem(null);
     await request.catch((error: Error) => setProblem(error.message));
     setChanging(false);
   };
-  const isExposed = agents.value?.some((agent) => agent.agentType === agentType && lacksSandbox(agent)) ?? false;
+  const agent = agents.value?.find((candidate) => candidate.agentType === agentType);
+  const isExposed = agent !== undefined && lacksSandbox(agent);
+  const fixedModel = agent?.model ?? view.turns.findLast(({ usage }) => usage?.models?.length)?.usage?.models?.[0]?.model;
   const hasModes = modes !== null && modes.available.length > 1;
   const mode = hasModes && (
     <SmallChoice
@@ -48,20 +55,24 @@ export function AgentControls({ sessionId, agentType, settings }: AgentControlsP
           label={model.name}
           hint={model.description}
           value={String(model.value)}
-          choices={model.choices ?? []}
+          choices={namedModels(model.choices ?? [])}
           isDisabled={isChanging}
           onChange={(value) => void change(client.setOption({ sessionId, optionId: model.optionId, value }))}
         />
       )}
-      {mode}
-      {(options.length > 0 || hasMenu || hasModes) && (
+      {model === undefined && fixedModel !== undefined && (
+        <span class="soft cut model-name" title="Model">
+          {fixedModel}
+        </span>
+      )}
+      {mode && <span class="mode-choice">{mode}</span>}
+      {(hasMenu || hasModes) && (
         <Menu label="Options of the agent" icon="options" class={hasMenu ? "" : "phone-only"} isForm>
           {hasModes && <div class="option phone-only">Mode{mode}</div>}
-          {options.map((option) => (
+          {others.map((option) => (
             <Option
               key={option.optionId}
               option={option}
-              isBesideMenu={option === model}
               warns={isExposed && option.category === "mode"}
               isDisabled={isChanging}
               onChange={(value) => void change(client.setOption({ sessionId, optionId: option.optionId, value }))}
@@ -126,17 +137,15 @@ function Choices({ choices, warns }: Pick<SmallChoiceProps, "choices" | "warns">
 
 interface OptionProps extends Pick<SmallChoiceProps, "warns"> {
   readonly option: SessionOption;
-  /** Whether the option has its own control, except on a phone. */
-  readonly isBesideMenu: boolean;
   readonly isDisabled: boolean;
   readonly onChange: (value: string | boolean) => void;
 }
 
-function Option({ option, isBesideMenu, warns = false, isDisabled, onChange }: OptionProps): JSX.Element {
+function Option({ option, warns = false, isDisabled, onChange }: OptionProps): JSX.Element {
   const { name, description, value, choices = [] } = option;
   const id = useId();
   return (
-    <div class={`option ${isBesideMenu ? "phone-only" : ""}`}>
+    <div class="option">
       <label for={id}>
         {name}
         {description !== undefined && <span class="soft">{description}</span>}

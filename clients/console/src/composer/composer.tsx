@@ -10,7 +10,6 @@ import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Key } from "../ui/key.tsx";
 import { Dot } from "../ui/status.tsx";
-import { Switch } from "../ui/switch.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import type { FindFiles } from "./find-files.ts";
 import { MessageField } from "./message-field.tsx";
@@ -132,6 +131,7 @@ export function Composer({
               }}
             />
           ))}
+          {isWorking && <li class="soft">Files go with the next task</li>}
         </ul>
       )}
       <MessageField
@@ -158,20 +158,20 @@ export function Composer({
         <Button variant="icon" aria-label="Add files" title="Add files" onClick={() => picker.current?.click()}>
           <Icon name="attach" size={18} />
         </Button>
-        {children}
-        {isWorking && files.value.length > 0 && <span class="soft">Files go with the next task</span>}
-        {isWorking && files.value.length === 0 && (
-          <Switch
-            label="When the agent gets the message"
-            value={moment}
-            choices={[
-              { value: "now", name: "Guide now" },
-              { value: "next", name: "Do next" },
-            ]}
-            onChange={setMoment}
-          />
-        )}
+        <div class="message-options">{children}</div>
         <span class="end">
+          {isWorking && !isEmpty && files.value.length === 0 && (
+            <span class="small-choice">
+              <select
+                aria-label="When the agent gets the message"
+                value={moment}
+                onChange={({ currentTarget }) => setMoment(currentTarget.value as DeliveryMode)}
+              >
+                <option value="now">Guide now</option>
+                <option value="next">Do next</option>
+              </select>
+            </span>
+          )}
           {isWorking && (
             <Button class="stop" onClick={onStop}>
               <span class="square" aria-hidden="true" />

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Agent } from "#sdk";
-import { isOffer, mainSettings, nameOfValue, type Offer, summaryOfOthers, valueIn, withValue } from "./main-settings.ts";
+import { isOffer, mainSettings, namedModels, nameOfValue, type Offer, summaryOfOthers, valueIn, withValue } from "./main-settings.ts";
 
 const PROGRAM = { kind: "acp" } as Agent;
 const select = (optionId: string, category: string, ...values: string[]) =>
@@ -34,4 +34,14 @@ test("options with other IDs serve as model and mode, and a choice changes no ot
 
 test.each([null, 1, {}, { options: [] }, { options: [], modes: {} }])("%j is not taken for an offer", (stored) => {
   expect(isOffer(stored)).toBe(false);
+});
+
+test("each choice of a model names one", () => {
+  const choices = [
+    { value: "default", name: "Default (recommended)", description: "Opus" },
+    { value: "default", name: "Default", description: "Use the default model (currently Sonnet 4.5) · $3/$15" },
+    { value: "default", name: "Default" },
+    { value: "gpt-5.5", name: "5.5" },
+  ];
+  expect(namedModels(choices).map(({ name }) => name)).toEqual(["Opus (default)", "Sonnet 4.5 (default)", "Default", "GPT-5.5"]);
 });

@@ -33,7 +33,7 @@ export function mainSettings(agent: Agent, offer: Offer | undefined): [model: Ma
     {
       label: "Model",
       optionId: model?.optionId ?? MODEL_OPTION,
-      choices: listed ?? model?.choices ?? (agent.kind === "demo" ? [] : unknown),
+      choices: listed ?? (model?.choices && namedModels(model.choices)) ?? (agent.kind === "demo" ? [] : unknown),
       usual: model === undefined ? agent.model : String(model.value),
     },
     {
@@ -43,6 +43,16 @@ export function mainSettings(agent: Agent, offer: Offer | undefined): [model: Ma
       usual: mode === undefined ? offer?.modes?.currentModeId : String(mode.value),
     },
   ];
+}
+
+/** Names the model behind each choice: Claude Code calls one only "Default", and Codex names only versions. Pure. */
+export function namedModels(choices: readonly SessionOptionChoice[]): SessionOptionChoice[] {
+  return choices.map((choice) => {
+    const { value, name, description = "" } = choice;
+    const [, actual] = /currently ([^)]+)\)/.exec(description) ?? /^([^·]{1,30}?)(?: ·| with |$)/.exec(description) ?? [];
+    if (/^default\b/i.test(name) && actual !== undefined) return { ...choice, name: `${actual} (default)` };
+    return /^\d/.test(name) && value.startsWith("gpt-") ? { ...choice, name: `GPT-${name}` } : choice;
+  });
 }
 
 /** Returns the value of a setting; undefined if none is chosen. Pure. */
@@ -83,5 +93,5 @@ export function summaryOfOthers(values: SettingValues | undefined, offer: Offer 
 
 /** Returns the label of the choice that leaves a setting to the agent. */
 export function defaultLabel(name: string | undefined): string {
-  return name === undefined ? "Default" : /^default\b/i.test(name) ? "Not set" : `Default (${name})`;
+  return name === undefined ? "Default" : /\bdefault\b/i.test(name) ? "Not set" : `Default (${name})`;
 }

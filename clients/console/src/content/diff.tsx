@@ -8,7 +8,7 @@ import { Counts } from "./counts.tsx";
 import { type Diff, type DiffPart, diffOf } from "./diff-parts.ts";
 import { visibleText } from "./visible-text.tsx";
 
-export interface FileDiffProps {
+interface FileDiffProps {
   readonly path: string;
   /** Null if the file is new. */
   readonly oldText: string | null;
@@ -18,26 +18,20 @@ export interface FileDiffProps {
 /** Called with a line that the person wants to talk about. Without it, lines have no numbers. */
 type QuoteHandler = ((line: number, content: string) => void) | undefined;
 
-/** Diffs with more lines are closed at first. */
-const MAX_OPEN_LINES = 60;
-
 /** The change of a file: its name and the number of changed lines, and the diff below. */
 export const FileDiff = memo(({ path, oldText, newText }: FileDiffProps) => {
   const diff = useMemo(() => diffOf(oldText, newText), [oldText, newText]);
   const remark = oldText === null ? "new" : diff.added + diff.removed === 0 ? "unchanged" : null;
-  const shown = diff.parts.reduce((sum, { isHidden, lines }) => sum + (isHidden ? 1 : lines.length), 0);
   return (
-    <details class="card diff" open={shown <= MAX_OPEN_LINES}>
-      <summary>
+    <div class="card diff">
+      <header>
         <Icon name="edit" />
         <h3 class="path">{visibleText(path)}</h3>
         {remark !== null && <span class="soft cut remark">{remark}</span>}
         <Counts added={diff.added} removed={diff.removed} />
-        <span class="push" />
-        <Icon name="open" />
-      </summary>
+      </header>
       <Lines diff={diff} />
-    </details>
+    </div>
   );
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { MAX_CHARACTERS, MAX_LINES, outputTail, plainScreen, screenLines } from "./terminal-lines.ts";
+import { MAX_CHARACTERS, MAX_LINES, outputTail, screenLines } from "./terminal-lines.ts";
 
 test.each([
   ["plain\ntext\n", ["plain", "text"]],
@@ -25,8 +25,4 @@ test("of a long output, only the last lines and characters are read", () => {
   expect(outputTail(progress)).toBe(progress);
   expect(outputTail(`x${progress}`)).toBe(progress);
   for (const short of ["", "\n", "a", "\na", "a\n"]) expect(outputTail(short)).toBe(short);
-});
-
-test("the result of a command has neither colours nor movements", () => {
-  expect(plainScreen("\u001b[?25l1 %\r\u001b[2K\u001b[1;32mdone\u001b[m\nnext")).toBe("done\nnext");
 });

@@ -5,7 +5,6 @@ const sequences = (pattern: string) => new RegExp(`\\u001b${pattern}`, "g");
 const COMMAND = sequences("\\][^\\u0007\\u001b]*(?:\\u0007|\\u001b\\\\)?");
 /** Movements of the cursor and the like. Colours end with `m` and stay. */
 const MOVEMENT = sequences("\\[[\\d;?]*[A-Za-ln-z]");
-const COLOR = sequences("\\[[\\d;:]*m");
 /** Escape sequences of other kinds. */
 const OTHER = sequences("(?!\\[)[()#]?.");
 
@@ -31,11 +30,6 @@ export function screenLines(output: string): string[] {
   const lines = text.replaceAll("\r\n", "\n").split("\n").map(overwritten);
   if (lines.at(-1) === "") lines.pop();
   return lines;
-}
-
-/** Returns the output of a command as it stands on a screen without colours. Pure. */
-export function plainScreen(output: string): string {
-  return screenLines(output.replaceAll(COLOR, "")).join("\n");
 }
 
 /** A carriage return begins the line again. What follows replaces it, as progress bars do. */

@@ -1,6 +1,6 @@
 import type { VNode } from "preact";
 import { expect, test } from "vitest";
-import { subjectOf } from "../requests/subject.ts";
+import { subjectOf } from "../../../shared/request-subject.ts";
 import { visibleText } from "./visible-text.tsx";
 
 /** Returns a text as people read it, with its marks in brackets. */
@@ -25,7 +25,7 @@ test.each([
 test.each(["\u061c", "\u200e", "\u200f", "\u202a", "\u202b", "\u202c", "\u202d", "\u202e", "\u2066", "\u2067", "\u2068", "\u2069"])(
   "a command cannot hide its order behind %j",
   (character) => {
-    const { text } = subjectOf({ title: "Clean up", input: { command: `rm -rf ${character}txt.pmt/` } });
+    const { text } = subjectOf({ title: "Clean up", input: { command: `rm -rf ${character}txt.pmt/` } }, {});
     const mark = `[U+${character.charCodeAt(0).toString(16).toUpperCase().padStart(4, "0")}]`;
     expect(read(text)).toBe(`rm -rf ${mark}txt.pmt/`);
   },

@@ -41,6 +41,9 @@ export class ScrollControl {
     if (place !== null) this.#sought = { place, firstTurns: new Set() };
     const options = { signal: this.#stop.signal, passive: true };
     log.addEventListener("scroll", () => this.#scrolled(), options);
+    log.addEventListener("click", ({ target }) => requestAnimationFrame(() => this.#keepInSight(target)), options);
+    // The browser's search opens what it has found, and scrolls there.
+    log.addEventListener("beforematch", () => this.#leaveEnd(null), options);
     log.addEventListener("wheel", (event) => this.#wheel(event), options);
     log.addEventListener("touchstart", (event) => this.#touch(event), options);
     log.addEventListener("pointerdown", (event) => event.pointerType === "mouse" && event.button === 0 && this.#press(), options);
@@ -78,6 +81,15 @@ export class ScrollControl {
     this.#sought = null;
     this.#setFollowing(false);
     element.scrollIntoView({ block: "start" });
+    this.#note(true);
+  }
+
+  /** Stops following if the reader has opened so much that the end would push its first line out of sight. */
+  #keepInSight(target: EventTarget | null): void {
+    const opener = target instanceof Element ? target.closest("[open] > summary, [aria-expanded=true]") : null;
+    if (opener === null || !this.#isFollowing) return;
+    if (opener.getBoundingClientRect().top - distanceToEnd(this.#log) >= this.#log.getBoundingClientRect().top) return;
+    this.#setFollowing(false);
     this.#note(true);
   }
 
@@ -168,6 +180,7 @@ export class ScrollControl {
       event.preventDefault();
       this.toEnd();
     } else if (isInLog && !altKey && (/^(ArrowUp|PageUp|Home)$/.test(key) || (key === " " && shiftKey))) this.#leaveEnd(target);
+    else if (key === "F3" || (key === "f" && (ctrlKey || metaKey))) this.#leaveEnd(null);
     else if (key === "Tab" || (key === "ArrowUp" && altKey)) this.#release();
   }
 

@@ -3,6 +3,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { messageOf } from "../page/drafts.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
+import { revealCall } from "./folds.ts";
 import type { ReadingPlace } from "./reading-place.ts";
 import { ScrollControl, type ScrollListeners } from "./scroll-control.ts";
 
@@ -12,6 +13,8 @@ interface ScrollerProps extends Partial<Pick<ScrollListeners, "onStart" | "onFol
   readonly label: string;
   /** ID of the heading of a turn to move to; null to stay. */
   readonly shown: string | null;
+  /** Words of a tool call in that turn, which is then opened and shown. */
+  readonly sought?: string | null;
   readonly children: ComponentChildren;
 }
 
@@ -20,7 +23,7 @@ const places = new Map<string | undefined, ReadingPlace | null>();
 
 /** A log that follows its end while it grows, from when the reader sends a message until they scroll up. */
 export function Scroller(props: ScrollerProps): JSX.Element {
-  const { sessionId, label, shown, children } = props;
+  const { sessionId, label, shown, sought, children } = props;
   const current = useRef(props);
   current.current = props;
   const log = useRef<HTMLDivElement>(null);
@@ -45,9 +48,11 @@ export function Scroller(props: ScrollerProps): JSX.Element {
     const heading = shown === null ? null : document.getElementById(shown);
     if (heading === null) return;
     heading.closest("details")?.setAttribute("open", "");
-    control.current?.show(heading.parentElement ?? heading);
-    heading.focus({ preventScroll: true });
-  }, [shown]);
+    const turn = heading.parentElement ?? heading;
+    const call = sought ? revealCall(turn, sought) : null;
+    control.current?.show(call ?? turn);
+    (call?.querySelector("summary") ?? heading).focus({ preventScroll: true });
+  }, [shown, sought]);
 
   return (
     <div class="scroll-frame">

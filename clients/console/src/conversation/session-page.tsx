@@ -136,6 +136,7 @@ function Content({ route, opened, view }: { route: SessionRoute; opened: OpenSes
       sessionId={sessionId}
       label="Conversation"
       shown={shown}
+      sought={new URLSearchParams(location.search).get("call")}
       onStart={(isMovedUp) => {
         // If what was loaded is folded, the person is still at the start, and decides whether to continue.
         const isFolded = document.querySelector(".turn")?.querySelector(".earlier-parts") != null;
@@ -155,6 +156,7 @@ function Content({ route, opened, view }: { route: SessionRoute; opened: OpenSes
         <Turn
           key={turn.id}
           turn={turn}
+          cwd={session?.cwd}
           onRepeat={turn === last ? repeat : undefined}
           onRewind={isIdle && isChangeable ? rewind : undefined}
         />,
@@ -244,7 +246,7 @@ function Dock({ opened, view, isArchived, isForeign, agentType }: DockProps): JS
           autoFocus={!isStepping && (view?.requests ?? []).length === 0}
           {...(isWorking ? { onStop: stop } : {})}
         >
-          {view?.settings != null && <AgentControls sessionId={sessionId} agentType={agentType} settings={view.settings} />}
+          {view !== null && <AgentControls sessionId={sessionId} agentType={agentType} view={view} />}
           {view?.context !== undefined && <ContextMeter context={view.context} />}
         </Composer>
       )}

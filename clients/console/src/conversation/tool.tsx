@@ -1,20 +1,24 @@
 import type { ComponentChildren, JSX } from "preact";
-import { useState } from "preact/hooks";
-import type { DiffBlock, ToolContent, TurnStarted } from "#sdk";
-import { type ToolItem, titleOf } from "#sdk/view";
-import { withoutFence } from "../../../shared/turn-text.ts";
-import { LazyFileDiff } from "../content/lazy-diff.tsx";
+import { useMemo } from "preact/hooks";
+import type { TurnStarted } from "#sdk";
+import type { TerminalView, ThoughtItem, ToolItem } from "#sdk/view";
+import { type CallSummary, summaryOf } from "../../../shared/call-summary.ts";
+import { commandOf, subjectOf } from "../../../shared/request-subject.ts";
+import { relativePaths } from "../../../shared/workspace-paths.ts";
+import { Counts } from "../content/counts.tsx";
+import { FileDiff } from "../content/diff.tsx";
+import { Markdown } from "../content/markdown/markdown.tsx";
 import { MediaView } from "../content/media.tsx";
 import { Terminal } from "../content/terminal.tsx";
-import { plainScreen } from "../content/terminal-lines.ts";
 import { visibleText } from "../content/visible-text.tsx";
-import { duration } from "../page/format.ts";
+import { counted, duration } from "../page/format.ts";
 import { approvalText } from "../requests/outcome.ts";
-import { commandOf } from "../requests/subject.ts";
+import { SubjectView } from "../requests/subject-view.tsx";
 import { Icon, type IconName } from "../ui/icon.tsx";
 import { memo } from "../ui/memo.ts";
 import { Dot } from "../ui/status.tsx";
-import type { Permission } from "./turn-parts.ts";
+import { useFold } from "./folds.ts";
+import type { Permission, TurnPart } from "./turn-parts.ts";
 
 const ICONS: Readonly<Record<string, IconName>> = {
   delete: "edit",
@@ -22,155 +26,176 @@ const ICONS: Readonly<Record<string, IconName>> = {
   execute: "terminal",
   fetch: "fetch",
   move: "edit",
+  plan: "plan",
   read: "file",
   search: "search",
-  think: "thought",
+  think: "agent",
 };
+
+/** Calls and thoughts that take less time are shown without it, in ms. */
+const SHORT_MS = 1000;
+/** Longest output that is shown, in characters. */
+const MAX_LENGTH = 20_000;
+/** Longest title that is drawn. The style sheet cuts it sooner. */
+const MAX_TITLE_LENGTH = 300;
+/** Length of a command or a result above which its line may be too short for it. */
+const SHORT_LENGTH = 24;
+/** Number of steps of a sub-agent above which they are drawn only when its call is open. */
+const MAX_FOLDED_STEPS = 200;
+
+/** The turn to which calls belong. */
+export interface CallScope {
+  readonly turnId: string;
+  /** Absent if it is not known. */
+  readonly start: TurnStarted | undefined;
+  /** The user's own folder, if the session works in it. */
+  readonly cwd: string | undefined;
+}
+
+const summaries = new WeakMap<ToolItem, { readonly cwd: string | undefined; readonly summary: CallSummary }>();
+
+/** Returns the summary of a call. It is computed once, because a turn is drawn again for each of its events. */
+export function callSummary(tool: ToolItem, { cwd }: CallScope): CallSummary {
+  const known = summaries.get(tool);
+  if (known !== undefined && known.cwd === cwd) return known.summary;
+  const summary = summaryOf(tool, { cwd });
+  summaries.set(tool, { cwd, summary });
+  return summary;
+}
+
+export function isRunning({ status }: ToolItem): boolean {
+  return status === "pending" || status === "in_progress";
+}
+
+/** Agents report a rejected call as failed, with a message that is meant for their model. */
+export function isRejected(permission: Permission | undefined): boolean {
+  return typeof permission === "object" && !permission.approved;
+}
 
 interface ToolProps {
   readonly tool: ToolItem;
   readonly permission: Permission | undefined;
-  /** Start of its turn. Absent if it is not known. */
-  readonly start: TurnStarted | undefined;
+  readonly work: readonly TurnPart[] | undefined;
+  readonly scope: CallScope;
+  readonly drawWork: (parts: readonly TurnPart[], scope: CallScope, isLive: boolean) => ComponentChildren;
 }
 
-/** A tool call: edits with their diff, commands with their output, failures with their message, and everything else as one line. */
-export const Tool = memo(({ tool, permission, start }: ToolProps) => {
-  const { content = [], terminals } = tool;
-  const diffs = content.filter((block): block is DiffBlock => block.type === "diff");
-  const hasFailed = tool.status === "failed" || tool.status === "interrupted";
-  const isCommand = tool.kind === "execute" || terminals.length > 0;
-  const title = visibleText(isCommand ? (commandOf(tool.input) ?? tool.title ?? tool.name ?? "Command") : titleOf(tool));
-  // Agents report a rejected call as failed, with a message that is meant for their model.
-  if (typeof permission === "object" && !permission.approved && terminals.length === 0) {
-    return (
-      <section class="card tool rejected">
-        <header>
-          <Icon name="permission" />
-          <h3 class={isCommand ? "mono" : ""}>{title}</h3>
-          <span class="push" />
-          <span class="soft outcome-of">{approvalText(permission) ?? "not allowed"}</span>
-        </header>
-      </section>
-    );
-  }
-  if (diffs.length > 0 && !hasFailed) {
-    return (
-      <>
-        {diffs.map((diff) => (
-          <LazyFileDiff key={diff.path} path={diff.path} oldText={diff.oldText} newText={diff.newText} />
-        ))}
-      </>
-    );
-  }
-  if (!isCommand && !hasFailed && permission !== "waiting") return <QuietTool tool={tool} />;
+/** A tool call as one line with its result. A failure, a running command and an approved plan are open by themselves. */
+export const Tool = memo(({ tool, permission, work, scope, drawWork }: ToolProps) => {
+  const summary = callSummary(tool, scope);
+  const { kind, title, hasFailed, text } = summary;
+  const hasOutput = text !== "" || tool.terminals.some((terminal) => terminal.text !== "");
+  const isDecided = permission !== "waiting" && !isRejected(permission);
+  const isOpenByItself = isDecided && hasOutput && (hasFailed || kind === "plan" || (kind === "execute" && isRunning(tool)));
+  const [isOpen, choose] = useFold(`${scope.turnId} ${tool.key}`, isOpenByItself);
+  // The browser's search finds only what is drawn. The files that were read are too many and too large for that.
+  const isDrawn = isOpen || (permission !== "waiting" && kind !== "read" && (work?.length ?? 0) <= MAX_FOLDED_STEPS);
   return (
-    <section class="card tool">
-      <header>
-        <Icon name={ICONS[tool.kind ?? ""] ?? "tool"} />
-        <h3 class={isCommand ? "mono" : ""}>{title}</h3>
-        <State tool={tool} permission={permission} />
-      </header>
-      {terminals.map((terminal) => (
-        <Terminal key={terminal.id} terminal={terminal} start={start} />
-      ))}
-      {terminals.length === 0 && <Output content={content} output={tool.output} isCommand={isCommand} />}
-      {tool.error !== undefined && <p class="bad error">{printed(withoutFence(tool.error), isCommand)}</p>}
-    </section>
-  );
-});
-
-/** What a tool call that changed nothing has returned, behind its title. */
-export function QuietTool({ tool }: { tool: ToolItem }): JSX.Element {
-  const { kind = "", status, content, output, input, locations = [] } = tool;
-  const isRunning = status === "pending" || status === "in_progress";
-  // A turn may have hundreds of them, which few people open.
-  const [isOpen, setOpen] = useState(false);
-  return (
-    <details class="quiet-item" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      <summary>
-        <Icon name={ICONS[kind] ?? "tool"} />
-        <h3>{visibleText(titleOf(tool))}</h3>
-        {isRunning ? <Dot state="working" /> : <Icon name="open" size={14} />}
+    <details
+      class={`call ${isOpenByItself && kind !== "plan" ? "glimpse" : ""}`}
+      open={isOpen}
+      onToggle={({ currentTarget }) => currentTarget.open !== isOpen && choose(currentTarget.open)}
+    >
+      <summary class="call-line">
+        {isRunning(tool) ? <Dot state={permission === "waiting" ? "needs-you" : "working"} /> : <Icon name={ICONS[kind] ?? "tool"} />}
+        <span class={kind === "execute" ? "cut mono" : "cut"}>{visibleText(title.slice(0, MAX_TITLE_LENGTH))}</span>
+        <Result tool={tool} permission={permission} work={work} summary={summary} />
       </summary>
-      {isOpen && (
-        <div class="card">
-          {locations.length > 0 && (
-            <p class="mono soft">{locations.map(({ path, line }) => (line === undefined ? path : `${path}:${line}`)).join(", ")}</p>
-          )}
-          {(content ?? []).length > 0 || output !== undefined ? (
-            <Output content={content ?? []} output={output} />
-          ) : (
-            <Value value={input} />
-          )}
+      {isDrawn && (
+        <div class="call-body">
+          {work !== undefined && <div class="subagent">{drawWork(work, scope, isRunning(tool))}</div>}
+          {(hasFailed || work?.at(-1)?.kind !== "item") && <Body tool={tool} permission={permission} summary={summary} scope={scope} />}
         </div>
       )}
     </details>
   );
-}
+});
 
-function State({ tool, permission }: Omit<ToolProps, "start">): JSX.Element {
-  const { status, durationMs, endedAt = 0 } = tool;
-  const isRejected = typeof permission === "object" && !permission.approved;
+type Summarized = Pick<ToolProps, "tool" | "permission"> & { readonly summary: CallSummary };
+
+function Result({ tool, permission, work, summary }: Summarized & Pick<ToolProps, "work">): JSX.Element {
+  const { kind, result, hasFailed, added, removed } = summary;
+  if (permission === "waiting") return <span class="call-result needs-you">waits for you</span>;
+  const approval = permission === undefined ? tool.allowedByRule && "always allowed" : approvalText(permission);
+  if (isRejected(permission)) return <span class="call-result">{approval || "not allowed"}</span>;
   // A tool works only from the permission on.
-  const took = typeof permission === "object" ? Math.max(0, endedAt - permission.ts) : durationMs;
+  const took = permission === undefined ? (tool.durationMs ?? 0) : (tool.endedAt ?? 0) - permission.ts;
+  const time = took >= SHORT_MS && duration(took);
+  const said = work !== undefined && !hasFailed ? counted(work.length, "step") : result === "done" && time ? "" : result;
+  const facts = [time, kind === "plan" && approval ? approval.replace("allowed", "approved") : approval].filter(Boolean);
+  // That nobody was asked is never cut.
+  const isUnasked = permission === undefined ? tool.allowedByRule : permission.byPolicy;
+  const look = hasFailed ? "bad" : said.length > SHORT_LENGTH ? "aside" : "";
   return (
     <>
-      {permission === "waiting" && (
-        <span class="needs-you">
-          <Dot state="needs-you" /> Waits for you
-        </span>
-      )}
-      {permission !== undefined && permission !== "waiting" && <span class="soft">{approvalText(permission)}</span>}
-      <span class="push" />
-      {(status === "pending" || status === "in_progress") && permission !== "waiting" && (
-        <>
-          <Dot state="working" />
-          <span class="unseen">Running</span>
-        </>
-      )}
-      {status === "completed" && took !== undefined && <span class="soft time">{duration(took)}</span>}
-      {status === "failed" && !isRejected && <span class="bad">Failed</span>}
-      {status === "interrupted" && !isRejected && <span class="bad">Interrupted</span>}
+      {isRunning(tool) && <span class="unseen">Running</span>}
+      {said !== "" && <span class={`call-result ${look}`}>{visibleText(said)}</span>}
+      {added + removed > 0 && <Counts added={added} removed={removed} />}
+      {facts.length > 0 && <span class={isUnasked ? "call-result" : "call-result aside"}>{facts.join(" · ")}</span>}
     </>
   );
 }
 
-interface OutputProps {
-  readonly content: readonly ToolContent[];
-  readonly output: unknown;
-  readonly isCommand?: boolean;
-}
-
-function Output({ content, output, isCommand = false }: OutputProps): ComponentChildren {
-  if (content.length === 0) return <Value value={output} isCommand={isCommand} />;
-  return content.map((block, index) => {
-    if (block.type !== "text") return null;
-    const { media, text: description } = block;
-    return media === undefined ? (
-      <Value key={index} value={withoutFence(description)} isCommand={isCommand} />
-    ) : (
-      <MediaView key={index} media={media} description={description} />
+function Body({ tool, permission, summary, scope }: Summarized & Pick<ToolProps, "scope">): ComponentChildren {
+  const { kind, title, text, diffs, hasFailed } = summary;
+  if (kind === "plan") {
+    return (
+      <div class="card proposed-plan">
+        <Markdown text={text} />
+      </div>
     );
-  });
+  }
+  if (diffs.length > 0) return diffs.map((diff, index) => <FileDiff key={index} {...diff} />);
+  const isCommand = kind === "execute";
+  const command = isCommand ? (commandOf(tool.input) ?? title) : "";
+  const output = isRejected(permission) ? "" : text;
+  const hasInput = !isCommand && (output === "" || kind === "other") && !hasFailed;
+  const subject = hasInput ? subjectOf({ title, input: tool.input }, scope) : null;
+  return (
+    <div class="card">
+      {(command.length > SHORT_LENGTH || command.includes("\n")) && <Value class="value command" text={command} />}
+      {subject !== null && <SubjectView subject={subject} hasTitle={subject.isCommand} />}
+      {tool.terminals.map((terminal) => (
+        <Output key={terminal.id} terminal={terminal} scope={scope} />
+      ))}
+      {output !== "" && isCommand && <Terminal terminal={{ id: tool.id, text: output, hasEnded: true }} start={undefined} />}
+      {output !== "" && !isCommand && <Value class="value" text={output} />}
+      {tool.content?.map(
+        (block, index) => block.type === "text" && block.media && <MediaView key={index} media={block.media} description={block.text} />,
+      )}
+    </div>
+  );
 }
 
-/** Longest value that is shown, in characters. */
-const MAX_LENGTH = 20_000;
+/** The output of a command. The line of its call shows how it has ended. */
+function Output({ terminal, scope }: { terminal: TerminalView; scope: CallScope }): JSX.Element {
+  const shown = useMemo(() => ({ ...terminal, text: relativePaths(terminal.text, scope), hasEnded: false }), [terminal, scope]);
+  return <Terminal terminal={shown} start={scope.start} />;
+}
 
-function Value({ value, isCommand = false }: { value: unknown; isCommand?: boolean }): JSX.Element | null {
-  if (value === undefined || value === null || value === "") return null;
-  const written = typeof value === "string" ? value : JSON.stringify(value, null, 2);
-  const shown = written.length > MAX_LENGTH ? `${written.slice(0, MAX_LENGTH)}…` : written;
+function Value({ text, class: className }: { text: string; class: string }): JSX.Element {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus
-    <pre class="value" tabIndex={0}>
-      {printed(shown, isCommand)}
+    <pre class={className} tabIndex={0}>
+      {visibleText(text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text)}
     </pre>
   );
 }
 
-/** Returns the result of a tool for display. Escape sequences are formatting in that of a command, and content elsewhere. */
-function printed(result: string, isCommand: boolean): ComponentChildren {
-  return visibleText(isCommand ? plainScreen(result) : result);
-}
+/** The reasoning of an agent, behind one line. @param id see `useFold` */
+export const Thought = memo(({ id, thought }: { id: string; thought: Pick<ThoughtItem, "text" | "startedAt" | "endedAt"> }) => {
+  const { startedAt, endedAt, text } = thought;
+  const [isOpen, choose] = useFold(id, false);
+  const took = startedAt === undefined || endedAt === undefined ? 0 : endedAt - startedAt;
+  return (
+    <details class="call" open={isOpen} onToggle={({ currentTarget }) => currentTarget.open !== isOpen && choose(currentTarget.open)}>
+      <summary class="call-line">
+        {endedAt === undefined ? <Dot state="working" /> : <Icon name="thought" />}
+        <span class="cut">{endedAt === undefined ? "Thinking …" : took < SHORT_MS ? "Thought" : `Thought for ${duration(took)}`}</span>
+      </summary>
+      <div class="call-body thought">
+        <Markdown text={text} />
+      </div>
+    </details>
+  );
+});

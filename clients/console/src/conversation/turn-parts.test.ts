@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { DurableEvent } from "#sdk";
 import { advance, EMPTY_VIEW, type TurnView } from "#sdk/view";
-import { isQuiet, turnParts } from "./turn-parts.ts";
+import { isQuiet, runTitle, turnBlocks, turnParts } from "./turn-parts.ts";
 
 const RULE = "Look. Otherwise answer NOTHING_TO_REPORT.";
 
@@ -26,20 +26,27 @@ const tool = (toolCallId: string, kind: string): Body[] => [
 ];
 const permission: Body = { type: "permission_requested", requestId: "r", toolCallId: "run", title: "Run", options: [] };
 
-test("neighbouring reads and searches are one part, until something else happens", () => {
+test("calls and the thoughts between them are one run, until the agent writes or presents a plan", () => {
   const parts = partsAfter(
     ...tool("a", "read"),
-    ...tool("b", "search"),
+    { type: "thinking.complete", text: "Next." },
+    { type: "text_delta", text: "\n\n" },
+    ...tool("b", "edit"),
     { type: "text_delta", text: "Hm." },
     ...tool("c", "read"),
+    { type: "text_delta", text: "\n\n# Plan" },
+    { type: "tool_call_update", toolCallId: "plan", kind: "switch_mode", input: { plan: "# Plan" } },
     ...tool("d", "edit"),
   );
-  expect(parts.map((part) => (part.kind === "looks" ? part.tools.map(({ id }) => id) : part.kind))).toEqual([
-    ["a", "b"],
-    "item",
-    ["c"],
-    "tool",
-  ]);
+  expect(turnBlocks(parts).map((block) => (block.kind === "run" ? block.steps.length : block.kind))).toEqual([3, "item", 1, 1, 1]);
+});
+
+test("the title of a run counts each file once", () => {
+  const call = (kind: "read" | "execute" | "other", title = "") => ({ kind, title, diffs: [] });
+  const edit = { ...call("other"), diffs: [{ type: "diff" as const, path: "src/a.js", oldText: "", newText: "" }] };
+  expect(runTitle([call("read", "Read a"), call("read", "Read a (1 - 5)"), edit, edit, call("execute"), call("other")])).toBe(
+    "Edited a.js, ran 1 command, read 1 file, 1 other call",
+  );
 });
 
 test("a permission belongs to its tool call, and an open request is not a separate part", () => {
@@ -71,10 +78,9 @@ test("the work of a sub-agent follows its tool call, and does not split the text
     call("late", { parentId: "of an earlier turn" }),
   ]);
   expect(parts).toMatchObject([
-    { key: "task" },
-    { kind: "subagent", parts: [{ key: "inner" }, { item: { text: "Found" } }] },
+    { key: "task", work: [{ key: "inner" }, { item: { text: "Found" } }] },
     { item: { text: "Waiting" } },
-    { kind: "subagent", parts: [{ key: "late" }] },
+    { tool: { title: "Sub-agent" }, work: [{ key: "late" }] },
   ]);
 });
 

@@ -2,8 +2,9 @@ import "../styles/turn.css";
 import type { ComponentChildren, JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import type { ModelRetry, QuestionAnswered, QuestionRequested, TurnStarted } from "#sdk";
-import { type NoteEvent, type ThoughtItem, type ToolItem, type TurnView, textOf } from "#sdk/view";
+import { type NoteEvent, type TurnView, textOf } from "#sdk/view";
 import { failureText } from "../../../shared/turn-text.ts";
+import { relativeTitle } from "../../../shared/workspace-paths.ts";
 import { CopyButton } from "../content/code-block.tsx";
 import { Markdown } from "../content/markdown/markdown.tsx";
 import { MediaView } from "../content/media.tsx";
@@ -23,9 +24,10 @@ import { memo } from "../ui/memo.ts";
 import { Dot } from "../ui/status.tsx";
 import { usageCost } from "../usage/usage-cost.ts";
 import { Prompt } from "./prompt.tsx";
-import { QuietTool, Tool } from "./tool.tsx";
+import { Run } from "./run.tsx";
+import type { CallScope } from "./tool.tsx";
 import { TurnActions } from "./turn-actions.tsx";
-import { isQuiet, type TurnPart, turnParts } from "./turn-parts.ts";
+import { isQuiet, type TurnBlock, type TurnPart, turnBlocks, turnParts } from "./turn-parts.ts";
 
 const ENDINGS = {
   end_turn: "Done",
@@ -37,13 +39,15 @@ const ENDINGS = {
 /** Errors that a personal key or sign-in can remedy. */
 const NEEDS_KEY = /\b(?:key|credential|sign)/;
 
-/** Thoughts that take less time are shown without it, in ms. */
-const SHORT_MS = 1000;
+/** Longer remarks of an agent are folded into one line. */
+const MAX_NOTICE_LENGTH = 200;
 
 const RETRY_REASONS = { overloaded: "The model is overloaded.", rate_limited: "The model's rate limit is reached." };
 
 interface TurnProps {
   readonly turn: TurnView;
+  /** The user's own folder, if the session works in it. */
+  readonly cwd?: string | undefined;
   /** Runs a prompt again. Absent if the person may not. */
   readonly onRepeat?: ((start: TurnStarted) => void) | undefined;
   /** Rewinds the turn and all later ones. Absent if the person may not, or while a turn is running. */
@@ -65,9 +69,10 @@ export const Turn = memo((properties: TurnProps) => {
   );
 });
 
-function WholeTurn({ turn, onRepeat, onRewind }: TurnProps): JSX.Element {
+function WholeTurn({ turn, cwd, onRepeat, onRewind }: TurnProps): JSX.Element {
   const parts = useMemo(() => turnParts(turn.items), [turn.items]);
   const { start, end, earlierText, starting, retry } = turn;
+  const scope = useMemo(() => ({ turnId: turn.id, start, cwd }), [turn.id, start, cwd]);
   const [more, setMore] = useState(0);
   // Drawing thousands of parts takes seconds. The first one changes rarely, so that nothing moves while the agent works.
   const first = Math.max(0, Math.floor(parts.length / PARTS_AT_ONCE) - 1 - more) * PARTS_AT_ONCE;
@@ -85,7 +90,7 @@ function WholeTurn({ turn, onRepeat, onRewind }: TurnProps): JSX.Element {
           Show {counted(first, "earlier step")}
         </Button>
       )}
-      {drawAll(parts.slice(first), start)}
+      {drawAll(parts.slice(first), scope, end === undefined)}
       {end === undefined && parts.length === 0 && starting !== undefined && (
         <p class="note">
           <Dot state="working" />
@@ -102,110 +107,42 @@ function authorOf({ userId }: TurnStarted): string {
   return userId === identity.value?.userId ? "You" : displayName(userId);
 }
 
-function drawAll(parts: readonly TurnPart[], start: TurnStarted | undefined): ComponentChildren {
-  return parts.map((part) => (
-    <ErrorBoundary key={part.key} instead={<pre class="value">{JSON.stringify(part)}</pre>}>
-      {draw(part, start)}
+/** @param isLive whether the agent may still add to the parts */
+function drawAll(parts: readonly TurnPart[], scope: CallScope, isLive: boolean): ComponentChildren {
+  return turnBlocks(parts).map((block, index, { length }) => (
+    <ErrorBoundary key={block.key} instead={<pre class="value">{JSON.stringify(block)}</pre>}>
+      {draw(block, scope, isLive && index === length - 1)}
     </ErrorBoundary>
   ));
 }
 
-function draw(part: TurnPart, start: TurnStarted | undefined): ComponentChildren {
+function draw(part: TurnBlock, scope: CallScope, isLive: boolean): ComponentChildren {
   switch (part.kind) {
-    case "tool":
-      return <Tool tool={part.tool} permission={part.permission} start={start} />;
-    case "looks":
-      return <Looks tools={part.tools} />;
-    case "subagent":
-      return <Subagent parts={part.parts} start={start} />;
+    case "run":
+      return <Run steps={part.steps} scope={scope} isLive={isLive} drawWork={drawAll} />;
     case "question":
       return <Answered question={part.question} answer={part.answer} />;
     case "permission":
       return (
         <p class="note">
           <Icon name="permission" />
-          {visibleText(part.title)}: {approvalText(part.answer) ?? "No answer"}
+          {visibleText(relativeTitle(part.title, scope))}: {approvalText(part.answer) ?? "No answer"}
         </p>
       );
     case "item": {
       const { item } = part;
-      if (item.type === "thought") return <Thought thought={item} />;
-      if (item.type === "subagent") {
-        return item.kind === "thought" ? <Thought thought={{ text: item.text, endedAt: 0 }} /> : <Markdown text={item.text} />;
-      }
+      if (item.type === "subagent") return <Markdown text={item.text} />;
       if (item.type === "note") return <Note event={item.event} />;
       if (item.type === "terminal") {
         return (
           <div class="card">
-            <Terminal terminal={item.terminal} start={start} />
+            <Terminal terminal={item.terminal} start={scope.start} />
           </div>
         );
       }
       return item.media === undefined ? <Markdown text={item.text} /> : <MediaView media={item.media} description={item.text} />;
     }
   }
-}
-
-/** The work of a sub-agent. It starts closed if drawing it would be slow. */
-function Subagent({ parts, start }: { parts: readonly TurnPart[]; start: TurnStarted | undefined }): JSX.Element {
-  const [isOpen, setOpen] = useState(parts.length <= PARTS_AT_ONCE);
-  return (
-    <details class="quiet-item" open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      <summary>
-        <Icon name="plan" />
-        <h3>{counted(parts.length, "step")} of a sub-agent</h3>
-        <Icon name="open" size={14} />
-      </summary>
-      {isOpen && <div class="subagent">{drawAll(parts, start)}</div>}
-    </details>
-  );
-}
-
-const Thought = memo(({ thought }: { thought: Omit<ThoughtItem, "type" | "key"> }) => {
-  const { startedAt, endedAt, text: content } = thought;
-  return (
-    <details class="quiet-item">
-      <summary>
-        {endedAt === undefined ? <Dot state="working" /> : <Icon name="thought" />}
-        <h3>
-          {endedAt === undefined
-            ? "Thinking …"
-            : startedAt === undefined || endedAt - startedAt < SHORT_MS
-              ? "Thought"
-              : `Thought for ${duration(endedAt - startedAt)}`}
-        </h3>
-        <Icon name="open" size={14} />
-      </summary>
-      <div class="thought">
-        <Markdown text={content} />
-      </div>
-    </details>
-  );
-});
-
-function Looks({ tools }: { tools: readonly ToolItem[] }): JSX.Element | null {
-  const [first] = tools;
-  if (first === undefined) return null;
-  if (tools.length === 1) return <QuietTool tool={first} />;
-  const count = (kind: string, one: string, many: string) => {
-    const { length } = tools.filter((tool) => tool.kind === kind);
-    return length === 0 ? [] : [counted(length, one, many)];
-  };
-  const counts = [...count("search", "search", "searches"), ...count("read", "file", "files"), ...count("fetch", "web page", "web pages")];
-  return (
-    <details class="quiet-item">
-      <summary>
-        <Icon name="search" />
-        <h3>Looked around: {counts.join(", ")}</h3>
-        <Icon name="open" size={14} />
-      </summary>
-      <div class="looks">
-        {tools.map((tool) => (
-          <QuietTool key={tool.key} tool={tool} />
-        ))}
-      </div>
-    </details>
-  );
 }
 
 function Answered({ question, answer }: { question: QuestionRequested; answer: QuestionAnswered }): JSX.Element {
@@ -286,6 +223,17 @@ function Note({ event }: { event: NoteEvent }): JSX.Element | null {
   const content = noteText(event);
   if (content === null) return null;
   const isError = event.type === "sandbox.limit_exceeded" || (event.type === "agent.notice" && event.severity === "error");
+  if (event.type === "agent.notice" && !isError && event.code === undefined && (event.description ?? "").length > MAX_NOTICE_LENGTH) {
+    return (
+      <details class="call">
+        <summary class="call-line">
+          <Icon name="alert" />
+          <span class="cut">{visibleText(content)}</span>
+        </summary>
+        <p class="call-body soft">{visibleText(event.description ?? "")}</p>
+      </details>
+    );
+  }
   return (
     <p class={isError ? "note bad" : "note"}>
       <Icon name="alert" />

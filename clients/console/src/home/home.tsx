@@ -20,7 +20,6 @@ import { draftOf } from "../page/drafts.ts";
 import { prefer, preferences } from "../page/preferences.ts";
 import { open } from "../page/router.ts";
 import { DecisionCard } from "../requests/decision-card.tsx";
-import { WaitingCard } from "../requests/waiting-card.tsx";
 import { offeredAgents, showsSharing } from "../shell/features-in-use.ts";
 import { SessionList } from "../shell/session-list.tsx";
 import { Brand, ConnectionState, PageLinks, SearchField, SettingsLink } from "../shell/sidebar.tsx";
@@ -35,6 +34,7 @@ const DRAFT = "new";
 
 const loadMcp = async () => (await import("../mcp/mcp-dialog.tsx")).McpDialog;
 const loadSources = () => import("../repositories/source-bar.tsx");
+const WaitingCard = lazy(async () => (await import("../requests/waiting-card.tsx")).WaitingCard, true);
 const SourceBar = lazy(async () => (await loadSources()).SourceBar, true);
 const WorkplaceNote = lazy(async () => (await loadSources()).WorkplaceNote, true);
 const RepositorySetupCard = lazy(async () => (await import("../repositories/setup-card.tsx")).RepositorySetupCard, true);

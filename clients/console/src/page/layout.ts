@@ -33,5 +33,5 @@ function share(name: string, min: number, initial: number, max: number): Share {
   };
 }
 
-export const paneWidth = share("paneWidth", 30, 64, 80);
+export const paneWidth = share("paneWidth", 30, 58, 80);
 export const dockHeight = share("dockHeight", 15, 35, 80);

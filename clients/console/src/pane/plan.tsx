@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import type { PlanEntry } from "#sdk";
 import type { SessionView } from "#sdk/view";
+import { moneyText } from "../../../shared/cost-text.ts";
 import { counted, number, percent } from "../page/format.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
@@ -86,7 +87,7 @@ export function PlanTab({ view }: { view: SessionView }): JSX.Element {
             {cost !== null && (
               <>
                 <br />
-                {cost.amount} {cost.currency}
+                {moneyText(cost)}
               </>
             )}
           </p>

@@ -1,3 +1,5 @@
+import type { Subject } from "../../../shared/request-subject.ts";
+
 /** Number of lines and of characters of a text that are shown at first. */
 export const SHOWN_LINES = 8;
 export const SHOWN_CHARACTERS = 600;
@@ -10,4 +12,10 @@ export function excerptOf(text: string): string {
     if (end === -1) break;
   }
   return text.slice(0, Math.min(end === -1 ? text.length : end, SHOWN_CHARACTERS));
+}
+
+/** Whether a permission can be answered beside others: nothing that it allows is cut, or needs the room of the session's own page. Pure. */
+export function isBrief({ text, plan, details, content }: Subject): boolean {
+  const whole = [text, ...details.map(([name, value]) => `${name} ${value}`)].join("\n");
+  return plan === null && content.length === 0 && excerptOf(whole) === whole;
 }

@@ -6,6 +6,9 @@ import { Button } from "../ui/button.tsx";
 import { Key } from "../ui/key.tsx";
 import type { Answering } from "./answering.ts";
 
+/** Options with longer names stand below each other. */
+const SHORT_NAME_LENGTH = 28;
+
 /** The agent's own options as buttons. `hasKeys` shows the numbers that choose them. */
 export function Options({
   request,
@@ -24,7 +27,7 @@ export function Options({
   const offersAlways = options.some((option) => "kind" in option && option.kind === "allow_always");
   return (
     <>
-      <div class="options">
+      <div class={options.some(({ name }) => name.length > SHORT_NAME_LENGTH) ? "options listed" : "options"}>
         {options.map((option, index) => (
           <Button
             variant={index === first ? "primary" : "normal"}

@@ -1,6 +1,9 @@
 import type { ComponentChildren, JSX } from "preact";
-import { useEffect, useId, useLayoutEffect, useRef } from "preact/hooks";
+import { useEffect, useId, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { PendingRequest } from "#sdk";
+import type { Subject } from "../../../shared/request-subject.ts";
+import { FileDiff } from "../content/diff.tsx";
+import { Markdown } from "../content/markdown/markdown.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { may } from "../gateway/client.ts";
 import { announce } from "../page/announce.ts";
@@ -11,8 +14,7 @@ import { Icon } from "../ui/icon.tsx";
 import { lazy } from "../ui/lazy.tsx";
 import { useAnswering } from "./answering.ts";
 import { Options } from "./options.tsx";
-import { subjectOf } from "./subject.ts";
-import { SubjectView } from "./subject-view.tsx";
+import { LongText, SubjectView, subjectIn } from "./subject-view.tsx";
 
 const QuestionForm = lazy(async () => (await import("./question-form.tsx")).QuestionForm);
 
@@ -23,7 +25,9 @@ export function RequestCard({ request }: { request: PendingRequest }): JSX.Eleme
   const { card, isSending } = answering;
   const wasInField = useRef(false);
   const { options = [] } = request;
-  const isPermission = request.type === "permission_requested";
+  const subject = useMemo(() => (request.type === "permission_requested" ? subjectIn(request) : null), [request]);
+  const isPlan = subject?.plan != null;
+  const question = request.type === "question_requested" ? request.question : isPlan ? "Approve this plan?" : "May the agent do this?";
   const choose = (event: KeyboardEvent, index: number) => {
     const option = options[index];
     if (option === undefined || !may("session:write")) return;
@@ -35,7 +39,7 @@ export function RequestCard({ request }: { request: PendingRequest }): JSX.Eleme
     Object.fromEntries(Array.from({ length: 9 }, (_, index) => [String(index + 1), (event: KeyboardEvent) => choose(event, index)])),
   );
   useEffect(() => {
-    announce(isPermission ? `The agent asks for permission: ${subjectOf(request).text}` : `The agent asks: ${request.question}`);
+    announce(subject === null || isPlan ? `The agent asks: ${question}` : `The agent asks for permission: ${subject.text}`);
     // Nobody is taken away from a text that they write.
     const { activeElement } = document;
     const isInField = activeElement instanceof HTMLTextAreaElement;
@@ -53,13 +57,13 @@ export function RequestCard({ request }: { request: PendingRequest }): JSX.Eleme
   return (
     <section ref={card} class="request" aria-labelledby={id} tabIndex={-1}>
       <header>
-        <Icon name={isPermission ? "permission" : "question"} size={18} />
+        <Icon name={subject === null ? "question" : isPlan ? "plan" : "permission"} size={18} />
         <h2 id={id} dir="auto">
-          {isPermission ? "May the agent do this?" : visibleText(request.question)}
+          {visibleText(question)}
         </h2>
       </header>
       <ErrorBoundary instead={<pre class="subject">{visibleText(JSON.stringify(request, null, 2))}</pre>}>
-        {isPermission && <SubjectView request={request} />}
+        {subject !== null && <Permission subject={subject} />}
         {may("session:write") ? answers(request, answering) : <p class="soft">Members can answer this.</p>}
       </ErrorBoundary>
       {answering.problem !== null && (
@@ -68,6 +72,30 @@ export function RequestCard({ request }: { request: PendingRequest }): JSX.Eleme
         </p>
       )}
     </section>
+  );
+}
+
+/** Everything that a permission allows: the plan, the changes of files, or the command. */
+function Permission({ subject }: { subject: Subject }): JSX.Element {
+  const { text, isCommand, plan, content } = subject;
+  const isEdit = !isCommand && content.some((block) => block.type === "diff" && text.replace(/^(Edit|Write|Create) /, "") === block.path);
+  return (
+    <>
+      {plan !== null && (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus
+        <div class="card proposed-plan" tabIndex={0}>
+          <Markdown text={plan} />
+        </div>
+      )}
+      <SubjectView subject={subject} hasTitle={plan === null && !isEdit} />
+      {content.map((block, index) =>
+        block.type === "diff" ? (
+          <FileDiff key={index} {...block} />
+        ) : (
+          block.type === "text" && <LongText key={index} content={block.text} />
+        ),
+      )}
+    </>
   );
 }
 

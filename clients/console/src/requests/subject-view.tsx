@@ -1,28 +1,33 @@
-import type { ComponentChildren, JSX } from "preact";
+import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { PermissionRequested, ToolContent } from "#sdk";
-import { LazyFileDiff } from "../content/lazy-diff.tsx";
+import type { PermissionRequested } from "#sdk";
+import { type Subject, subjectOf } from "../../../shared/request-subject.ts";
 import { visibleText } from "../content/visible-text.tsx";
+import { sessions } from "../gateway/sessions.ts";
 import { counted } from "../page/format.ts";
 import { Button } from "../ui/button.tsx";
 import { excerptOf } from "./excerpt.ts";
-import { commandOf, subjectOf } from "./subject.ts";
+
+/** Returns what a request allows, with paths relative to the workspace of its own session. */
+export function subjectIn(request: PermissionRequested): Subject {
+  const { sessionId } = request;
+  return subjectOf(request, { sessionId, cwd: sessions.peek()?.get(sessionId)?.session.cwd });
+}
 
 /**
- * Everything that a permission allows. Of long texts, it says that more follows.
- * @param hasPreview whether the tool's content is shown, too, such as the change of a file
+ * The command or the tool that a permission allows, with its arguments. Of long texts, it says that more follows.
+ * @param hasTitle false if a preview says the same
  */
-export function SubjectView({ request, hasPreview = true }: { request: PermissionRequested; hasPreview?: boolean }): JSX.Element {
-  const { text: subject, note, details } = subjectOf(request);
-  const isTitleOfDiff = hasPreview && commandOf(request.input) === null && request.content?.some(({ type }) => type === "diff");
+export function SubjectView({ subject, hasTitle = true }: { subject: Subject; hasTitle?: boolean }): JSX.Element {
+  const { text, note, details } = subject;
   return (
     <>
       {note !== null && <p>{visibleText(note)}</p>}
-      {isTitleOfDiff ? <p class="soft">{visibleText(subject)}</p> : <LongText content={subject} />}
+      {hasTitle && <LongText content={text} />}
       {details.length > 0 && (
         <dl class="details">
-          {details.map(([name, value]) => (
-            <div key={name}>
+          {details.map(([name, value], index) => (
+            <div key={index}>
               <dt>{visibleText(name)}</dt>
               <dd>
                 <LongText content={value} />
@@ -31,17 +36,12 @@ export function SubjectView({ request, hasPreview = true }: { request: Permissio
           ))}
         </dl>
       )}
-      {hasPreview && request.content?.map((block, index) => <Preview key={index} block={block} />)}
     </>
   );
 }
 
-function Preview({ block }: { block: ToolContent }): ComponentChildren {
-  if (block.type === "diff") return <LazyFileDiff path={block.path} oldText={block.oldText} newText={block.newText} />;
-  return block.type === "text" ? <LongText content={block.text} /> : null;
-}
-
-function LongText({ content }: { content: string }): JSX.Element {
+/** A text of a request, of which only the start is shown until the person asks for the rest. */
+export function LongText({ content }: { content: string }): JSX.Element {
   const [isOpen, setOpen] = useState(false);
   const shown = isOpen ? content : excerptOf(content);
   const rest = content.length - shown.length;

@@ -6,9 +6,9 @@ import { now } from "../page/clock.ts";
 import { ago, counted } from "../page/format.ts";
 import { Link } from "../ui/link.tsx";
 import { useAnswering } from "./answering.ts";
+import { isBrief } from "./excerpt.ts";
 import { Options } from "./options.tsx";
-import { isBrief } from "./subject.ts";
-import { SubjectView } from "./subject-view.tsx";
+import { SubjectView, subjectIn } from "./subject-view.tsx";
 
 /** A session that waits for a person, with the answers to its oldest request. A question with fields opens the session instead. */
 export function WaitingCard({ entry: { session, pendingRequests, pendingCount } }: { entry: SessionActivity }): JSX.Element | null {
@@ -20,7 +20,8 @@ function Card({ session, request, more }: { session: Session; request: PendingRe
   const answering = useAnswering(request);
   const { options = [] } = request;
   const to = { page: "conversation", sessionId: session.id } as const;
-  const isWhole = options.length > 0 && (request.type === "question_requested" || isBrief(request));
+  const subject = request.type === "permission_requested" ? subjectIn(request) : null;
+  const isWhole = options.length > 0 && (subject === null || isBrief(subject));
   return (
     <article ref={answering.card} class="waiting">
       <header>
@@ -29,11 +30,8 @@ function Card({ session, request, more }: { session: Session; request: PendingRe
         </h3>
         <time>{ago(request.ts, now.value)}</time>
       </header>
-      {request.type === "permission_requested" ? (
-        <SubjectView request={request} hasPreview={false} />
-      ) : (
-        <p dir="auto">{visibleText(request.question)}</p>
-      )}
+      {subject !== null && <SubjectView subject={subject} />}
+      {request.type === "question_requested" && <p dir="auto">{visibleText(request.question)}</p>}
       {may("session:write") && isWhole ? (
         <Options request={request} answering={answering} />
       ) : (

@@ -38,7 +38,7 @@ export function hitKey({ type, subject, seq, snippet }: SearchHit): string {
 }
 
 /** Returns the page that shows a result. */
-export function hitRoute({ type, subject, title, turnId, activity }: SearchHit): Route {
+export function hitRoute({ type, subject, title, turnId, activity, snippet }: SearchHit): Route {
   const query = `?${new URLSearchParams({ find: title.map((piece) => piece.text).join("") })}`;
   const [, id = ""] = subject.split("/");
   if (type === "entry" && may("audit:read")) return { page: "audit", query: `?${new URLSearchParams({ subject })}` };
@@ -48,7 +48,9 @@ export function hitRoute({ type, subject, title, turnId, activity }: SearchHit):
   if (type === "setting") return { page: "settings" };
   // A user has saved the file between turns.
   if (activity === "file_change" && turnId === undefined) return { page: "changes", sessionId: id };
-  return { page: "conversation", sessionId: id, ...(turnId === undefined ? {} : { turnId }) };
+  const call = [...new Set(snippet.flatMap(({ text, marked }) => (marked ? [text] : [])))].join(" ");
+  const sought = activity === "tool_call" || activity === "file_change" ? { query: `?${new URLSearchParams({ call })}` } : {};
+  return { page: "conversation", sessionId: id, ...(turnId === undefined ? {} : { turnId, ...sought }) };
 }
 
 /** Name, origin and matching text of a result. */

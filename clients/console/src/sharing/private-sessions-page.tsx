@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { PrivateSession, SessionVisibility } from "#sdk";
+import { moneyText } from "../../../shared/cost-text.ts";
 import { agentTitle } from "../gateway/agents.ts";
 import { identity, may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
@@ -115,5 +116,5 @@ async function join({ id }: PrivateSession): Promise<void> {
 }
 
 function usageSummary({ usage: { inputTokens, outputTokens, cost } }: PrivateSession): string {
-  return `${number(inputTokens + outputTokens)} tokens${cost === null ? "" : ` · ${cost.amount} ${cost.currency}`}`;
+  return `${number(inputTokens + outputTokens)} tokens${cost === null ? "" : ` · ${moneyText(cost)}`}`;
 }

@@ -1,5 +1,6 @@
 import type { JSX } from "preact";
 import type { UsageItem } from "#sdk";
+import { roundedAmount } from "../../../shared/cost-text.ts";
 import { number, percent } from "../page/format.ts";
 import { totalTokens } from "./days.ts";
 
@@ -90,8 +91,8 @@ export function UsageTable({ items, heading, nameless, isCharged, names }: Usage
               {number(totalTokens(item))}
             </td>
             {hasWrites && <td>{number(item.cacheWriteTokens ?? 0)}</td>}
-            {isCharged && <td>{item.credits}</td>}
-            {hasUncharged && <td>{item.unchargedCredits ?? "0"}</td>}
+            {isCharged && <td>{roundedAmount(item.credits)}</td>}
+            {hasUncharged && <td>{roundedAmount(item.unchargedCredits ?? "0")}</td>}
           </tr>
         ))}
       </tbody>

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { CreditBalance, UsageGroup, UsageItem } from "#sdk";
+import { roundedAmount, roundedBalance } from "../../../shared/cost-text.ts";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
@@ -191,8 +192,8 @@ function Balance({ balance, onGranted }: { balance: CreditBalance; onGranted: ()
         {balance.charged ? (
           <>
             <h2>Available credits</h2>
-            <strong class={balance.available.startsWith("-") ? "bad" : undefined}>{balance.available}</strong>
-            {balance.reserved !== "0" && <p class="soft">{balance.reserved} reserved for turns that run or wait</p>}
+            <strong class={balance.available.startsWith("-") ? "bad" : undefined}>{roundedBalance(balance.available)}</strong>
+            {balance.reserved !== "0" && <p class="soft">{roundedAmount(balance.reserved)} reserved for turns that run or wait</p>}
           </>
         ) : (
           <p class="soft">Turns are not charged, because no credits were granted yet.</p>
