@@ -65,6 +65,7 @@ import "./rest/session-changes.tsp";
 import "./rest/session-drafts.tsp";
 import "./rest/session-branch.tsp";
 import "./rest/session-discards.tsp";
+import "./rest/session-delivery-ways.tsp";
 import "./rest/session-pull-requests.tsp";
 import "./rest/session-branch-names.tsp";
 import "./rest/comparisons.tsp";

@@ -48,6 +48,9 @@ export const CHANGE_MUTANTS: readonly Mutant[] = [
         ? { status: 200, headers: JSON_TYPE, body: { threads: [], checks: [] } }
         : answer,
   })),
+  onHttp({ name: "ways-without-repository", rule: "REST-WAYS-1", about: "Offers a push to every session." }, () => ({
+    answer: ({ path }, answer) => (path.endsWith("/delivery-ways") ? { ...answer, body: { ways: ["push"] } } : answer),
+  })),
   onHttp({ name: "settings-unmarked", rule: "REST-CHANGES-3", about: "Shows local settings as the work of the session." }, () => ({
     answer: (_request, answer) => withoutField(answer, "personal"),
   })),

@@ -2041,6 +2041,17 @@ export interface DeliveryReceipt {
   warning?: ErrorMessage;
 }
 
+/** The ways in which the work of a session can leave its workspace. */
+export interface DeliveryWays {
+  /**
+   * The possible ways, the most useful one first: `pull_request`, `push`, or a `DeliveryKind`. Empty if the session began without a
+   * repository, works in place, or can no longer use its repository.
+   */
+  ways: ("pull_request" | "push" | "merge" | "branch" | "apply")[];
+  /** Present if a pull request needs the user's own login: the URL to set as `ownLogin` of the repository once they have agreed. */
+  ownLogin?: string;
+}
+
 /** Result of checking a dependency of the gateway. */
 export interface DependencyCheck {
   /** Name of the dependency, for example `storage`. */

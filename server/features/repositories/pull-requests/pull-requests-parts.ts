@@ -8,6 +8,7 @@ import type { Searched } from "../remotes/pull-request-search.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import type { SessionBranches } from "../remotes/session-branches.ts";
 import { CheckoutsOperations } from "./checkouts-operations.ts";
+import { DeliveryWaysOperations } from "./delivery-ways.ts";
 import { FeedbackReader } from "./feedback/feedback-reader.ts";
 import { CodeHosts } from "./hosts/code-hosts.ts";
 import { searchJob, type WatchOptions, watchJob } from "./pull-request-watch.ts";
@@ -58,6 +59,7 @@ export function pullRequestParts(
     operations: {
       sessionPullRequests: new PullRequestsOperations(pullRequests, storage),
       checkouts: new CheckoutsOperations(pullRequests, storage),
+      sessionDeliveryWays: new DeliveryWaysOperations({ remotes, hosts, devMode: config.devMode }),
     },
     jobs: [watchJob(watching), searchJob(watching)],
   };

@@ -3669,6 +3669,17 @@ class DeliveryReceipt(TypedDict):
     """Reason why the hook `post-merge` of the folder did not run, or has failed. The merge is complete."""
 
 
+class DeliveryWays(TypedDict):
+    """The ways in which the work of a session can leave its workspace."""
+
+    ways: list[Literal["pull_request", "push", "merge", "branch", "apply"]]
+    """The possible ways, the most useful one first: `pull_request`, `push`, or a `DeliveryKind`. Empty if the session began without a
+    repository, works in place, or can no longer use its repository.
+    """
+    ownLogin: NotRequired[str]
+    """Present if a pull request needs the user's own login: the URL to set as `ownLogin` of the repository once they have agreed."""
+
+
 class DependencyCheck(TypedDict):
     """Result of checking a dependency of the gateway."""
 
