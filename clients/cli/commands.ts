@@ -16,6 +16,7 @@ const FILES = await Promise.all([
   import("./commands/sessions/session-changes.ts"),
   import("./commands/sessions/session-branch.ts"),
   import("./commands/sessions/discard.ts"),
+  import("./commands/sessions/ship.ts"),
   import("./commands/comparisons/compare.ts"),
   import("./commands/integrations/repositories.ts"),
   import("./commands/integrations/repository-setup.ts"),

@@ -1,11 +1,11 @@
 import { ClosedError, ConnectionLostError, GatewayError } from "#sdk/shared/errors";
 import { unsentOf } from "#sdk/shared/unsent";
 import { freeBranchOf } from "../shared/branch-name.ts";
+import { replacedCommit } from "../shared/delivery.ts";
 import { EXIT, type ExitCode } from "./exit-codes.ts";
 import { localGatewayUrl } from "./gateway/local-gateway.ts";
 import { LoginEndedError } from "./gateway/logins.ts";
 import { proxyFailure } from "./gateway/proxy.ts";
-import { replacedCommit } from "./options/commit-options.ts";
 import { harmless } from "./style.ts";
 
 /** The gateway cannot be reached. The message says what to do. */

@@ -29,7 +29,7 @@ test("the work of an agent is reviewed, committed and merged into a folder", asy
   expect(early).toMatchObject({ code: 1, errors: expect.stringContaining("sessions commit") });
   const { output: commit } = await run("sessions", "commit", id, "--message", "Greet");
   await sh("echo mine > hello.mjs");
-  expect((await run("sessions", "deliver", id, "--how", "merge")).errors).toContain("(CONFLICT)\n  hello.mjs");
+  expect((await run("sessions", "ship", id)).errors).toMatch(/\(CONFLICT\)\n {2}hello\.mjs\n.*ship \S+ --how apply/s);
   await sh("rm hello.mjs");
   const merge = () => run("sessions", "deliver", id, "--how", "merge", "--commit", commit.slice(0, 10));
   const notes = (await Promise.all([merge(), merge()])).map(({ errors }) => errors).sort();

@@ -1,6 +1,9 @@
 import type { ChangedFilePage, NewPush, RestClient } from "#sdk";
+import { replacedCommit } from "../../shared/delivery.ts";
+import { askToConfirm, isYes } from "../confirmation.ts";
 import { CommandError, UsageError } from "../errors.ts";
 import { formatPaths } from "../format/changed-files.ts";
+import { harmless } from "../style.ts";
 
 /** Values of `--commit` and `--replaces`: `HEAD`, a hash, or its first digits. */
 interface CommitOptions {
@@ -87,11 +90,14 @@ export async function sendCommit<Answer>(
   }
 }
 
-/** Returns the commit by which an error asks to confirm that a branch is replaced. Pure. */
-export function replacedCommit(error: unknown): string | undefined {
-  const { code, details } = Object(error) as { code?: unknown; details?: readonly { path: string; message: string }[] };
-  const detail = code === "CONFLICT" ? details?.find(({ path }) => path === "/body/replaces") : undefined;
-  return /^must be (\w+)/.exec(detail?.message ?? "")?.[1];
+/** Asks whether pull requests may use the user's own login, and stores the agreement. @throws UsageError, CommandError */
+export async function askForLogin(rest: RestClient, repositoryId: string, ownLogin: string): Promise<void> {
+  const agreement = `diminuendo repositories update ${repositoryId} --own-login ${harmless(ownLogin)}`;
+  const question = `Use your login of gh, glab or git for pull requests at ${harmless(ownLogin)}? The token is not stored or passed on, but agents without a sandbox can read your login themselves. [y/N]`;
+  if (!isYes(await askToConfirm(question, `${agreement}, which lets pull requests use your login of gh, glab or git`))) {
+    throw new CommandError(`Nothing was changed. To agree later, or for another web address, run: ${agreement}`);
+  }
+  await rest.repositories.update({ repositoryId, body: { ownLogin } });
 }
 
 function findCommit({ head, commits }: Commits, revision: string): string {

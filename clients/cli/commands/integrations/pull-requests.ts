@@ -3,9 +3,16 @@ import { columns } from "../../../../packages/text-files/columns.ts";
 import { keptBranchNote } from "../../../shared/branch-name.ts";
 import { requestedLogin } from "../../../shared/own-login.ts";
 import { command } from "../../command.ts";
-import { askToConfirm, isYes } from "../../confirmation.ts";
-import { CommandError, UsageError } from "../../errors.ts";
-import { changesReader, committedWork, REPLACES_OPTION, SKIP_OPTIONS, sendCommit, skippedSteps } from "../../options/commit-options.ts";
+import { UsageError } from "../../errors.ts";
+import {
+  askForLogin,
+  changesReader,
+  committedWork,
+  REPLACES_OPTION,
+  SKIP_OPTIONS,
+  sendCommit,
+  skippedSteps,
+} from "../../options/commit-options.ts";
 import { COMMON, SESSION } from "../../options/shared-options.ts";
 import { harmless, oneLine } from "../../style.ts";
 
@@ -151,12 +158,7 @@ async function withLogin<Answer>(rest: RestClient, sessionId: string, send: () =
     const ownLogin = requestedLogin(error);
     if (ownLogin === undefined) throw error;
     const repositoryId = (await rest.sessions.read({ sessionId })).body.source?.repositoryId ?? "";
-    const agreement = `diminuendo repositories update ${repositoryId} --own-login ${harmless(ownLogin)}`;
-    const question = `Use your login of gh, glab or git for pull requests at ${harmless(ownLogin)}? The token is not stored or passed on, but agents without a sandbox can read your login themselves. [y/N]`;
-    if (!isYes(await askToConfirm(question, `${agreement}, which lets pull requests use your login of gh, glab or git`))) {
-      throw new CommandError(`Nothing was changed. To agree later, or for another web address, run: ${agreement}`);
-    }
-    await rest.repositories.update({ repositoryId, body: { ownLogin } });
+    await askForLogin(rest, repositoryId, ownLogin);
     return send();
   }
 }

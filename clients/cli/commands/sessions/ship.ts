@@ -1,0 +1,204 @@
+import { randomUUID } from "node:crypto";
+import type { ChangedFilePage, RequestProgress, RestClient } from "#sdk";
+import { deliver, type Outcome, type Plan, type Remedy, remediesFor } from "../../../shared/delivery.ts";
+import { hasWork, nextStep, ownPullRequest, readWays, rememberWay, type Step, updatedSource, type Way } from "../../../shared/next-step.ts";
+import { command } from "../../command.ts";
+import { CommandError, UsageError } from "../../errors.ts";
+import { formatPaths } from "../../format/changed-files.ts";
+import { askForLogin, REPLACES_OPTION, SKIP_OPTIONS, skippedSteps } from "../../options/commit-options.ts";
+import { COMMON, SESSION } from "../../options/shared-options.ts";
+import type { Result } from "../../output.ts";
+import { harmless } from "../../style.ts";
+import { type Texts, TextsFile } from "./ship-texts.ts";
+
+const ACTIVITIES = {
+  commit: "Committing",
+  pull_request: "Pushing for the pull request",
+  push: "Pushing",
+  merge: "Merging into your folder",
+  branch: "Bringing the branch to your folder",
+  apply: "Applying the work to your files",
+};
+
+/** Commands for the steps that follow a delivery, and for the remedies that the text of an error does not name. */
+const COMMAND_LINES: Readonly<Partial<Record<Step | Remedy, string>>> = {
+  resolve: "sessions update ID --resolve",
+  feedback: "sessions feedback ID --send",
+  mergePullRequest: "sessions merge ID",
+  archive: "sessions archive ID",
+  askAgent: 'run --session ID "Fix …"',
+  rename: "sessions rename-branch ID NAME",
+  review: "sessions changes ID --patch",
+  patch: "sessions changes ID --patch",
+  unarchive: "sessions archive ID --undo",
+  push: "sessions ship ID --how push",
+  merge: "sessions ship ID --how merge",
+  branch: "sessions ship ID --how branch",
+  apply: "sessions ship ID --how apply",
+};
+
+export const COMMANDS = [
+  command({
+    name: "sessions ship",
+    about: "commit the work of a session, and open its pull request, push it or merge it",
+    example: "diminuendo sessions ship $ID",
+    details:
+      "Texts that no option gives are drafted, and in a terminal opened in VISUAL or EDITOR. After a failure it keeps them, and continues where it stopped. If the work is delivered, it names the next step.",
+    arguments: [SESSION],
+    options: {
+      how: {
+        type: "string",
+        value: "WAY",
+        about: "pull-request, push, merge, branch or apply, remembered for the repository; or commit (default: the next step)",
+        choices: ["pull-request", "push", "merge", "branch", "apply", "commit"],
+      },
+      message: { type: "string", short: "m", value: "TEXT", about: "message of the commit" },
+      title: { type: "string", value: "TEXT", about: "title of the pull request" },
+      body: { type: "string", value: "TEXT", about: "description of the pull request in Markdown" },
+      base: { type: "string", value: "BRANCH", about: "branch that the pull request is for" },
+      draft: { type: "boolean", about: "mark the pull request as not ready for review" },
+      all: { type: "boolean", about: "also commit and publish your own files that the session began with" },
+      yes: { type: "boolean", short: "y", about: "use the drafted texts without an editor" },
+      ...REPLACES_OPTION,
+      ...SKIP_OPTIONS,
+      ...COMMON,
+    },
+    async run({ args: [sessionId], options, rest, gateway }) {
+      const { message, title, body, base, draft, all, replaces } = options;
+      const { body: session } = await rest.sessions.read({ sessionId });
+      const { body: changes } = await rest.sessionChanges.list({ sessionId, limit: 1 });
+      const { ways, ownLogin } = await readWays(rest, session);
+      const branch = ways.length === 0 ? null : (await rest.sessionBranch.read({ sessionId })).body;
+      const chosen = options.how?.replace("-", "_") as Way | undefined;
+      if (chosen !== undefined && chosen !== "commit" && !ways.includes(chosen))
+        throw new UsageError(`--how must be one of these for this session: ${[...ways, "commit"].join(", ").replace("_", "-")}.`);
+      const step = chosen ?? nextStep({ session, ways, changes, branch, deliveries: [] });
+      const fields = { ...(base !== undefined && { base }), ...(draft && { draft }) };
+      const editsProposal = (title ?? body ?? base ?? draft) !== undefined;
+      if (editsProposal && step !== "pull_request") throw new UsageError("--title, --body, --base and --draft need --how pull-request.");
+      if (step === undefined || !Object.hasOwn(ACTIVITIES, step)) {
+        const next = step === undefined ? "No step is left for now." : `The next step is: ${commandLine(COMMAND_LINES[step], sessionId)}`;
+        return { json: { next: step ?? null }, note: `Nothing was delivered. ${next}` };
+      }
+      const way = step as Way;
+      if (replaces !== undefined && (way === "merge" || way === "apply" || way === "commit" || !/^[0-9a-f]{40}$/.test(replaces)))
+        throw new UsageError("--replaces takes the 40 digits that a rejected push or branch has named.");
+      const commits = way !== "apply" && (all ? changes.hasUncommitted : hasWork(changes));
+      if (!commits && way !== "apply" && (way === "commit" || changes.commits.length === 0))
+        throw new CommandError("The session has no work to commit or deliver.");
+      if (way === "push" || way === "pull_request") checkPublished(changes, Boolean(all));
+      if (!commits && message !== undefined) report("There is nothing to commit, so --message is not used.");
+
+      const existing = ownPullRequest(session);
+      const proposes = way === "pull_request" && existing === undefined;
+      const repositoryId = session.source?.repositoryId ?? "";
+      if (proposes && ownLogin !== undefined) await askForLogin(rest, repositoryId, ownLogin);
+      const file = new TextsFile(sessionId);
+      const given = { ...(commits && { message }), ...(proposes && { title, body }) };
+      const texts = await completeTexts(rest, sessionId, given, file, !options.yes && process.stdin.isTTY && process.stdout.isTTY);
+      const description = texts.body ?? body;
+      const plan: Plan = {
+        sessionId,
+        key: randomUUID(),
+        way,
+        commit: commits ? { message: texts.message ?? "", tree: changes.to, omitPersonal: !all } : undefined,
+        head: way === "apply" ? changes.checkpoint : (changes.head ?? ""),
+        proposal:
+          proposes || editsProposal
+            ? { title: texts.title ?? title ?? existing?.title ?? "", ...(description !== undefined && { body: description }), ...fields }
+            : undefined,
+        pushBack: way === "push" && updatedSource(session) !== undefined,
+        replaces,
+        ...skippedSteps(options),
+      };
+      const outcome = await deliver(rest, plan, progressPrinter());
+      const { committed, sent, failure } = outcome;
+      const { message: _used, ...ofProposal } = texts;
+      file.write(sent !== undefined ? {} : committed !== undefined ? ofProposal : texts);
+      if (sent !== undefined && chosen !== undefined) await rememberWay(rest, session, chosen);
+      if (failure === undefined) return resultOf(plan, outcome);
+      const { message: reason, exitCode } = (await import("../../failure.ts")).failureOf(failure.error, gateway);
+      const done = committed === undefined ? [] : [`Committed ${committed.commit}.`];
+      return { warning: [...done, reason, ...adviceFor(failure, ways, plan)].join("\n"), exitCode };
+    },
+  }),
+];
+
+/** Names the user's unpushed commits. @throws CommandError if a push would publish files that they have not chosen */
+function checkPublished({ committedPersonal, unpushed }: ChangedFilePage, isAgreed: boolean): void {
+  if (committedPersonal !== undefined && !isAgreed) {
+    const advice = "Ask it to rewrite those commits without them, or publish them with --all.";
+    throw new CommandError(`The agent has committed your own uncommitted files: ${formatPaths(committedPersonal)}. ${advice}`);
+  }
+  if (unpushed !== undefined) report(`The push includes unpushed commits of your folder: ${unpushed.count}.`);
+}
+
+/**
+ * Completes texts from an earlier attempt, else from a draft.
+ *
+ * @param given has a key for each text that is needed
+ * @throws CommandError if the message or the title is empty
+ */
+async function completeTexts(
+  rest: RestClient,
+  sessionId: string,
+  given: { [Name in keyof Texts]?: string | undefined },
+  file: TextsFile,
+  mayEdit: boolean,
+): Promise<Texts> {
+  const names = Object.keys(given) as (keyof Texts)[];
+  const kept = file.read();
+  if (names.some((name) => given[name] === undefined && kept[name] !== undefined)) report("Using the texts of the last attempt.");
+  let draft: Texts = {};
+  if (names.some((name) => (given[name] ?? kept[name]) === undefined)) {
+    report("Drafting…");
+    const { body } = await rest.sessionDrafts.create({ sessionId, body: {} });
+    if (body.problem !== undefined) report(`Not drafted: ${body.problem.message}`);
+    draft = body;
+  }
+  const preset: Texts = Object.fromEntries(names.map((name) => [name, given[name] ?? kept[name] ?? draft[name]]));
+  const edited = mayEdit && names.some((name) => given[name] === undefined) ? file.edit(preset) : preset;
+  if (names.every((name) => name === "body" || edited[name]?.trim())) return edited;
+  file.write(Object.fromEntries(Object.entries(edited).filter(([, text]) => text.trim() !== "")));
+  throw new CommandError("Nothing was delivered, because the message or the title is empty.");
+}
+
+function report(line: string): void {
+  process.stderr.write(`${harmless(line)}\n`);
+}
+
+/** Returns a function that prints each step once, and the last line of its output whenever that changes. */
+function progressPrinter(): (step: Way, progress?: RequestProgress) => void {
+  let last = "";
+  return (step, progress) => {
+    const line = progress?.output.length ? `  ${progress.output.at(-1)}` : `${progress?.step ?? ACTIVITIES[step]}…`;
+    if (line !== last) report(line);
+    last = line;
+  };
+}
+
+function commandLine(line: string | undefined, sessionId: string): string {
+  return `diminuendo ${line?.replace("ID", sessionId)}`;
+}
+
+/** Returns the commands that solve a failure. Pure. */
+function adviceFor(failure: NonNullable<Outcome["failure"]>, ways: readonly Way[], { sessionId, way }: Plan): string[] {
+  const update = `sessions update ID --resolve --from ${way === "push" || way === "pull_request" ? "pushed" : "folder"}`;
+  const lines: typeof COMMAND_LINES = { ...COMMAND_LINES, update, retry: `sessions ship ID --how ${way.replace("_", "-")}` };
+  const offered = remediesFor(failure, ways).flatMap((remedy) => lines[remedy] ?? []);
+  return offered.length === 0 ? [] : ["Continue with one of these:", ...offered.map((line) => `  ${commandLine(line, sessionId)}`)];
+}
+
+/** Returns the result of a delivery that has not failed. @throws CommandError if a hook has stopped it */
+function resultOf({ sessionId, way }: Plan, outcome: Outcome): Result {
+  const { committed, sent, pullRequest } = outcome;
+  const hook = committed?.expectedTree && `A hook has changed the commit. Review it with: ${commandLine(COMMAND_LINES.review, sessionId)}`;
+  if (hook && way !== "commit") throw new CommandError(`${hook}\nIt was not delivered. To continue, run this command again.`);
+  const warning = [hook, committed?.omitted && `Personal files were left out: ${formatPaths(committed.omitted)}.`, sent?.warning]
+    .filter(Boolean)
+    .join("\n");
+  const place = sent?.branch === undefined ? "Your folder" : `The branch ${sent.branch}`;
+  const text =
+    pullRequest?.url ?? (sent === undefined ? committed?.commit : `${place} ${sent.unchanged ? "already has" : "has"} the work.`);
+  return { json: outcome, text: harmless(text ?? ""), ...(warning !== "" && { warning: harmless(warning) }) };
+}

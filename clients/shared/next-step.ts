@@ -1,0 +1,99 @@
+import type { BranchState, ChangedFilePage, CommitDelivered, DeliveryWays, RestClient, Session } from "#sdk";
+
+/** A way to deliver the work of a session. Each but `apply` commits it first; `commit` does only that. */
+export type Way = DeliveryWays["ways"][number] | "commit";
+
+/** A way to deliver, or one of the steps that follow it. */
+export type Step = Way | "resolve" | "feedback" | "mergePullRequest" | "archive";
+
+/** The facts that decide the next step. */
+export interface Situation {
+  readonly session: Pick<Session, "source" | "pullRequest">;
+  /** The possible ways, the preferred one first. */
+  readonly ways: readonly Way[];
+  /** The changes of the whole branch. */
+  readonly changes: Pick<ChangedFilePage, "head" | "checkpoint" | "hasUncommitted" | "onlyPersonalUncommitted" | "commits">;
+  /** Null while it is unknown. */
+  readonly branch: Pick<BranchState, "head" | "base" | "folder" | "operation" | "isPushed"> | null;
+  /** The known deliveries of the session, oldest first. */
+  readonly deliveries: readonly Pick<CommitDelivered, "how" | "commit">[];
+}
+
+/** Returns the next step for the work of a session; undefined if none is left, or it waits for others. Pure. */
+export function nextStep(situation: Situation): Step | undefined {
+  const { session, changes, branch, deliveries } = situation;
+  const { pullRequest } = session;
+  if (branch?.operation !== undefined) return "resolve";
+  const way = usualWay(situation);
+  const conflicts = (way === "merge" ? (branch?.folder ?? branch?.base) : branch?.base)?.conflicts ?? [];
+  if (hasWork(changes) && way !== "apply") return way === "merge" && conflicts.length > 0 ? "resolve" : way;
+  const isMerged =
+    (pullRequest?.state === "merged" && (pullRequest.commit === changes.head || changes.commits.length === 0)) ||
+    deliveries.some(({ how, commit }) => how === "merge" && commit === changes.head);
+  if (isMerged && !hasWork(changes)) return "archive";
+  if (isUndelivered(way, situation)) return way === "merge" && conflicts.length > 0 ? "resolve" : way;
+  if (pullRequest?.state !== "open") return undefined;
+  const { feedback, merge } = pullRequest;
+  if (conflicts.length > 0 || merge?.blocker === "conflict") return "resolve";
+  if (feedback !== undefined && feedback.comments + feedback.checks > 0) return "feedback";
+  return merge !== undefined && merge.blocker === undefined ? "mergePullRequest" : undefined;
+}
+
+/** Returns the way of the session's open pull request, else the preferred one. Pure. */
+export function usualWay({ session, ways }: Pick<Situation, "session" | "ways">): Way {
+  const updating = updatedSource(session) !== undefined ? "push" : ownPullRequest(session) && "pull_request";
+  return ways.find((way) => way === updating) ?? ways[0] ?? "commit";
+}
+
+/** Returns the ways that have something to deliver. Pure. */
+export function possibleWays({ ways, changes }: Pick<Situation, "ways" | "changes">): Way[] {
+  return [...(hasWork(changes) || changes.commits.length > 0 ? ways : []), ...(changes.hasUncommitted ? (["commit"] as const) : [])];
+}
+
+/** Whether some of the session's own work is not committed. Pure. */
+export function hasWork({ hasUncommitted, onlyPersonalUncommitted }: Situation["changes"]): boolean {
+  return hasUncommitted && !onlyPersonalUncommitted;
+}
+
+/** Returns the open pull request of the session's own branch; undefined if there is none. Pure. */
+export function ownPullRequest({ source, pullRequest }: Situation["session"]): Session["pullRequest"] {
+  return pullRequest?.state === "open" && pullRequest.number !== source?.pullRequest ? pullRequest : undefined;
+}
+
+/** Returns the number of the pull request that a session began from, if a push updates it. Pure. */
+export function updatedSource(session: Situation["session"]): number | undefined {
+  const { source, pullRequest } = session;
+  const isReplaced = pullRequest !== undefined && (pullRequest.state !== "open" || ownPullRequest(session) !== undefined);
+  return source?.remote === undefined || source.head === undefined || isReplaced ? undefined : source.pullRequest;
+}
+
+function isUndelivered(way: Way, { session, changes, branch, deliveries }: Situation): boolean {
+  const has = (how: string, delivered: string | null) => deliveries.some((each) => each.how === how && each.commit === delivered);
+  if (way === "commit" || (changes.commits.length === 0 && !hasWork(changes))) return false;
+  if (way === "apply") return !has(way, changes.checkpoint);
+  const isPushed = has("push", changes.head) || session.pullRequest?.commit === changes.head;
+  const isAtOwnBranch = branch?.head === changes.head && branch.isPushed;
+  if (way === "push") return !isPushed && (updatedSource(session) !== undefined || !isAtOwnBranch);
+  if (way === "pull_request") return ownPullRequest(session) === undefined || !(isPushed || isAtOwnBranch);
+  return !has(way, changes.head);
+}
+
+/** Reads the ways of a session, with the one that the user has chosen for its repository first. @throws GatewayError */
+export async function readWays(rest: RestClient, session: Session): Promise<DeliveryWays> {
+  const [{ body }, preferences] = await Promise.all([
+    rest.sessionDeliveryWays.read({ sessionId: session.id }),
+    rest.me.readPreferences().catch(() => null),
+  ]);
+  const chosen = preferences?.body.preferences[preferenceOf(session)];
+  return { ...body, ways: body.ways.toSorted((a, b) => Number(b === chosen) - Number(a === chosen)) };
+}
+
+/** Stores a way as the user's choice for the session's repository, unless a pull request decides it. Never rejects. */
+export async function rememberWay(rest: RestClient, session: Session, way: Way): Promise<void> {
+  if (way === "commit" || session.pullRequest?.state === "open" || updatedSource(session) !== undefined) return;
+  await rest.me.updatePreferences({ body: { preferences: { [preferenceOf(session)]: way } } }).catch(() => undefined);
+}
+
+function preferenceOf({ source }: Session): string {
+  return `delivery.${source?.repositoryId ?? "github"}`;
+}
