@@ -36,13 +36,17 @@ test("a pull request is created from the review, shows a failed check, and is re
   const { id, source } = await call<Session>("POST", "/sessions", { agentType: "shell", name: "Login", source: { repositoryId } });
   const client = await gateway.connect();
   await client.join(id);
-  await runShell(client, id, "echo 1 > login.js && git add . && git commit -qm One");
+  await runShell(client, id, "echo 1 > login.js");
   const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/s/${id}/changes`);
   const dialog = page.getByRole("dialog");
   await page.getByRole("button", { name: "Create pull request" }).click();
+  await dialog.getByLabel("Title").fill("Log in");
+  await page.reload();
+  await page.getByRole("button", { name: "Create pull request" }).click();
+  await dialog.getByLabel("Commit message").fill("One");
   await dialog.getByRole("button", { name: "Create pull request" }).click();
-  await dialog.getByRole("link", { name: "Login #1" }).waitFor();
-  await page.keyboard.press("Escape");
+  await dialog.waitFor({ state: "detached" });
+  expect(await call("GET", `/sessions/${id}/pull-request`)).toMatchObject({ title: "Log in" });
 
   await host.reportFailure(await git(host.pushUrl, "rev-parse", source?.branch ?? ""));
   await call("GET", `/sessions/${id}/pull-request`);
@@ -56,7 +60,7 @@ test("a pull request is created from the review, shows a failed check, and is re
   await dialog.getByRole("button", { name: "Replace the branch" }).waitFor();
   expect(await git(host.pushUrl, "show", `${source?.branch}:login.js`)).toBe("1");
   await dialog.getByRole("button", { name: "Replace the branch" }).click();
-  await dialog.getByRole("heading", { name: "The pull request is updated" }).waitFor();
+  await dialog.waitFor({ state: "detached" });
   expect(await git(host.pushUrl, "show", `${source?.branch}:login.js`)).toBe("2");
   expect(complaints).toEqual([expect.stringContaining("409")]);
 });

@@ -55,17 +55,12 @@ test("a task on a folder with uncommitted work ends as a reviewed commit on a br
   await page.setViewportSize(PHONE);
   await expectNoOverflow(page);
   await page.setViewportSize(DESK);
-  await button("Commit").click();
-  // The name of the session is a prompt that was cut.
-  expect(await dialog.getByLabel("Message").inputValue()).toBe("");
-  await dialog.getByLabel("Message").fill("Count quantities");
-  await dialog.getByLabel(".husky/pre-push").uncheck();
-  await dialog.getByRole("button", { name: "Commit" }).click();
-  await page.getByRole("heading", { name: "1 commit" }).waitFor();
-
-  await button("Deliver").click();
+  await button("Merge into my folder").waitFor();
+  await button("Other ways").click();
   await button("Bring branch to my folder").click();
-  await dialog.getByText("Uncommitted changes are left out.").waitFor();
+  await dialog.getByLabel("Commit message").fill("Count quantities");
+  await dialog.getByLabel(".husky/pre-push").uncheck();
+  expect(await findings(page)).toEqual([]);
   await dialog.getByRole("button", { name: "Bring branch to my folder" }).click();
   const branch = (await dialog.getByText(/^git switch /).innerText()).replace("git switch ", "");
   expect(branch).toMatch(/^diminuendo\/sed-i-s-price-price-[0-9a-f]{8}$/);
@@ -74,6 +69,8 @@ test("a task on a folder with uncommitted work ends as a reviewed commit on a br
   expect(await git(folder, "status", "--short", "--branch")).toBe("## main\n?? notes.md");
   expect(await readFile(join(folder, "cart.js"), "utf8")).toBe(CART);
   await button("Done").click();
+  // The choice is remembered for the file that is left.
+  await page.locator(".page-header .primary", { hasText: "Bring branch to my folder" }).waitFor();
 
   await page.getByText(`You brought the branch ${branch} to the folder`).waitFor();
   await button("Rewind").click();

@@ -91,17 +91,13 @@ test("a newcomer connects a provider, runs a task, sees its preview, comments on
   await page.getByText("Done ·").nth(1).waitFor();
   expect(JSON.stringify(endpoint.requests.map(({ body }) => body))).toMatch(/`main\.js:1`\\n> document[^\n]{1,100}Say welcome\./);
   expect(await page.locator(".prompt blockquote").textContent()).toMatch(/^main\.js:1 document.*Hello/);
-  expect(await button("Commit").isDisabled()).toBe(true);
+  expect(await button("Merge into my folder").isDisabled()).toBe(true);
   arrival.resolve();
-  await button("Commit").click();
-  await dialog.getByLabel("Message").fill("Greet");
-  await dialog.getByRole("button", { name: "Commit" }).click();
-  await page.getByRole("heading", { name: "1 commit" }).waitFor();
-  await button("Deliver").click();
-  await button("Bring branch to my folder").click();
-  await dialog.getByRole("button", { name: "Bring branch to my folder" }).click();
-  const branch = (await dialog.getByText(/^git switch /).innerText()).replace("git switch ", "");
-  expect(await git(folder, "show", `${branch}:main.js`)).toBe(shopScript("Welcome").trim());
+  await button("Merge into my folder").click();
+  await dialog.getByLabel("Commit message").fill("Greet");
+  await dialog.getByRole("button", { name: "Merge into my folder" }).click();
+  await page.locator(".split-button").getByRole("button", { name: "Archive" }).waitFor();
+  expect(await git(folder, "show", "HEAD:main.js")).toBe(shopScript("Welcome").trim());
 
   // The test after a change passes only with the stored key.
   await page.goto(`${gateway.url}/settings/agents`);

@@ -6,7 +6,6 @@ import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { agents, agentTitle } from "../gateway/agents.ts";
 import { client, identity, may } from "../gateway/client.ts";
 import { usesMcp } from "../gateway/mcp-servers.ts";
-import { deliverySlot, isWide } from "../page/layout.ts";
 import { attempt } from "../page/problems.ts";
 import { open } from "../page/router.ts";
 import type { Route } from "../page/routes.ts";
@@ -19,7 +18,7 @@ import { Icon } from "../ui/icon.tsx";
 import { Lazy, lazy } from "../ui/lazy.tsx";
 import { Link } from "../ui/link.tsx";
 import { Menu, MenuItem } from "../ui/menu.tsx";
-import { hasRepository, RepositoryLine } from "./repository-parts.ts";
+import { DeliveryButton, hasRepository, RepositoryLine } from "./repository-parts.ts";
 import { Elapsed } from "./turn.tsx";
 
 const loadSkills = async () => (await import("../skills/session-skills.tsx")).SessionSkills;
@@ -32,10 +31,6 @@ interface HeaderProps {
   readonly view: SessionView | null;
   readonly changes: number;
   readonly pane: PaneState;
-}
-
-function offerSlot(element: HTMLElement | null): void {
-  deliverySlot.value = element;
 }
 
 /** Name and state of a session, its pages, and what can be done with it. */
@@ -71,7 +66,9 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
           {hasRepository(session) && <RepositoryLine session={session} view={view} />}
         </p>
       </div>
-      {isWide.value && <div key="ways" ref={offerSlot} class="header-ways" />}
+      {view !== null && (session.source ?? session.repository ?? session.changes ?? view.checkpoint) !== undefined && (
+        <DeliveryButton key={sessionId} session={session} view={view} />
+      )}
       {(pane.isOpen ? pane.isCovering : changes > 0) && (
         <nav class="tabs" aria-label="Pages of this session">
           <Link to={{ page: pane.isOpen ? "conversation" : "changes", sessionId } as Route}>

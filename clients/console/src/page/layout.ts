@@ -14,9 +14,6 @@ function matching(query: string): ReadonlySignal<boolean> {
 export const isWide = matching("(min-width: 1100px)");
 export const isPhone = matching("(max-width: 759px)");
 
-/** The place in the session's header for the actions on its changes; null while there is none. */
-export const deliverySlot = signal<HTMLElement | null>(null);
-
 /** The size of a part of the page, in percent of its container. */
 export interface Share extends Stored<number> {
   readonly min: number;

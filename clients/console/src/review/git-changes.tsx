@@ -18,7 +18,6 @@ import { Drawing, Icon } from "../ui/icon.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { OtherComments } from "./comments/comment-card.tsx";
 import { AlsoPublished, CommitList } from "./delivery/also-published.tsx";
-import { DeliveryActions } from "./delivery/delivery-actions.tsx";
 import { ChangedFileCard } from "./diff/changed-file.tsx";
 import { ChangesFrame } from "./diff/changes-frame.tsx";
 import { GitIcon } from "./git-icons.tsx";
@@ -153,18 +152,6 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
           <Button variant="icon" aria-label="Refresh" title="Refresh" onClick={reload}>
             <Drawing node={RotateCw} size={14} />
           </Button>
-          {value !== null && (
-            <DeliveryActions
-              session={session}
-              view={view}
-              shown={value.shown}
-              reviewed={value.scope.includes(" ") ? value.branch : value.shown}
-              branch={value.branch}
-              isBehind={isBehind}
-              isInHeader={isPaneOpen}
-              onChange={reload}
-            />
-          )}
         </header>
         {failure}
         {shown === null && problem === null && <Skeleton lines={6} />}

@@ -8,17 +8,7 @@ export function originOf({ source, repository }: Pick<Session, "source" | "repos
   return source ?? (repository && { ...repository, kind: "github", name: `${repository.owner}/${repository.name}` });
 }
 
-/** Returns the number of the pull request that a session began from, if a push can update it. Pure. */
-export function updatablePullRequest({ source }: Pick<Session, "source">): number | undefined {
-  return source?.remote !== undefined && source.head !== undefined ? source.pullRequest : undefined;
-}
-
 /** Returns the abbreviated hash of a commit. Pure. */
 export function shortHash(commit: string): string {
   return commit.slice(0, 7);
-}
-
-/** Returns the name of a session as the title of a commit or pull request; empty if it is a prompt that was cut. Pure. */
-export function suggestedTitle({ name }: Pick<Session, "name">): string {
-  return name.endsWith("…") ? "" : name;
 }

@@ -9,8 +9,8 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Problem, useAction } from "../../ui/form.tsx";
 import { Switch } from "../../ui/switch.tsx";
-import { useSkippedSteps } from "../delivery/skipped-steps.tsx";
-import { withDetails } from "../delivery/with-details.ts";
+import { useSkippedSteps } from "./skipped-steps.tsx";
+import { withDetails } from "./with-details.ts";
 import { branchOf, chosenMethod, loadBranch, updateBranch } from "./branch-state.ts";
 
 const METHODS = [

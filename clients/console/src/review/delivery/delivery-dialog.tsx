@@ -1,200 +1,238 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
-import { type ChangedFilePage, type CommitDelivered, GatewayError, type Session } from "#sdk";
+import { useEffect, useRef, useState } from "preact/hooks";
+import type { ChangedFilePage, DeliveryWays, Session, SessionPullRequest } from "#sdk";
+import { randomId } from "#sdk/shared/random-id";
+import type { SessionView } from "#sdk/view";
+import type { Outcome, Plan } from "../../../../shared/delivery.ts";
+import { hasWork, ownPullRequest, rememberWay, updatedSource, type Way } from "../../../../shared/next-step.ts";
 import { CopyButton } from "../../content/code-block.tsx";
 import { visibleText } from "../../content/visible-text.tsx";
 import { rest } from "../../gateway/rest.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { Problem, useAction } from "../../ui/form.tsx";
-import { askAgent } from "../ask-agent.ts";
-import { originOf, updatablePullRequest } from "../session-origin.ts";
+import { Failure } from "../../ui/failure.tsx";
+import { Field } from "../../ui/form.tsx";
+import { Link } from "../../ui/link.tsx";
+import { useLoaded } from "../../ui/use-loaded.ts";
+import { originOf, shortHash } from "../session-origin.ts";
+import { readChanges } from "../use-changes.ts";
 import { AlsoPublished } from "./also-published.tsx";
-import { ACTION_NAMES, switchCommand } from "./offered-actions.ts";
-import { useSkippedSteps } from "./skipped-steps.tsx";
-import { withDetails } from "./with-details.ts";
+import { readBranch, runOf, startRun } from "./delivery-run.ts";
+import { chosenPaths, FileChoice } from "./file-choice.tsx";
+import { HookChanges, Progress, Remedies } from "./run-status.tsx";
+import { DraftField, DraftNote, ProposalFields } from "./text-fields.tsx";
+import { type Texts, useTexts } from "./use-texts.ts";
+import { effectOf, switchCommand, wayName } from "./way-texts.ts";
 
-const EFFECTS = {
-  branch: (branch: string) =>
-    `Your folder will get the branch ${branch}. Your files and the branch that you have checked out stay as they are.`,
-  merge: () =>
-    "The commits will be merged into the branch that is checked out in your folder. If work there would be lost, nothing changes.",
-  apply: () =>
-    "Everything that changed since the session began will be written to the files in your folder, without a commit. If work there would be lost, nothing changes.",
-  push: (branch: string) => `The commits will be pushed to the branch ${branch}.`,
-};
-
-const OUTCOMES = {
-  branch: (branch = "") => `Your folder has the branch ${branch}. To work on it there:`,
-  merge: (branch = "") => `The commits were merged into ${branch} in your folder.`,
-  apply: () => "The changes were applied to the files in your folder.",
-  push: (branch = "") => `The commits were pushed to ${branch}.`,
-};
-
-type How = CommitDelivered["how"];
+/** Maximum number of files that are listed. With more, all but the personal ones are committed. */
+const MAX_LISTED = 1000;
 
 interface DeliveryDialogProps {
   readonly session: Session;
-  readonly how: How;
-  readonly reviewed: ChangedFilePage;
-  /** The changes of the whole branch. */
-  readonly branch: ChangedFilePage;
-  /** Opens the dialog for a commit. */
-  readonly onCommit: () => void;
+  readonly view: SessionView;
+  readonly way: Way;
+  readonly ways: DeliveryWays;
+  /** The changes of the whole branch, as the button knows them. */
+  readonly changes: ChangedFilePage;
   readonly onClose: () => void;
 }
 
-/** Pushes the work of a session, or brings it to the folder of its repository. */
-export function DeliveryDialog({ session, how, reviewed, branch, onCommit, onClose }: DeliveryDialogProps): JSX.Element {
-  const { run, isBusy, problem } = useAction();
-  const replacement = useReplacement();
-  const skipped = useSkippedSteps();
-  const [outcome, setOutcome] = useState<{ readonly branch?: string; readonly unchanged?: boolean; readonly warning?: string } | null>(
-    null,
-  );
-  const [hasConflicts, setHasConflicts] = useState(false);
-  const began = how === "push" ? updatablePullRequest(session) : undefined;
-  const [pushBack, setPushBack] = useState(began !== undefined);
-  const action = pushBack && began !== undefined ? `Update pull request #${began}` : ACTION_NAMES[how];
-  const head = how === "push" ? session.source?.head : undefined;
-  const { id: sessionId } = session;
-  const origin = originOf(session);
-  const commit = how === "apply" ? reviewed.checkpoint : (reviewed.head ?? "");
-  const request = async (fields: { replaces?: string }) => {
-    const body = { commit, ...skipped.fields, ...fields };
-    return (
-      await (how === "push"
-        ? rest.sessionPullRequests.push({ sessionId, body: { ...body, pushBack } })
-        : rest.sessionCommits.deliver({ sessionId, body: { ...body, how } }))
-    ).body;
-  };
-  const deliver = async () => {
-    setHasConflicts(false);
-    try {
-      setOutcome(await replacement.send(request));
-    } catch (error) {
-      skipped.offer(error);
-      // Other conflicts are with uncommitted files of the folder, which the agent cannot resolve.
-      setHasConflicts(
-        error instanceof GatewayError && error.code === "CONFLICT" && error.details.some(({ path }) => path.endsWith("/commit")),
-      );
-      throw withDetails(error);
-    }
-  };
-  const needsMerge = hasConflicts && how === "merge";
-  const askToMerge = async () => {
-    // The folder may have another branch checked out than when the session began.
-    const { body } = await rest.repositories.read({ repositoryId: session.source?.repositoryId ?? "" });
-    onClose();
-    askAgent(
+/** Commits the work of a session and delivers it. After a failure, it continues with the steps that are left. */
+export function DeliveryDialog({ session, view, way: chosen, ways, changes: known, onClose }: DeliveryDialogProps): JSX.Element {
+  const { id: sessionId, source } = session;
+  const form = useRef<HTMLFormElement>(null);
+  const run = runOf(sessionId).value;
+  const { failure, committed } = run?.outcome ?? {};
+  const isRunning = run !== null && run.outcome === undefined;
+  const [way, setWay] = useState(chosen);
+  const [reviewedTree] = useState(view.checkpoint?.tree ?? known.to);
+  const [ticked, setTicked] = useState<readonly string[] | undefined>(run?.plan.commit?.paths);
+  const [reloads, setReloads] = useState(0);
+  // These outlast the run, which the next attempt replaces.
+  const kept = useRef({
+    commit: run?.plan.commit || way === "apply" ? undefined : run?.plan.head,
+    login: run?.plan.login?.ownLogin,
+  }).current;
+  kept.commit = committed?.commit ?? kept.commit;
+  kept.login = ways.ownLogin ?? kept.login;
+  const { value: loaded, problem } = useLoaded(async () => {
+    if (isRunning) return null;
+    const uncommitted = await readChanges(sessionId, "uncommitted", MAX_LISTED);
+    return { uncommitted, branch: await readBranch(sessionId) };
+  }, [isRunning, view.activeTurn === null, reloads]);
+  const changes = loaded?.branch ?? known;
+  const paths = loaded === null ? undefined : chosenPaths(loaded.uncommitted, ticked);
+  const hasFiles = way !== "apply" && kept.commit === undefined && (way === "commit" ? changes.hasUncommitted : hasWork(changes));
+  const commits = hasFiles && paths?.length !== 0;
+  const existing = ownPullRequest(session);
+  const needed: (keyof Texts)[] = [
+    ...(commits ? (["message"] as const) : []),
+    ...(way === "pull_request" && existing === undefined ? (["title", "body"] as const) : []),
+  ];
+  const texts = useTexts(sessionId, needed, paths);
+  const [pushBack, setPushBack] = useState(run?.plan.pushBack ?? updatedSource(session) !== undefined);
+  const isBack = way === "push" && pushBack;
+  const isPublished = way === "push" || way === "pull_request";
+  const isReady = loaded !== null && !isRunning && (commits || way === "apply" || (way !== "commit" && changes.commits.length > 0));
+  const login = way === "pull_request" && existing === undefined ? kept.login : undefined;
+  const submit = (fields: Partial<Plan> = {}) => {
+    if (!isReady || form.current?.reportValidity() !== true) return;
+    const values = Object.fromEntries(new FormData(form.current)) as Partial<Record<string, string>>;
+    const { message = "", ownLogin } = values;
+    const { to: tree, head, checkpoint } = loaded.uncommitted;
+    // A draft that arrives later must not replace what was confirmed.
+    texts.keep(Object.fromEntries(needed.map((name) => [name, values[name]])));
+    const isSameStep = failure?.step === (commits ? "commit" : way);
+    // A way that only gets around a failure is not the person's choice.
+    if (way === chosen && way !== ways.ways[0]) void rememberWay(rest, session, way);
+    void startRun({
       sessionId,
-      `Fetch the remote "folder" (or origin, if there is none), merge its ${body.defaultBranch ?? origin?.ref ?? "HEAD"} into this branch, resolve the conflicts, and commit the result.`,
-    );
+      key: randomId(),
+      way,
+      commit: commits ? { message, tree, ...(paths === undefined ? { omitPersonal: true } : { paths }) } : undefined,
+      head: way === "apply" ? checkpoint : (head ?? ""),
+      proposal: way === "pull_request" ? proposalOf(values, existing) : undefined,
+      login: ownLogin === undefined ? undefined : { repositoryId: source?.repositoryId ?? "", ownLogin },
+      pushBack: isBack,
+      ...(isSameStep && { skipHooks: run?.plan.skipHooks, replaces: run?.plan.replaces }),
+      skipSigning: run?.plan.skipSigning,
+      ...fields,
+    });
   };
+  // The person may confirm before the files are listed.
+  const [waiting, setWaiting] = useState<Partial<Plan> | null>(null);
+  useEffect(() => {
+    if (waiting === null || loaded === null) return;
+    setWaiting(null);
+    if (loaded.uncommitted.to === reviewedTree || run !== null) submit(waiting);
+  }, [loaded, waiting]);
+  const confirm = (fields: Partial<Plan> = {}) => (loaded === null ? setWaiting(fields) : submit(fields));
+  const switchTo = (other: Way) => {
+    runOf(sessionId).value = null;
+    setWay(other);
+  };
+  const name = way === "push" && !pushBack ? "Push" : wayName(way, session);
+  const branch =
+    (isBack ? source?.head : way === "commit" ? changes.branch : (existing?.head ?? originOf(session)?.branch)) ?? changes.branch;
   return (
-    <Dialog title={action} class="review-dialog" onClose={onClose}>
-      <div role="status">
-        {outcome === null ? (
-          visibleText(EFFECTS[how]((pushBack ? head : origin?.branch) ?? reviewed.branch ?? ""))
-        ) : outcome.unchanged && how !== "branch" ? (
-          "Nothing has changed, because your folder already has this work."
-        ) : (
-          <DeliveryOutcome session={session} how={how} branch={outcome.branch} />
+    <Dialog title={name} class="large review-dialog delivery-dialog" isForm onClose={onClose}>
+      <form
+        ref={form}
+        onSubmit={(event) => {
+          event.preventDefault();
+          confirm();
+        }}
+        onKeyDown={({ key, ctrlKey, metaKey }) => key === "Enter" && (ctrlKey || metaKey) && confirm()}
+      >
+        <p class={session.inPlace ? "warning" : "soft"}>
+          {kept.commit !== undefined && `Committed as ${shortHash(kept.commit)}. `}
+          {session.inPlace
+            ? visibleText(`This commits to ${branch ?? "HEAD"} in your own folder ${session.cwd ?? ""}.`)
+            : visibleText(effectOf(way, branch ?? "HEAD"))}
+        </p>
+        {kept.commit === undefined && loaded !== null && loaded.uncommitted.to !== reviewedTree && (
+          <p class="warning" role="alert">
+            The files have changed since your review.{" "}
+            <Link to={{ page: "changes", sessionId }} onOpen={onClose}>
+              Review them
+            </Link>
+          </p>
         )}
-      </div>
-      {outcome === null && head !== undefined && (
-        <label class="check">
-          <input
-            type="checkbox"
-            checked={pushBack}
-            disabled={replacement.isNeeded}
-            onChange={({ currentTarget }) => setPushBack(currentTarget.checked)}
-          />
-          Push to {visibleText(head)}, which the session began from
-        </label>
-      )}
-      {outcome === null && how !== "apply" && <LeftOut reviewed={reviewed} onCommit={onCommit} />}
-      {outcome === null && how === "push" && <AlsoPublished changes={branch} />}
-      {outcome === null && replacement.isNeeded && <ReplaceWarning />}
-      {outcome?.warning !== undefined && <p class="warning">{visibleText(outcome.warning)}</p>}
-      <Problem message={problem} />
-      {outcome === null && skipped.checkboxes}
-      <div class="dialog-actions">
-        <Button onClick={onClose}>{outcome === null ? "Cancel" : "Done"}</Button>
-        {needsMerge && (
-          <Button variant="primary" onClick={() => run(askToMerge)}>
-            Ask the agent to merge
-          </Button>
-        )}
-        {outcome === null && !needsMerge && (
-          <Button variant={replacement.isNeeded ? "danger" : "primary"} disabled={isBusy} onClick={() => run(deliver)}>
-            {replacement.isNeeded ? "Replace the branch" : action}
-          </Button>
-        )}
-      </div>
+        {isPublished && <AlsoPublished changes={changes} />}
+        <fieldset disabled={isRunning}>
+          {commits && <DraftField name="message" texts={texts} />}
+          {hasFiles && <FileChoice uncommitted={loaded?.uncommitted} ticked={ticked} onChange={setTicked} />}
+          {way === "pull_request" && (
+            <ProposalFields
+              existing={existing}
+              texts={texts}
+              preset={{ base: originOf(session)?.ref, ...existing, ...run?.plan.proposal }}
+            />
+          )}
+          {way === "push" && source?.head !== undefined && (
+            <label class="check">
+              <input type="checkbox" checked={pushBack} disabled={failure !== undefined} onChange={() => setPushBack(!pushBack)} />
+              Push to {visibleText(source.head)}, which the session began from
+            </label>
+          )}
+          {login !== undefined && (
+            <Field
+              key={login}
+              label="Use my own login for pull requests at"
+              hint="Diminuendo asks gh, glab or git for your token, sends it only there, and does not store it. Agents without a sandbox can read your login anyway. You can withdraw this under Repositories."
+              name="ownLogin"
+              type="url"
+              defaultValue={login}
+              autoComplete="off"
+            />
+          )}
+        </fieldset>
+        {committed?.expectedTree !== undefined && <HookChanges sessionId={sessionId} from={committed.expectedTree} to={committed.tree} />}
+        {problem !== null && <Failure message={problem.message} onRetry={() => setReloads(reloads + 1)} />}
+        <footer>
+          {isRunning ? (
+            <Progress run={run} />
+          ) : failure !== undefined ? (
+            <Remedies
+              session={session}
+              ways={ways.ways}
+              changes={changes}
+              failure={failure}
+              onRetry={confirm}
+              onSwitch={switchTo}
+              onStopped={() => switchTo(way)}
+              onClose={onClose}
+            />
+          ) : (
+            <div class="dialog-actions">
+              <DraftNote texts={texts} needed={needed} />
+              {way === "commit" && kept.commit !== undefined ? (
+                <Button onClick={onClose}>Done</Button>
+              ) : (
+                <Button type="submit" variant="primary" disabled={loaded !== null && !isReady}>
+                  {login === undefined ? name : `Agree and ${name.toLowerCase()}`}
+                </Button>
+              )}
+            </div>
+          )}
+        </footer>
+      </form>
     </Dialog>
   );
 }
 
-/** The place that has the work now. For a branch in the folder, also the command that checks it out. */
-export function DeliveryOutcome({ session, how, branch = "" }: { session: Session; how: How; branch: string | undefined }): JSX.Element {
+/** Omits unchanged fields, as somebody may have edited them at the server. Returns undefined if that leaves none. Pure. */
+function proposalOf(values: Partial<Record<string, string>>, existing: SessionPullRequest | undefined): Plan["proposal"] {
+  const { title = "", body = "", base = "" } = values;
+  const draft = values["draft"] === "on";
+  const changed = { ...(body !== "" && { body }), ...(base !== existing?.base && { base }), ...(draft !== existing?.draft && { draft }) };
+  return title === existing?.title && Object.keys(changed).length === 0 ? undefined : { title, ...changed };
+}
+
+interface OutcomeDialogProps {
+  readonly session: Session;
+  readonly way: Way;
+  readonly sent: NonNullable<Outcome["sent"]>;
+  readonly onClose: () => void;
+}
+
+/** The outcome of a delivery that leaves something to read or to do. */
+export function OutcomeDialog({ session, way, sent: { branch = "", unchanged, warning }, onClose }: OutcomeDialogProps): JSX.Element {
   return (
-    <div class="delivery-outcome">
-      <p>{visibleText(OUTCOMES[how](branch))}</p>
-      {how === "branch" && (
+    <Dialog title={unchanged ? "Your folder already has this work" : "Your folder has the work"} class="review-dialog" onClose={onClose}>
+      {way === "branch" && (
         <p class="shell-command">
           <code>{switchCommand(branch)}</code>
           <CopyButton content={switchCommand(branch)} />
         </p>
       )}
-      {how === "branch" && session.source?.includeUncommitted && (
+      {way === "branch" && session.source?.includeUncommitted && (
         <p>The session began with your uncommitted files. If git refuses to overwrite them, set them aside first: git stash -u</p>
       )}
-    </div>
+      {warning !== undefined && <p class="warning">{visibleText(warning)}</p>}
+      <div class="dialog-actions">
+        <Button onClick={onClose}>Done</Button>
+      </div>
+    </Dialog>
   );
-}
-
-/** Warns if some of the session's work is not committed, because only commits are delivered. */
-export function LeftOut({ reviewed, onCommit }: { reviewed: ChangedFilePage; onCommit: () => void }): JSX.Element | null {
-  if (!reviewed.hasUncommitted || reviewed.onlyPersonalUncommitted) return null;
-  return (
-    <p class="warning">
-      Uncommitted changes are left out.{" "}
-      <Button size="small" onClick={onCommit}>
-        Commit them first
-      </Button>
-    </p>
-  );
-}
-
-export function ReplaceWarning(): JSX.Element {
-  return (
-    <p class="warning" role="alert">
-      The branch has commits that this session does not contain. Replacing it removes them from the branch.
-    </p>
-  );
-}
-
-interface Replacement {
-  /** Whether the last attempt found commits on the branch, which the next one replaces. */
-  readonly isNeeded: boolean;
-  /** Runs a request with the field `replaces` once the person was warned. Returns null if they have to confirm first. */
-  readonly send: <Result>(request: (fields: { replaces?: string }) => Promise<Result>) => Promise<Result | null>;
-}
-
-/** Tracks the commit of a branch that a push or a delivery would replace. */
-export function useReplacement(): Replacement {
-  const [replaces, setReplaces] = useState<string>();
-  const send: Replacement["send"] = async (request) => {
-    try {
-      return await request(replaces === undefined ? {} : { replaces });
-    } catch (error) {
-      const details = error instanceof GatewayError && error.code === "CONFLICT" ? error.details : [];
-      const commit = details.find(({ path }) => path.endsWith("/replaces"))?.message.match(/\b[0-9a-f]{40}\b/)?.[0];
-      if (commit === undefined || commit === replaces) throw error;
-      setReplaces(commit);
-      return null;
-    }
-  };
-  return { isNeeded: replaces !== undefined, send };
 }

@@ -1,0 +1,159 @@
+import "../../styles/delivery.css";
+import type { JSX } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import type { ChangedFilePage, DeliveryWays, Session } from "#sdk";
+import type { SessionView } from "#sdk/view";
+import { nextStep, possibleWays, readWays, type Step, usualWay, type Way } from "../../../../shared/next-step.ts";
+import { connection } from "../../gateway/client.ts";
+import { mayChange } from "../../gateway/may-change.ts";
+import { rest } from "../../gateway/rest.ts";
+import { announce } from "../../page/announce.ts";
+import { attempt } from "../../page/problems.ts";
+import { Button } from "../../ui/button.tsx";
+import { Menu, MenuItem } from "../../ui/menu.tsx";
+import { Dot } from "../../ui/status.tsx";
+import { branchOf, showBranch } from "../branch/branch-state.ts";
+import { MergeDialog } from "../pull-request/merge-dialog.tsx";
+import { archiveSession, feedbackLabel, mayArchive, mayMerge, sendFeedback } from "../pull-request/steps.ts";
+import { originOf } from "../session-origin.ts";
+import { DeliveryDialog, OutcomeDialog } from "./delivery-dialog.tsx";
+import { type Run, readBranch, runOf } from "./delivery-run.ts";
+import { savePatch } from "./run-status.tsx";
+import { ACTIVITIES, wayName } from "./way-texts.ts";
+
+/** The next step for the work of a session as a button, and the other ways in its menu. */
+export function DeliveryButton({ session, view }: { session: Session; view: SessionView }): JSX.Element | null {
+  const { id: sessionId, pullRequest } = session;
+  const [dialog, setDialog] = useState<Way | "mergePullRequest" | null>(null);
+  const running = runOf(sessionId);
+  const run = running.value;
+  const work = useWork(session, view, run?.outcome);
+  const close = () => {
+    setDialog(null);
+    if (running.value?.outcome !== undefined) running.value = null;
+  };
+  useEffect(() => {
+    if (run === null || !isFinished(run)) return;
+    announce(`Done: ${wayName(run.plan.way, {})}`);
+    close();
+  }, [run]);
+  if (work === null) return null;
+  const { changes, ways } = work;
+  const deliveries = view.workspaceEvents.filter((event) => event.type === "commit.delivered");
+  const branch = branchOf(sessionId).state.value;
+  const situation = { session, ways: ways.ways, changes, branch, deliveries };
+  const actionOf = (step: Step): [label: string, action: () => void] | undefined => {
+    if (!mayChange(session)) return undefined;
+    if (step === "resolve") return ["Resolve conflicts", () => showBranch(sessionId, usualWay(situation) === "merge" ? "folder" : "base")];
+    if (step === "feedback") return pullRequest && [feedbackLabel(pullRequest), () => attempt(sendFeedback(sessionId))];
+    if (step === "mergePullRequest") return mayMerge(session) ? ["Merge", () => setDialog(step)] : undefined;
+    if (step === "archive") return mayArchive(session) ? ["Archive", () => attempt(archiveSession(sessionId))] : undefined;
+    return [wayName(step, session), () => setDialog(step)];
+  };
+  const next = nextStep(situation);
+  const main = next && actionOf(next);
+  const steps: Step[] = [...possibleWays(situation), "mergePullRequest"];
+  const others = steps.filter((step) => step !== next).map(actionOf);
+  if (changes.totals.files > 0) others.push(["Download patch", () => attempt(savePatch(session, changes))]);
+  const items = others.flatMap((item) =>
+    item === undefined ? (
+      []
+    ) : (
+      <MenuItem key={item[0]} onClick={item[1]}>
+        {item[0]}
+      </MenuItem>
+    ),
+  );
+  const isRunning = run !== null && run.outcome === undefined;
+  const isWorking = view.activeTurn !== null;
+  // An outcome opens the dialog again, unless it needs no reading.
+  const shown = dialog ?? (run?.outcome === undefined || isFinished(run) ? null : run.plan.way);
+  const sent = run?.outcome?.sent;
+  return (
+    <>
+      <span class="split-button">
+        {isRunning ? (
+          <Button onClick={() => setDialog(run.plan.way)}>
+            <Dot state="working" />
+            <span class="cut">{ACTIVITIES[run.step]}…</span>
+          </Button>
+        ) : (
+          main && (
+            <Button
+              variant="primary"
+              disabled={isWorking || work.isBehind}
+              title={isWorking ? "Available when the turn has ended" : main[0]}
+              onClick={main[1]}
+            >
+              <span class="cut">{main[0]}</span>
+            </Button>
+          )
+        )}
+        {!isRunning && items.length > 0 && (
+          <Menu label={main ? "Other ways" : "Deliver"} icon="open" isLabelled={!main} class={main ? "button primary" : ""}>
+            {items}
+          </Menu>
+        )}
+      </span>
+      {shown === null ? null : shown === "mergePullRequest" ? (
+        <MergeDialog session={session} hasUndelivered={next === usualWay(situation)} onClose={close} />
+      ) : run !== null && sent !== undefined ? (
+        !isFinished(run) && <OutcomeDialog session={session} way={run.plan.way} sent={sent} onClose={close} />
+      ) : (
+        <DeliveryDialog session={session} view={view} way={shown} ways={ways} changes={changes} onClose={close} />
+      )}
+    </>
+  );
+}
+
+/** Whether a delivery has succeeded, and the page shows all that there is to know about it. Pure. */
+function isFinished({ plan: { way }, outcome }: Run): boolean {
+  if (outcome === undefined || outcome.failure !== undefined || outcome.committed?.expectedTree !== undefined) return false;
+  return way !== "branch" && !outcome.sent?.unchanged && outcome.sent?.warning === undefined;
+}
+
+interface Work {
+  readonly changes: ChangedFilePage;
+  readonly ways: DeliveryWays;
+  /** Whether a turn or a delivery has ended since they were requested. */
+  readonly isBehind: boolean;
+}
+
+/** Loads the changes of a session and its ways, and again when they may have changed. After a failure, the last ones stay. */
+function useWork(session: Session, view: SessionView, outcome: object | undefined): Work | null {
+  const [work, setWork] = useState<(Omit<Work, "isBehind"> & { readonly moment: string }) | null>(null);
+  const [reloads, setReloads] = useState(0);
+  const reload = () => setReloads((earlier) => earlier + 1);
+  const loading = useRef<object | null>(null);
+  const isIdle = view.activeTurn === null;
+  const isCloned = (originOf(session)?.state ?? "ready") === "ready";
+  const moment = `${view.turns.length} ${view.workspaceEvents.findLast(({ type }) => type !== "process.output" && type !== "checkpoint.failed")?.seq}`;
+  useEffect(() => {
+    if (!isCloned || (!isIdle && work !== null)) return;
+    const request = {};
+    loading.current = request;
+    const finish = (loaded: Omit<Work, "isBehind"> | null) => {
+      if (loading.current !== request) return;
+      loading.current = null;
+      setWork((last) => {
+        const current = loaded ?? last;
+        return current && { ...current, moment };
+      });
+    };
+    Promise.all([readBranch(session.id), readWays(rest, session)]).then(
+      ([changes, ways]) => finish({ changes, ways }),
+      () => finish(null),
+    );
+  }, [isCloned, isIdle, moment, outcome, reloads, isIdle && view.files, connection.value === "open"]);
+  const checkpoint = view.checkpoint?.checkpoint;
+  useEffect(() => {
+    // Reading takes a checkpoint. Only the focused page follows those of others, so that two pages do not keep each other loading.
+    if (loading.current === null && checkpoint !== work?.changes.checkpoint && document.hasFocus()) reload();
+  }, [checkpoint]);
+  useEffect(() => {
+    // The person may return from an editor that has changed the files.
+    addEventListener("focus", reload);
+    return () => removeEventListener("focus", reload);
+  }, []);
+  return work && { ...work, isBehind: work.moment !== moment };
+}

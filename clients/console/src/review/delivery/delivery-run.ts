@@ -1,0 +1,47 @@
+import { type Signal, signal } from "@preact/signals";
+import type { ChangedFilePage, RequestProgress } from "#sdk";
+import { deliver, type Outcome, type Plan } from "../../../../shared/delivery.ts";
+import type { Way } from "../../../../shared/next-step.ts";
+import { rest } from "../../gateway/rest.ts";
+import { readFromTab, storeInTab } from "../../page/tab-storage.ts";
+import { forgetTexts } from "./use-texts.ts";
+
+/** A delivery that runs, or whose outcome the person has not closed yet. */
+export interface Run {
+  readonly plan: Plan;
+  readonly step: Way;
+  readonly progress?: RequestProgress | undefined;
+  readonly outcome?: Outcome;
+}
+
+const runs = new Map<string, Signal<Run | null>>();
+
+/** Returns the delivery of a session. It continues while the person looks at other pages, and after a reload. */
+export function runOf(sessionId: string): Signal<Run | null> {
+  const known = runs.get(sessionId);
+  if (known !== undefined) return known;
+  const run = signal<Run | null>(null);
+  runs.set(sessionId, run);
+  const interrupted = readFromTab(`delivery ${sessionId}`);
+  if (interrupted !== null) void startRun(JSON.parse(interrupted) as Plan);
+  return run;
+}
+
+/** Runs a delivery. Never rejects. */
+export async function startRun(plan: Plan): Promise<void> {
+  const { sessionId, way } = plan;
+  const run = runOf(sessionId);
+  storeInTab(`delivery ${sessionId}`, JSON.stringify(plan));
+  const outcome = await deliver(rest, plan, (step, progress) => {
+    run.value = { plan, step, progress };
+  });
+  storeInTab(`delivery ${sessionId}`, "");
+  if (outcome.committed !== undefined) forgetTexts(sessionId, ["message"]);
+  if (outcome.pullRequest !== undefined) forgetTexts(sessionId, ["title", "body"]);
+  run.value = { plan, step: way, outcome };
+}
+
+/** Reads the changes of a session's branch without their files, and without waiting for its server. @throws GatewayError */
+export async function readBranch(sessionId: string): Promise<ChangedFilePage> {
+  return (await rest.sessionChanges.list({ sessionId, limit: 1 })).body;
+}

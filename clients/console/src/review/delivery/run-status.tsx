@@ -1,0 +1,154 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import { type ChangedFilePage, GatewayError, type Session } from "#sdk";
+import { type Outcome, type Plan, type Remedy, remediesFor, replacedCommit } from "../../../../shared/delivery.ts";
+import type { Way } from "../../../../shared/next-step.ts";
+import { CodeBlock } from "../../content/code-block.tsx";
+import { visibleText } from "../../content/visible-text.tsx";
+import { client, may } from "../../gateway/client.ts";
+import { rest } from "../../gateway/rest.ts";
+import { now } from "../../page/clock.ts";
+import { countdown, duration } from "../../page/format.ts";
+import { open } from "../../page/router.ts";
+import { saveFile } from "../../page/save-file.ts";
+import { Button } from "../../ui/button.tsx";
+import { Failure } from "../../ui/failure.tsx";
+import { Problem, useAction } from "../../ui/form.tsx";
+import { Dot } from "../../ui/status.tsx";
+import { useLoaded } from "../../ui/use-loaded.ts";
+import { askAgent } from "../ask-agent.ts";
+import { showBranch } from "../branch/branch-state.ts";
+import type { Run } from "./delivery-run.ts";
+import { ACTIVITIES } from "./way-texts.ts";
+
+/** Paths of the details that list files, or the output of a hook. */
+const LISTS = ["", "/body", "/body/how", "/body/commit"];
+
+/** The running step of a delivery, with the end of its output. */
+export function Progress({ run: { step, progress } }: { run: Run }): JSX.Element {
+  return (
+    <div class="delivery-status">
+      <p class="delivery-step">
+        <Dot state="working" />
+        <span role="status">{progress?.step ?? ACTIVITIES[step]}…</span>
+        {progress !== undefined && <span class="soft">{duration(Math.floor(progress.elapsedMs / 1000) * 1000)}</span>}
+      </p>
+      <Output lines={progress?.output ?? []} />
+    </div>
+  );
+}
+
+function Output({ lines }: { lines: readonly string[] }): JSX.Element | null {
+  if (lines.length === 0) return null;
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls
+    <pre tabIndex={0} ref={(element) => element?.scrollTo(0, element.scrollHeight)}>
+      {visibleText(lines.join("\n"))}
+    </pre>
+  );
+}
+
+/** Shows how a hook has changed a commit. @param from tree that was reviewed @param to tree of the commit */
+export function HookChanges(range: { sessionId: string; from: string; to: string }): JSX.Element {
+  const [attempt, setAttempt] = useState(0);
+  const { value: patch, problem } = useLoaded(async () => (await rest.sessionChanges.patch({ ...range })).body.text(), [attempt]);
+  return (
+    <>
+      <p class="warning" role="alert">
+        A hook changed the commit. It differs from what you reviewed:
+      </p>
+      {problem !== null && <Failure message={problem.message} onRetry={() => setAttempt(attempt + 1)} />}
+      {patch !== null && <CodeBlock code={patch} language="diff" isComplete />}
+    </>
+  );
+}
+
+interface RemediesProps {
+  readonly session: Session;
+  readonly ways: readonly Way[];
+  readonly changes: ChangedFilePage;
+  readonly failure: NonNullable<Outcome["failure"]>;
+  /** Repeats the steps that are left. */
+  readonly onRetry: (fields?: Partial<Plan>) => void;
+  readonly onSwitch: (way: Way) => void;
+  readonly onStopped: () => void;
+  readonly onClose: () => void;
+}
+
+/** The reason why a delivery has failed, and the buttons that solve it. */
+export function Remedies({ session, ways, changes, failure, onRetry, onSwitch, onStopped, onClose }: RemediesProps): JSX.Element {
+  const { id: sessionId, source } = session;
+  const { step, error } = failure;
+  const { run, isBusy, problem } = useAction();
+  const { details = [], retryAfterMs = 0 } = error instanceof GatewayError ? error : {};
+  const [retryAt] = useState(Date.now() + retryAfterMs);
+  const wait = retryAfterMs > 0 ? retryAt - now.value : 0;
+  const lines = details.filter(({ path, message }) => LISTS.includes(path) && !error.message.endsWith(` ${message}`));
+  const output = lines.map(({ message }) => message);
+  const leaving = (action: () => void) => () => {
+    onClose();
+    action();
+  };
+  const ask = leaving(() => {
+    open({ page: "conversation", sessionId });
+    const quoted = [error.message, ...output].map((line) => `> ${line}`).join("\n");
+    askAgent(sessionId, `Delivering your work has failed. Fix the cause, and do not skip or change the hooks.\n\n${quoted}`);
+  });
+  const isDiverged = replacedCommit(error) !== undefined;
+  const actions: Record<Exclude<Remedy, "rename">, [label: string, action: () => unknown] | false> = {
+    retry: [wait > 0 ? `Try again in ${countdown(wait)}` : "Try again", onRetry],
+    askAgent: ["Ask the agent to fix it", ask],
+    skipHooks: ["Skip the hooks", () => onRetry({ skipHooks: true })],
+    skipSigning: ["Continue without a signature", () => onRetry({ skipSigning: true })],
+    replace: ["Replace the branch", () => onRetry({ replaces: replacedCommit(error) })],
+    update: step !== "branch" && [
+      isDiverged ? "Get those commits" : "Resolve the conflicts",
+      leaving(() => showBranch(sessionId, isDiverged ? "pushed" : "folder")),
+    ],
+    review: ["Review the changes", leaving(() => open({ page: "changes", sessionId }))],
+    stopTurn: ["Stop the turn", () => client.stopTurn({ sessionId }).then(onStopped)],
+    unarchive: may("session:archive") && ["Unarchive", () => client.unarchiveSession({ sessionId }).then(() => onRetry())],
+    // A folder uses the person's own login, which only their terminal can renew.
+    token: source?.kind !== "folder" &&
+      may("integration:manage") && ["Set the token", leaving(() => open({ page: source === undefined ? "integrations" : "repositories" }))],
+    patch: ["Download patch", () => savePatch(session, changes)],
+    push: ["Only push", () => onSwitch("push")],
+    merge: ["Merge into my folder", () => onSwitch("merge")],
+    branch: ["Bring as a branch", () => onSwitch("branch")],
+    apply: ["Apply to my files", () => onSwitch("apply")],
+  };
+  const offered = remediesFor(failure, ways).flatMap((remedy) => {
+    const action = remedy !== "rename" && actions[remedy];
+    return action ? [{ remedy, label: action[0], action: action[1] }] : [];
+  });
+  return (
+    <div class="delivery-status">
+      <Problem message={problem ?? error.message} />
+      <Output lines={output} />
+      {isDiverged && <p class="warning">Replacing the branch removes the commits that this session does not contain.</p>}
+      <div class="dialog-actions" ref={focusFirst}>
+        {offered.map(({ remedy, label, action }, index) => (
+          <Button
+            key={remedy}
+            variant={remedy === "replace" ? "danger" : index === 0 ? "primary" : "normal"}
+            disabled={isBusy || (remedy === "retry" && wait > 0)}
+            onClick={() => run(async () => void (await action()))}
+          >
+            {label}
+          </Button>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+/** Takes the focus from the button that has started the delivery, which is gone. */
+function focusFirst(element: HTMLElement | null): void {
+  element?.querySelector<HTMLElement>("button:not(.danger)")?.focus();
+}
+
+/** Downloads changes as a patch. @throws GatewayError */
+export async function savePatch({ id: sessionId, name }: Session, { from, to }: ChangedFilePage): Promise<void> {
+  const { body } = await rest.sessionChanges.patch({ sessionId, from, to });
+  saveFile(await body.blob(), `${name}.patch`);
+}

@@ -1,0 +1,43 @@
+import type { Session } from "#sdk";
+import { ownPullRequest, updatedSource, type Way } from "../../../../shared/next-step.ts";
+
+const NAMES = {
+  commit: "Commit",
+  pull_request: "Create pull request",
+  push: "Push",
+  merge: "Merge into my folder",
+  branch: "Bring branch to my folder",
+  apply: "Apply to my working files",
+};
+
+/** Names of the steps while they run. */
+export const ACTIVITIES: Readonly<Record<Way, string>> = {
+  commit: "Committing",
+  pull_request: "Pushing",
+  push: "Pushing",
+  merge: "Merging",
+  branch: "Creating the branch",
+  apply: "Applying",
+};
+
+/** Returns the name of a way, for buttons and titles. Pure. */
+export function wayName(way: Way, session: Pick<Session, "source" | "pullRequest">): string {
+  const began = updatedSource(session);
+  if (began !== undefined && way === "push") return `Update pull request #${began}`;
+  if (began !== undefined && way === "pull_request") return "Create another pull request";
+  return way === "pull_request" && ownPullRequest(session) !== undefined ? "Update pull request" : NAMES[way];
+}
+
+/** Returns what a way does with the commits. Pure. */
+export function effectOf(way: Way, branch: string): string {
+  if (way === "commit") return `The commit goes to the branch ${branch}.`;
+  if (way === "push" || way === "pull_request") return `The work is pushed to the branch ${branch}.`;
+  if (way === "branch") return `Your folder gets the branch ${branch}. Your files stay as they are.`;
+  const effect = way === "merge" ? "merged into the branch that is checked out in your folder" : "written to your files, without a commit";
+  return `The work is ${effect}. If anything there would be lost, nothing changes.`;
+}
+
+/** Returns the command that checks out a branch, quoted for a POSIX shell. Pure. */
+export function switchCommand(branch: string): string {
+  return `git switch ${/^[\w./-]+$/.test(branch) ? branch : `'${branch.replaceAll("'", "'\\''")}'`}`;
+}
