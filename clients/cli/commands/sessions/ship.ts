@@ -13,7 +13,7 @@ import { type Texts, TextsFile } from "./ship-texts.ts";
 
 const ACTIVITIES = {
   commit: "Committing",
-  pull_request: "Pushing for the pull request",
+  pull_request: "Pushing",
   push: "Pushing",
   merge: "Merging into your folder",
   branch: "Bringing the branch to your folder",
@@ -74,7 +74,7 @@ export const COMMANDS = [
         throw new UsageError(`--how must be one of these for this session: ${[...ways, "commit"].join(", ").replace("_", "-")}.`);
       const step = chosen ?? nextStep({ session, ways, changes, branch, deliveries: [] });
       const fields = { ...(base !== undefined && { base }), ...(draft && { draft }) };
-      const editsProposal = (title ?? body ?? base ?? draft) !== undefined;
+      const editsProposal = (title ?? body ?? base) !== undefined || Boolean(draft);
       if (editsProposal && step !== "pull_request") throw new UsageError("--title, --body, --base and --draft need --how pull-request.");
       if (step === undefined || !Object.hasOwn(ACTIVITIES, step)) {
         const next = step === undefined ? "No step is left for now." : `The next step is: ${commandLine(COMMAND_LINES[step], sessionId)}`;

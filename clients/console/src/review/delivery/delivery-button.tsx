@@ -33,7 +33,9 @@ export function DeliveryButton({ session, view }: { session: Session; view: Sess
     if (running.value?.outcome !== undefined) running.value = null;
   };
   useEffect(() => {
-    if (run === null || !isFinished(run)) return;
+    if (run?.outcome === undefined) return;
+    // The person may have closed the dialog, or reloaded the page.
+    if (!isFinished(run)) return setDialog((shown) => shown ?? run.plan.way);
     announce(`Done: ${wayName(run.plan.way, {})}`);
     close();
   }, [run]);
@@ -66,8 +68,6 @@ export function DeliveryButton({ session, view }: { session: Session; view: Sess
   );
   const isRunning = run !== null && run.outcome === undefined;
   const isWorking = view.activeTurn !== null;
-  // An outcome opens the dialog again, unless it needs no reading.
-  const shown = dialog ?? (run?.outcome === undefined || isFinished(run) ? null : run.plan.way);
   const sent = run?.outcome?.sent;
   return (
     <>
@@ -95,12 +95,12 @@ export function DeliveryButton({ session, view }: { session: Session; view: Sess
           </Menu>
         )}
       </span>
-      {shown === null ? null : shown === "mergePullRequest" ? (
+      {dialog === null ? null : dialog === "mergePullRequest" ? (
         <MergeDialog session={session} hasUndelivered={next === usualWay(situation)} onClose={close} />
       ) : run !== null && sent !== undefined ? (
         !isFinished(run) && <OutcomeDialog session={session} way={run.plan.way} sent={sent} onClose={close} />
       ) : (
-        <DeliveryDialog session={session} view={view} way={shown} ways={ways} changes={changes} onClose={close} />
+        <DeliveryDialog session={session} view={view} way={dialog} ways={ways} changes={changes} onClose={close} />
       )}
     </>
   );

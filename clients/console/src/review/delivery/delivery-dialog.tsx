@@ -141,7 +141,7 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
         {isPublished && <AlsoPublished changes={changes} />}
         <fieldset disabled={isRunning}>
           {commits && <DraftField name="message" texts={texts} />}
-          {hasFiles && <FileChoice uncommitted={loaded?.uncommitted} ticked={ticked} onChange={setTicked} />}
+          {hasFiles && !isRunning && <FileChoice uncommitted={loaded?.uncommitted} ticked={ticked} onChange={setTicked} />}
           {way === "pull_request" && (
             <ProposalFields
               existing={existing}
