@@ -9,9 +9,9 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Problem, useAction } from "../../ui/form.tsx";
 import { Switch } from "../../ui/switch.tsx";
+import { branchOf, chosenMethod, loadBranch, updateBranch } from "./branch-state.ts";
 import { useSkippedSteps } from "./skipped-steps.tsx";
 import { withDetails } from "./with-details.ts";
-import { branchOf, chosenMethod, loadBranch, updateBranch } from "./branch-state.ts";
 
 const METHODS = [
   { value: "merge", name: "Merge" },

@@ -155,21 +155,22 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
               Push to {visibleText(source.head)}, which the session began from
             </label>
           )}
+        </fieldset>
+        {committed?.expectedTree !== undefined && <HookChanges sessionId={sessionId} from={committed.expectedTree} to={committed.tree} />}
+        {problem !== null && <Failure message={problem.message} onRetry={() => setReloads(reloads + 1)} />}
+        <footer>
           {login !== undefined && (
             <Field
               key={login}
               label="Use my own login for pull requests at"
-              hint="Diminuendo asks gh, glab or git for your token, sends it only there, and does not store it. Agents without a sandbox can read your login anyway. You can withdraw this under Repositories."
+              hint="The token comes from gh, glab or git, goes only there, and is not stored. Agents without a sandbox can read it anyway. Withdraw this under Repositories."
               name="ownLogin"
+              disabled={isRunning}
               type="url"
               defaultValue={login}
               autoComplete="off"
             />
           )}
-        </fieldset>
-        {committed?.expectedTree !== undefined && <HookChanges sessionId={sessionId} from={committed.expectedTree} to={committed.tree} />}
-        {problem !== null && <Failure message={problem.message} onRetry={() => setReloads(reloads + 1)} />}
-        <footer>
           {isRunning ? (
             <Progress run={run} />
           ) : failure !== undefined ? (

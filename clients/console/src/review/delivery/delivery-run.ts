@@ -43,5 +43,5 @@ export async function startRun(plan: Plan): Promise<void> {
 
 /** Reads the changes of a session's branch without their files, and without waiting for its server. @throws GatewayError */
 export async function readBranch(sessionId: string): Promise<ChangedFilePage> {
-  return (await rest.sessionChanges.list({ sessionId, limit: 1 })).body;
+  return (await rest.sessionChanges.list({ sessionId, limit: 1, fetch: false })).body;
 }

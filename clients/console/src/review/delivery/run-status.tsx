@@ -18,6 +18,7 @@ import { Dot } from "../../ui/status.tsx";
 import { useLoaded } from "../../ui/use-loaded.ts";
 import { askAgent } from "../ask-agent.ts";
 import { showBranch } from "../branch/branch-state.ts";
+import { TakenBranch } from "../branch-name.tsx";
 import type { Run } from "./delivery-run.ts";
 import { ACTIVITIES } from "./way-texts.ts";
 
@@ -126,6 +127,7 @@ export function Remedies({ session, ways, changes, failure, onRetry, onSwitch, o
       <Problem message={problem ?? error.message} />
       <Output lines={output} />
       {isDiverged && <p class="warning">Replacing the branch removes the commits that this session does not contain.</p>}
+      <TakenBranch session={session} error={error} onRenamed={() => onRetry()} />
       <div class="dialog-actions" ref={focusFirst}>
         {offered.map(({ remedy, label, action }, index) => (
           <Button

@@ -8,7 +8,7 @@ import type { DraftedTexts, Texts } from "./use-texts.ts";
 const FIELDS = {
   message: { label: "Commit message", maxLength: 65_536, rows: 3, required: true },
   title: { label: "Title", maxLength: 256, required: true },
-  body: { label: "Description", maxLength: 65_536, rows: 7 },
+  body: { label: "Description", maxLength: 65_536, rows: 5 },
 };
 
 /** A text of a delivery. @param preset shown until the person types, in place of the draft */
@@ -65,7 +65,7 @@ export function DraftNote({ texts, needed }: { texts: DraftedTexts; needed: read
   const { isDrafting, problem, own, retry } = texts;
   const isEdited = needed.some((name) => own[name] !== undefined);
   return (
-    <p class="soft delivery-step push">
+    <p class="soft delivery-step">
       {isDrafting && <Dot state="working" />}
       <span role="status">{isDrafting ? "Drafting…" : problem && `Not drafted: ${problem}`}</span>
       {!isDrafting && (isEdited || problem !== undefined) && (
