@@ -58,6 +58,7 @@ import type {
   Cursor,
   Day,
   DeliveryReceipt,
+  DeliveryWays,
   Device,
   DeviceId,
   DevicePage,
@@ -1122,6 +1123,12 @@ export interface SessionDiscardsUndoInput {
 }
 
 export type SessionDiscardsUndoResult = { status: 200; body: DiscardReceipt };
+
+export interface SessionDeliveryWaysReadInput {
+  sessionId: SessionId;
+}
+
+export type SessionDeliveryWaysReadResult = { status: 200; body: DeliveryWays };
 
 export interface SessionPullRequestsPushInput {
   sessionId: SessionId;
@@ -3780,6 +3787,11 @@ export interface SessionDiscardsOperations<Call> {
   readonly undo: (input: SessionDiscardsUndoInput, call: Call) => Promise<SessionDiscardsUndoResult>;
 }
 
+export interface SessionDeliveryWaysOperations<Call> {
+  /** Returns the ways to deliver the work of a session. Clients keep the user's choice in the preference `delivery.REPOSITORY_ID`. */
+  readonly read: (input: SessionDeliveryWaysReadInput, call: Call) => Promise<SessionDeliveryWaysReadResult>;
+}
+
 export interface SessionPullRequestsOperations<Call> {
   /**
    * Pushes a commit to the session's branch at the repository's server. Fails with `CONFLICT` if the branch has commits that it does not
@@ -4871,6 +4883,7 @@ export interface Operations<Call> {
   readonly sessionDrafts: SessionDraftsOperations<Call>;
   readonly sessionBranch: SessionBranchOperations<Call>;
   readonly sessionDiscards: SessionDiscardsOperations<Call>;
+  readonly sessionDeliveryWays: SessionDeliveryWaysOperations<Call>;
   readonly sessionPullRequests: SessionPullRequestsOperations<Call>;
   readonly sessionBranchNames: SessionBranchNamesOperations<Call>;
   readonly comparisons: ComparisonsOperations<Call>;

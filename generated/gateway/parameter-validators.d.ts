@@ -114,6 +114,7 @@ export declare const SessionDiscardsCreate_path: Validator;
 export declare const SessionDiscardsCreate_header: Validator;
 export declare const SessionDiscardsUndo_path: Validator;
 export declare const SessionDiscardsUndo_header: Validator;
+export declare const SessionDeliveryWaysRead_path: Validator;
 export declare const SessionPullRequestsPush_path: Validator;
 export declare const SessionPullRequestsPush_header: Validator;
 export declare const SessionPullRequestsRead_path: Validator;

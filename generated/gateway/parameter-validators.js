@@ -113,6 +113,7 @@ export const SessionDiscardsCreate_path = validate_cf5f523dbbaa;
 export const SessionDiscardsCreate_header = validate_8308e4d4dcc9;
 export const SessionDiscardsUndo_path = validate_af10553d4c6b;
 export const SessionDiscardsUndo_header = validate_8308e4d4dcc9;
+export const SessionDeliveryWaysRead_path = validate_cf5f523dbbaa;
 export const SessionPullRequestsPush_path = validate_cf5f523dbbaa;
 export const SessionPullRequestsPush_header = validate_2764cfe11555;
 export const SessionPullRequestsRead_path = validate_cf5f523dbbaa;

@@ -72,6 +72,7 @@ export const PATHS = {
   "SessionBranch.update": "/api/v1/sessions/{sessionId}/branch/updates",
   "SessionDiscards.create": "/api/v1/sessions/{sessionId}/discards",
   "SessionDiscards.undo": "/api/v1/sessions/{sessionId}/discards/{discardId}/undo",
+  "SessionDeliveryWays.read": "/api/v1/sessions/{sessionId}/delivery-ways",
   "SessionPullRequests.push": "/api/v1/sessions/{sessionId}/push",
   "SessionPullRequests.read": "/api/v1/sessions/{sessionId}/pull-request",
   "SessionPullRequests.propose": "/api/v1/sessions/{sessionId}/pull-request",

@@ -92,6 +92,7 @@ import type {
   CreditBalance,
   CreditGrant,
   DeliveryReceipt,
+  DeliveryWays,
   DependencyCheck,
   Device,
   DevicePage,
@@ -904,6 +905,12 @@ export function serializeBranchUpdateReceipt(value: BranchUpdateReceipt): string
 
 export function serializeDiscardReceipt(value: DiscardReceipt): string {
   return "{\"discardId\":\"" + value.discardId + "\"}";
+}
+
+export function serializeDeliveryWays(value: DeliveryWays): string {
+  let json = "{\"ways\":" + (JSON.stringify(value.ways) ?? "null");
+  if (value.ownLogin !== undefined) json += ",\"ownLogin\":" + JSON.stringify(value.ownLogin);
+  return json + "}";
 }
 
 export function serializePushReceipt(value: PushReceipt): string {

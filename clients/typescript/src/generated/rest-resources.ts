@@ -60,6 +60,7 @@ import type {
   Cursor,
   Day,
   DeliveryReceipt,
+  DeliveryWays,
   Device,
   DeviceId,
   DevicePage,
@@ -973,6 +974,10 @@ export interface SessionDiscardsUndoParams {
    */
   readonly idempotencyKey?: string;
   readonly body: NewUndo;
+}
+
+export interface SessionDeliveryWaysReadParams {
+  readonly sessionId: SessionId;
 }
 
 export interface SessionPullRequestsPushParams {
@@ -3636,6 +3641,23 @@ export class SessionDiscardsRest {
   }
 }
 
+export class SessionDeliveryWaysRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Returns the ways to deliver the work of a session. Clients keep the user's choice in the preference `delivery.REPOSITORY_ID`.
+   *
+   * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/delivery-ways`.
+   */
+  read(input: SessionDeliveryWaysReadParams, options?: RequestOptions): Promise<Answer<DeliveryWays>> {
+    return this.#rest.request<DeliveryWays>({"method":"GET","path":"/api/v1/sessions/{sessionId}/delivery-ways","body":"json"}, input, options);
+  }
+}
+
 export class SessionPullRequestsRest {
   readonly #rest: RestCaller;
 
@@ -6248,6 +6270,7 @@ export class RestResources {
   readonly sessionDrafts: SessionDraftsRest;
   readonly sessionBranch: SessionBranchRest;
   readonly sessionDiscards: SessionDiscardsRest;
+  readonly sessionDeliveryWays: SessionDeliveryWaysRest;
   readonly sessionPullRequests: SessionPullRequestsRest;
   readonly sessionBranchNames: SessionBranchNamesRest;
   readonly comparisons: ComparisonsRest;
@@ -6323,6 +6346,7 @@ export class RestResources {
     this.sessionDrafts = new SessionDraftsRest(rest);
     this.sessionBranch = new SessionBranchRest(rest);
     this.sessionDiscards = new SessionDiscardsRest(rest);
+    this.sessionDeliveryWays = new SessionDeliveryWaysRest(rest);
     this.sessionPullRequests = new SessionPullRequestsRest(rest);
     this.sessionBranchNames = new SessionBranchNamesRest(rest);
     this.comparisons = new ComparisonsRest(rest);

@@ -105,6 +105,7 @@ from .types import (
     Day,
     DeliveryKind,
     DeliveryReceipt,
+    DeliveryWays,
     Device,
     DeviceId,
     DevicePage,
@@ -3865,6 +3866,31 @@ class SessionDiscardsOperations:
         )
         answer = await self._requester.request(request)
         body: DiscardReceipt = answer.body
+        return body
+
+
+class SessionDeliveryWaysOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def read(
+        self,
+        *,
+        session_id: SessionId,
+    ) -> DeliveryWays:
+        """Returns the ways to deliver the work of a session. Clients keep the user's choice in the preference `delivery.REPOSITORY_ID`.
+
+        `GET /api/v1/sessions/{sessionId}/delivery-ways`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/delivery-ways",
+            path_parameters={
+                "sessionId": session_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: DeliveryWays = answer.body
         return body
 
 
@@ -12978,6 +13004,7 @@ class GatewayOperations:
         self.session_drafts = SessionDraftsOperations(requester)
         self.session_branch = SessionBranchOperations(requester)
         self.session_discards = SessionDiscardsOperations(requester)
+        self.session_delivery_ways = SessionDeliveryWaysOperations(requester)
         self.session_pull_requests = SessionPullRequestsOperations(requester)
         self.session_branch_names = SessionBranchNamesOperations(requester)
         self.comparisons = ComparisonsOperations(requester)

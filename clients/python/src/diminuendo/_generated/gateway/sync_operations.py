@@ -104,6 +104,7 @@ from .types import (
     Day,
     DeliveryKind,
     DeliveryReceipt,
+    DeliveryWays,
     Device,
     DeviceId,
     DevicePage,
@@ -3864,6 +3865,31 @@ class SyncSessionDiscardsOperations:
         )
         answer = self._requester.request(request)
         body: DiscardReceipt = answer.body
+        return body
+
+
+class SyncSessionDeliveryWaysOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def read(
+        self,
+        *,
+        session_id: SessionId,
+    ) -> DeliveryWays:
+        """Returns the ways to deliver the work of a session. Clients keep the user's choice in the preference `delivery.REPOSITORY_ID`.
+
+        `GET /api/v1/sessions/{sessionId}/delivery-ways`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/delivery-ways",
+            path_parameters={
+                "sessionId": session_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: DeliveryWays = answer.body
         return body
 
 
@@ -12977,6 +13003,7 @@ class SyncGatewayOperations:
         self.session_drafts = SyncSessionDraftsOperations(requester)
         self.session_branch = SyncSessionBranchOperations(requester)
         self.session_discards = SyncSessionDiscardsOperations(requester)
+        self.session_delivery_ways = SyncSessionDeliveryWaysOperations(requester)
         self.session_pull_requests = SyncSessionPullRequestsOperations(requester)
         self.session_branch_names = SyncSessionBranchNamesOperations(requester)
         self.comparisons = SyncComparisonsOperations(requester)
