@@ -7,7 +7,7 @@ export function freeBranchOf(error: unknown): string | undefined {
 }
 
 /** Returns a sentence if an open pull request keeps pushes from going to a branch of this name. Pure. */
-export function keptBranchNote({ pullRequest }: Pick<Session, "pullRequest">, name: string): string | undefined {
-  if (pullRequest?.state !== "open" || pullRequest.head === name) return undefined;
+export function keptBranchNote({ pullRequest, source }: Pick<Session, "pullRequest" | "source">, name: string): string | undefined {
+  if (pullRequest?.state !== "open" || pullRequest.head === name || pullRequest.number === source?.pullRequest) return undefined;
   return `While pull request #${pullRequest.number} is open, pushes go to its branch ${pullRequest.head}.`;
 }

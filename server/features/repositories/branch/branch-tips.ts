@@ -10,7 +10,7 @@ import { existingMirror, mirroredRef } from "../../../sessions/git/session-base.
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { type FolderServer, folderServers } from "../folders/folder-servers.ts";
 import { folderSettings, type Setting, settingValue } from "../folders/user-git.ts";
-import { folderRemoteUrl } from "../pull-requests/push/folder-remote.ts";
+import { folderRemoteUrl, upstreamOf } from "../pull-requests/push/folder-remote.ts";
 import { headOf } from "../remotes/mirror-git.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
 import type { Remote } from "../remotes/remote.ts";
@@ -154,15 +154,16 @@ function configuredMethod(settings: readonly Setting[]): UpdateMethod {
   return /^(false|no|off|0|)$/i.test(settingValue(settings, "pull.rebase") ?? "") ? "merge" : "rebase";
 }
 
-async function serversOf(remote: Remote | null, { source, pullRequest }: SessionRecord): Promise<Servers> {
+async function serversOf(remote: Remote | null, record: SessionRecord): Promise<Servers> {
+  const { source, pullRequest } = record;
   const servers = remote === null ? [] : await folderServers(remote);
   if (remote === null || source === null || servers.length === 0) return {};
   const url = await folderRemoteUrl(remote.location, source.ref).catch(() => null);
   const pushed = servers.find(({ pushUrl }) => pushUrl === url);
   const began = servers.find(({ name }) => name === source.remote);
-  // The gateway opens pull requests at the remote that it pushes to.
   const isProposed = pullRequest?.state === "open" && pullRequest.number !== source.pullRequest;
-  return { pushed, base: isProposed ? pushed : (began ?? servers.find(({ trackedBy }) => trackedBy.includes(source.ref)) ?? pushed) };
+  if (isProposed) return { pushed, base: (await upstreamOf(remote, url ?? "", record))?.server ?? pushed };
+  return { pushed, base: began ?? servers.find(({ trackedBy }) => trackedBy.includes(source.ref)) ?? pushed };
 }
 
 async function readTips(mirror: string, record: SessionRecord, servers: Servers, own: readonly string[]) {

@@ -43,7 +43,7 @@ export function pullRequestParts(
     logger,
   });
   const reader = new FeedbackReader(git.checkpoints);
-  const pullRequests = new PullRequests({ storage, git, remotes, hosts, pusher, reader, devMode: config.devMode, now });
+  const pullRequests = new PullRequests({ storage, git, remotes, hosts, pusher, branches, reader, devMode: config.devMode, now });
   directory.keepWhile((sessionId) => pullRequests.isBusy(sessionId));
   const watching: WatchOptions = {
     records,

@@ -53,6 +53,7 @@ function prepared(fields: object = {}, open: HostedPullRequest[] = [], root = "/
     append: (added: { type: string }[]) => events.push(...added),
   };
   const host = {
+    upstream: async () => null,
     openFor: async (head) => open.filter((each) => each.head === head),
     read: async () => open[0] ?? hosted(),
     create: async (head, given) => hosted({ number: 9, head, ...given }),
@@ -71,6 +72,7 @@ function prepared(fields: object = {}, open: HostedPullRequest[] = [], root = "/
     remotes: stub({ ofSession: async () => world.remote }),
     hosts: stub({ of: async () => host }),
     pusher: stub({ push }),
+    branches: { hasCreated: async (_sessionId, name) => name !== "theirs" },
     reader: new FeedbackReader(stub({})),
     devMode: false,
     now: () => world.now,
@@ -122,6 +124,11 @@ test("a push is reported, and gives its commit only to the open pull request of 
     const search = "state" in change ? ["job.due", "job.added"] : [];
     expect([other.effects(), other.push.mock.lastCall?.[0].signal.aborted]).toEqual([["commit.delivered", ...search], false]);
   }
+});
+
+test("a session does not follow the pull request of a branch that only has the same name", async () => {
+  const { service, session } = prepared({ source: { ref: "main", branch: "theirs" } }, [hosted({ head: "theirs" })]);
+  await expect(service.refresh("acme", stub(session))).rejects.toMatchObject({ code: "NOT_FOUND" });
 });
 
 test("a session that is deleted during its push gets no event", async () => {

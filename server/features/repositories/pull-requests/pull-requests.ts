@@ -19,6 +19,7 @@ import { expectCloned, reportingGitErrors } from "../../../sessions/changes/diff
 import { sessionArchived, sessionNotFound } from "../../../sessions/errors.ts";
 import { OBJECT_ID } from "../../../sessions/git/checkpoint.ts";
 import { readHead } from "../../../sessions/git/read-head.ts";
+import { isReservedFor } from "../../../sessions/git/session-branch.ts";
 import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionGit } from "../../../sessions/session-git.ts";
@@ -29,7 +30,7 @@ import { BRANCHES } from "../remotes/proxy/ref-updates.ts";
 import { searchPullRequest } from "../remotes/pull-request-search.ts";
 import type { Remote } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
-import { ownBranchOf } from "../remotes/session-branches.ts";
+import { ownBranchOf, type SessionBranches } from "../remotes/session-branches.ts";
 import { digest, selected } from "./feedback/feedback.ts";
 import { feedbackPrompt } from "./feedback/feedback-prompt.ts";
 import type { FeedbackReader } from "./feedback/feedback-reader.ts";
@@ -38,7 +39,7 @@ import type { CodeHosts } from "./hosts/code-hosts.ts";
 import { agreementNeeded, webAddress } from "./hosts/own-login.ts";
 import { type Details, keptFor, permittedMethod, readCurrentState, readDetails, withChecks, withDetails } from "./pull-request-state.ts";
 import { watch } from "./pull-request-watch.ts";
-import { folderRemoteUrl } from "./push/folder-remote.ts";
+import { folderRemoteUrl, upstreamOf } from "./push/folder-remote.ts";
 import type { Pusher, PushRequest } from "./push/pusher.ts";
 
 /** Time after a push in which a host may still report the previous commit, in ms. */
@@ -53,6 +54,7 @@ export interface PullRequestsOptions extends Pick<ModuleContext, "storage" | "no
   readonly remotes: Pick<Remotes, "ofSession">;
   readonly hosts: CodeHosts;
   readonly pusher: Pusher;
+  readonly branches: Pick<SessionBranches, "hasCreated">;
   readonly reader: FeedbackReader;
   readonly devMode: boolean;
 }
@@ -132,12 +134,12 @@ export class PullRequests {
     const { record } = session;
     return this.#alone(session, async () => {
       const remote = await this.#writableRemote(call);
-      const host = await this.#hostOf(remote, record);
+      const { host, baseUrl } = await this.#hostOf(remote, record);
       const known = record.pullRequest;
       const ref = (record.source ?? record.repository)?.ref ?? "";
       const base = proposal.base ?? (known?.state === "open" && checkedOut === undefined ? known.base : ref);
       const preferred = checkedOut === undefined ? await this.#preferredBranch(record) : checkedOut.branch;
-      const { commit, branch: head } = await this.#push(proposal, remote, call, { preferred, base });
+      const { commit, branch: head } = await this.#push(proposal, remote, call, { preferred, base, baseUrl });
 
       const open = await host.openFor(head);
       const others = checkedOut !== undefined && proposal.base !== undefined ? [] : open;
@@ -167,7 +169,9 @@ export class PullRequests {
     const { record } = session;
     const pullRequest = await this.#alone(session, async () => {
       const isSearched = record.pullRequest?.state !== "open" && !record.archived;
-      const found = isSearched ? await this.findOpen(tenantId, record, branch ?? ownBranchOf(record)).catch(orElse(null)) : null;
+      const found = isSearched
+        ? await this.findOpen(tenantId, record, branch ?? (await this.#searchedBranch(record))).catch(orElse(null))
+        : null;
       this.#details.delete(record.id);
       const current = await this.read(tenantId, record, found ?? knownOf(record));
       await this.#store(tenantId, session, current);
@@ -198,7 +202,7 @@ export class PullRequests {
    * @param branch that the session has pushed
    */
   async findOpen(tenantId: string, record: SessionRecord, branch: string | undefined): Promise<SessionPullRequest | null> {
-    const host = await this.#hostOf(await this.#remoteOf(tenantId, record), record);
+    const { host } = await this.#hostOf(await this.#remoteOf(tenantId, record), record);
     const began = record.pullRequest === null ? record.source?.pullRequest : undefined;
     const [ofBranch] = branch === undefined ? [] : await host.openFor(branch);
     const found = ofBranch ?? (began === undefined ? undefined : await host.read(began));
@@ -282,7 +286,7 @@ export class PullRequests {
   }
 
   async #current(tenantId: string, record: SessionRecord, known: SessionPullRequest) {
-    const host = await this.#hostOf(await this.#remoteOf(tenantId, record), record);
+    const { host } = await this.#hostOf(await this.#remoteOf(tenantId, record), record);
     const replaced = this.#replaced.use(record.id);
     const outdated = replaced !== undefined && replaced.until > this.#options.now() ? replaced.commit : undefined;
     const { revision, ...current } = await readCurrentState(host, known, outdated);
@@ -301,7 +305,7 @@ export class PullRequests {
     given: NewPush,
     remote: Remote,
     call: SessionCall,
-    target: Pick<PushRequest, "preferred" | "base" | "to">,
+    target: Pick<PushRequest, "preferred" | "base" | "baseUrl" | "to">,
   ): Promise<PushReceipt> {
     const { pusher, now } = this.#options;
     const { session, membership } = call;
@@ -327,6 +331,13 @@ export class PullRequests {
     if (!isProposal) await this.#store(remote.tenantId, session, { ...pushed, ...keptFor(pushed, known) });
     await this.#watch(remote.tenantId, session.record, true);
     return { commit, branch };
+  }
+
+  /** Returns the session's branch, unless an open pull request of a branch with its name may be somebody else's. */
+  async #searchedBranch(record: SessionRecord): Promise<string | undefined> {
+    const name = ownBranchOf(record);
+    if (record.source === null || isReservedFor(record.id, name)) return name;
+    return name !== record.pullRequest?.head && (await this.#options.branches.hasCreated(record.id, name)) ? name : undefined;
   }
 
   /** Returns the branch that a session would rather push to than its own. */
@@ -375,9 +386,14 @@ export class PullRequests {
     return remote;
   }
 
-  async #hostOf(remote: Remote, { source }: SessionRecord): Promise<CodeHost> {
-    if (remote.kind !== "folder") return this.#options.hosts.of(remote);
-    return this.#hostAt(remote, await reportingGitErrors(() => folderRemoteUrl(remote.location, source?.ref ?? "")));
+  /** Returns the host of a session's pull requests, with the URL of their repository if the session pushes to a fork of that. */
+  async #hostOf(remote: Remote, record: SessionRecord): Promise<{ host: CodeHost; baseUrl?: string }> {
+    if (remote.kind !== "folder") return { host: await this.#options.hosts.of(remote) };
+    const url = await reportingGitErrors(() => folderRemoteUrl(remote.location, record.source?.ref ?? ""));
+    const own = await this.#hostAt(remote, url);
+    const upstream = await reportingGitErrors(() => upstreamOf(remote, url, record));
+    const host = upstream && (await own.upstream(upstream.path));
+    return upstream === null || host === null ? { host: own } : { host, baseUrl: upstream.server.fetchUrl };
   }
 
   /** Returns the host of a folder's remote. @param url as it is configured */

@@ -67,7 +67,14 @@ export type PullRequestFields = Pick<HostedPullRequest, "title" | "body" | "base
  * INTEGRATION_UNAVAILABLE, NOT_FOUND or INVALID_MESSAGE.
  */
 export interface CodeHost {
-  /** Lists the open pull requests of a branch of the repository itself, not those of forks. */
+  /**
+   * Returns the host of another repository at this server, with the same token, whose heads are branches of this one. Returns null unless
+   * this one is a fork.
+   *
+   * @param path of the other repository's URL
+   */
+  upstream(path: string): Promise<CodeHost | null>;
+  /** Lists the open pull requests of a branch of the repository itself, not those of forks. See `upstream` for the exception. */
   openFor(head: string): Promise<HostedPullRequest[]>;
   read(number: number): Promise<HostedPullRequest>;
   create(head: string, fields: PullRequestFields): Promise<HostedPullRequest>;

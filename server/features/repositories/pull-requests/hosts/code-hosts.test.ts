@@ -324,6 +324,24 @@ test("GitHub's checks are all pages of its runs and statuses, or the one list th
   await expect(checks(undefined, new GatewayError("INTEGRATION_UNAVAILABLE", "Down."))).rejects.toThrow("Down.");
 });
 
+test("the upstream of a fork gets the fork's branch as the head, and another repository has none", async () => {
+  const sent: unknown[] = [];
+  const github = (fork: boolean) =>
+    githubWith((route, fields) => {
+      if (route.startsWith("POST")) sent.push(fields);
+      return { fork, head: {}, base: {} };
+    });
+  expect(await github(false).upstream("team/shop")).toBeNull();
+  await (await github(true).upstream("team/shop"))?.create("own", FIELDS);
+  expect(sent).toMatchObject([{ owner: "team", head: "acme:own" }]);
+
+  const opened = { iid: 1, web_url: PAGE, title: "", state: "opened", source_branch: "own", target_branch: "main", created_at: "" };
+  const project = (url: string) => ({ id: url.includes("team") ? 7 : 8, path_with_namespace: "", forked_from_project: {} });
+  const { api, requests } = apiWith((url) => ({ ...opened, target_project_id: 7, ...project(url) }));
+  await (await (await GitlabHost.find(api, "", "acme/shop")).upstream("team/shop"))?.create("own", FIELDS);
+  expect(JSON.stringify(requests.at(-1))).toMatch(/projects\/8\/merge_requests.*target_project_id\W+7/);
+});
+
 test("GitHub is sent the base and the state of a draft only if they change", async () => {
   const pull = { number: 1, state: "open", head: { ref: "own", sha: "tip" }, base: { ref: "main" } };
   const sent: unknown[] = [];

@@ -23,6 +23,7 @@ import {
 import type { HostApi } from "./host-api.ts";
 
 const BRANCH = z.object({ ref: z.string(), label: z.string(), sha: z.string(), repo_id: z.number() });
+const FORK = z.object({ id: z.number(), fork: z.boolean(), owner: z.object({ login: z.string() }) });
 const USER = z.object({ id: z.int().optional(), login: z.string() }).nullish();
 const PULL_REQUEST = z.object({
   number: z.int().positive(),
@@ -90,25 +91,36 @@ export class GiteaHost implements CodeHost {
   readonly #api: HostApi;
   readonly #root: string;
   readonly #url: string;
+  readonly #fork: z.infer<typeof FORK> | undefined;
+  #self: z.infer<typeof FORK> | undefined;
 
-  /** @param root URL of the installation @param path `OWNER/NAME` */
-  constructor(api: HostApi, root: string, path: string) {
+  /** @param root URL of the installation @param path `OWNER/NAME` @param fork see `upstream` */
+  constructor(api: HostApi, root: string, path: string, fork?: z.infer<typeof FORK>) {
+    this.#fork = fork;
     this.#api = api;
     this.#root = root;
     this.#url = `${root}/api/v1/repos/${path}`;
   }
 
+  async upstream(path: string): Promise<CodeHost | null> {
+    this.#self ??= await this.#api.request(FORK, "GET", this.#url);
+    return this.#self.fork ? new GiteaHost(this.#api, this.#root, path.split("/").slice(-2).join("/"), this.#self) : null;
+  }
+
   async openFor(head: string): Promise<HostedPullRequest[]> {
     // The list has no filter for the head. A push counts as an update.
     const open = await this.#api.list(z.array(PULL_REQUEST), `${this.#url}/pulls?state=open&sort=recentupdate&${PAGE}`);
-    return open.filter((found) => found.head.ref === head && found.head.repo_id === found.base.repo_id).map(toHostedPullRequest);
+    return open
+      .filter((found) => found.head.ref === head && found.head.repo_id === (this.#fork?.id ?? found.base.repo_id))
+      .map(toHostedPullRequest);
   }
 
   async read(number: number): Promise<HostedPullRequest> {
     return toHostedPullRequest(await this.#api.request(PULL_REQUEST, "GET", `${this.#url}/pulls/${number}`));
   }
 
-  async create(head: string, fields: PullRequestFields): Promise<HostedPullRequest> {
+  async create(branch: string, fields: PullRequestFields): Promise<HostedPullRequest> {
+    const head = this.#fork === undefined ? branch : `${this.#fork.owner.login}:${branch}`;
     return toHostedPullRequest(await this.#api.request(PULL_REQUEST, "POST", `${this.#url}/pulls`, { head, ...requestBody(fields) }));
   }
 

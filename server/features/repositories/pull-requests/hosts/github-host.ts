@@ -69,9 +69,12 @@ export class GithubHost implements CodeHost {
   readonly #askQuietly: AskGithub;
   readonly #repository: { readonly owner: string; readonly repo: string };
   readonly #networks: readonly string[];
+  readonly #fork: { readonly owner: string; readonly repo: string } | undefined;
+  #isFork: boolean | undefined;
 
-  /** @param path `OWNER/NAME` @param networks private networks in which logs may be */
-  constructor(ask: AskGithub, askQuietly: AskGithub, path: string, networks: readonly string[]) {
+  /** @param path `OWNER/NAME` @param networks private networks in which logs may be @param fork see `upstream` */
+  constructor(ask: AskGithub, askQuietly: AskGithub, path: string, networks: readonly string[], fork?: GithubHost) {
+    this.#fork = fork === undefined ? undefined : fork.#repository;
     const [owner = "", repo = ""] = path.split("/");
     this.#ask = ask;
     this.#askQuietly = askQuietly;
@@ -79,8 +82,14 @@ export class GithubHost implements CodeHost {
     this.#networks = networks;
   }
 
+  async upstream(path: string): Promise<CodeHost | null> {
+    this.#isFork ??= (await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}", { ...this.#repository }))).fork;
+    return this.#isFork ? new GithubHost(this.#ask, this.#askQuietly, path, this.#networks, this) : null;
+  }
+
   async openFor(head: string): Promise<HostedPullRequest[]> {
-    const query = { ...this.#repository, state: "open", head: `${this.#repository.owner}:${head}`, per_page: PER_PAGE } as const;
+    const { owner } = this.#fork ?? this.#repository;
+    const query = { ...this.#repository, state: "open", head: `${owner}:${head}`, per_page: PER_PAGE } as const;
     const open = await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/pulls", query));
     return open.map(toHostedPullRequest).filter((found) => found.head === head && found.state === "open");
   }
@@ -90,8 +99,10 @@ export class GithubHost implements CodeHost {
   }
 
   async create(head: string, fields: PullRequestFields): Promise<HostedPullRequest> {
+    const { owner, repo } = this.#fork ?? {};
+    const from = owner === undefined ? { head } : { head: `${owner}:${head}`, head_repo: `${owner}/${repo}` };
     return toHostedPullRequest(
-      await this.#ask((octokit) => octokit.request("POST /repos/{owner}/{repo}/pulls", { ...this.#repository, head, ...fields })),
+      await this.#ask((octokit) => octokit.request("POST /repos/{owner}/{repo}/pulls", { ...this.#repository, ...from, ...fields })),
     );
   }
 

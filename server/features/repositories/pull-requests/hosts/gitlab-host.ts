@@ -91,6 +91,7 @@ const CHECK_STATES: Readonly<Record<string, PullRequestCheck["state"]>> = {
   canceled: "failed",
   skipped: "skipped",
 };
+const FORK = z.object({ id: z.int(), forked_from_project: z.object({}).nullish() });
 const PAGE = "per_page=100";
 
 /** Merge requests and the jobs of their pipelines at GitLab. */
@@ -98,8 +99,14 @@ export class GitlabHost implements CodeHost {
   readonly #api: HostApi;
   readonly #projects: string;
   readonly #url: string;
+  readonly #root: string;
+  /** ID of the project that has the heads; see `upstream`. */
+  readonly #fork: number | undefined;
+  #self: z.infer<typeof FORK> | undefined;
 
-  private constructor(api: HostApi, root: string, path: string) {
+  private constructor(api: HostApi, root: string, path: string, fork?: number) {
+    this.#root = root;
+    this.#fork = fork;
     this.#api = api;
     this.#projects = `${root}/api/v4/projects`;
     this.#url = `${this.#projects}/${encodeURIComponent(path)}`;
@@ -127,10 +134,18 @@ export class GitlabHost implements CodeHost {
     throw failures.find(({ code }) => code === "INTEGRATION_REFUSED") ?? failures[0];
   }
 
+  async upstream(path: string): Promise<CodeHost | null> {
+    this.#self ??= await this.#api.request(FORK, "GET", this.#url);
+    // Only a web address has the relative URL root.
+    const start = `${URL.parse(this.#root)?.pathname.slice(1)}/`;
+    const project = path.startsWith(start) ? path.slice(start.length) : path;
+    return this.#self.forked_from_project ? new GitlabHost(this.#api, this.#root, project, this.#self.id) : null;
+  }
+
   async openFor(head: string): Promise<HostedPullRequest[]> {
     const query = `state=opened&source_branch=${encodeURIComponent(head)}&${PAGE}`;
     const open = await this.#api.list(z.array(MERGE_REQUEST), `${this.#url}/merge_requests?${query}`);
-    return open.filter((found) => found.source_project_id === found.target_project_id).map(toHostedPullRequest);
+    return open.filter((found) => found.source_project_id === (this.#fork ?? found.target_project_id)).map(toHostedPullRequest);
   }
 
   async read(number: number): Promise<HostedPullRequest> {
@@ -138,8 +153,10 @@ export class GitlabHost implements CodeHost {
   }
 
   async create(head: string, fields: PullRequestFields): Promise<HostedPullRequest> {
-    const body = { source_branch: head, ...requestBody(fields) };
-    return toHostedPullRequest(await this.#api.request(MERGE_REQUEST, "POST", `${this.#url}/merge_requests`, body));
+    const target = this.#fork === undefined ? undefined : await this.#api.request(FORK, "GET", this.#url);
+    const body = { source_branch: head, ...requestBody(fields), ...(target && { target_project_id: target.id }) };
+    const source = target === undefined ? this.#url : `${this.#projects}/${this.#fork}`;
+    return toHostedPullRequest(await this.#api.request(MERGE_REQUEST, "POST", `${source}/merge_requests`, body));
   }
 
   async update({ number }: HostedPullRequest, fields: PullRequestFields): Promise<HostedPullRequest> {

@@ -2,8 +2,13 @@ import { join } from "node:path";
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
 import type { BaseRemotes } from "../../../../sessions/changes/branch-bases.ts";
 import type { Git } from "../../../../sessions/git/git.ts";
-import { transportVariables } from "../../folders/folder-servers.ts";
+import type { SessionRecord } from "../../../../sessions/session-record.ts";
+import { folderServers, transportVariables } from "../../folders/folder-servers.ts";
+import { folderSettings } from "../../folders/user-git.ts";
 import { gitWithUserLogins } from "../../folders/user-logins.ts";
+import { addressOf } from "../../remotes/git-address.ts";
+import type { Remote } from "../../remotes/remote.ts";
+import { webAddress } from "../hosts/own-login.ts";
 import type { PushRemote } from "./remote-branches.ts";
 
 /**
@@ -15,6 +20,29 @@ export async function folderRemoteUrl(folder: string, branch: string): Promise<s
   const remote = await pushRemoteOf(folder, branch);
   if (remote !== null) return remote.url;
   throw new GatewayError("INVALID_STATE", "The folder has no remote `origin`. Add one, or bring the commit into the folder as a branch.");
+}
+
+/**
+ * Returns the remote `upstream` of a folder if it is to get a session's pull requests, provided that the session pushes to a fork; else null.
+ *
+ * @param pushUrl see `folderRemoteUrl`
+ * @throws GitError
+ */
+export async function upstreamOf(remote: Remote, pushUrl: string, { source, pullRequest }: Pick<SessionRecord, "source" | "pullRequest">) {
+  const server = (await folderServers(remote)).find(({ name }) => name === "upstream");
+  const [own, other] = [pushUrl, server?.url ?? ""].map((url) => addressOf(url.toLowerCase()));
+  if (server === undefined || !own || !other || own.path === other.path) return null;
+  const [ownHost, otherHost] = await Promise.all(
+    [pushUrl, server.fetchUrl].map(async (url) => URL.parse((await webAddress(remote.location, url)) ?? "")?.hostname),
+  );
+  if (ownHost !== otherHost) return null;
+  const found = { server, path: addressOf(server.url)?.path ?? other.path };
+  // A pull request stays where it is.
+  if (pullRequest !== null) return pullRequest.url.toLowerCase().includes(`/${own.path}/`) ? null : found;
+  if (source?.pullRequest !== undefined) return source.remote === server.name ? found : null;
+  // `gh repo set-default` stores this.
+  const chosen = (await folderSettings(remote.location)).find(({ key, value }) => key.endsWith(".gh-resolved") && value === "base");
+  return chosen === undefined || chosen.key === "remote.upstream.gh-resolved" ? found : null;
 }
 
 /** Implements `BaseRemotes.unpushed` by the remote-tracking branches of a folder. @throws GitError */

@@ -10,7 +10,7 @@ import { temporaryFolder } from "../../../../test/fixtures/temporary-folder.ts";
 import { sh } from "../../deliveries/testing/test-review.ts";
 import { BranchNames } from "../../remotes/branch-names.ts";
 import { listRefs, SessionBranches } from "../../remotes/session-branches.ts";
-import { folderRemoteUrl } from "./folder-remote.ts";
+import { folderRemoteUrl, upstreamOf } from "./folder-remote.ts";
 import { Pusher, type PusherOptions } from "./pusher.ts";
 import { divergedBranch, type PushRemote, pushBranch } from "./remote-branches.ts";
 
@@ -184,4 +184,16 @@ test("the remote of a folder is the one that git push would choose", async () =>
     await appendFile(config, `${settings}\n`);
     expect(await folderRemoteUrl(folder, "main").catch((error: { code: string }) => error.code), settings).toBe(expected);
   }
+});
+
+test("pull requests go to an upstream at the same server, unless they are at the fork or the user has chosen that", async () => {
+  const location = await temporaryFolder();
+  await sh(location, "git init -q --template=; git remote add upstream https://git.example/acme/Shop.git");
+  const pathFor = async (fields: object, url = "https://git.example/ada/shop") =>
+    (await upstreamOf(stub({ location, isOwn: true }), url, { source: null, pullRequest: null, ...fields }))?.path;
+  expect(await pathFor({})).toBe("acme/Shop");
+  expect(await pathFor({}, "https://other.example/ada/shop")).toBeUndefined();
+  expect(await pathFor({ pullRequest: { url: "https://git.example/ada/shop/pulls/1" } })).toBeUndefined();
+  await sh(location, "git config remote.origin.gh-resolved base");
+  expect(await pathFor({})).toBeUndefined();
 });

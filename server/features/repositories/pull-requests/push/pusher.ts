@@ -49,6 +49,8 @@ export interface PushRequest extends Omit<NewPush, "pushBack"> {
   readonly isUnattended?: boolean;
   /** Branch that a pull request will be for. It must exist, and lack the commit. */
   readonly base?: string;
+  /** For a folder: the URL of the remote that has `base`, if the push goes to a fork of that. */
+  readonly baseUrl?: string | undefined;
   readonly signal: AbortSignal;
 }
 
@@ -208,8 +210,8 @@ function taken(branch: string): never {
 }
 
 /** Rejects a pull request that the host would reject, before its branch is pushed. */
-async function checkBase({ store, branches, commit }: Attempt, base: string): Promise<void> {
-  const tip = branches.get(base);
+async function checkBase({ store, branches, commit, access, baseUrl, signal }: Attempt, base: string): Promise<void> {
+  const tip = (baseUrl === undefined ? branches : (await listRefs({ ...access, url: baseUrl }, signal)).branches).get(base);
   if (tip === undefined) {
     const message = `The server has no branch ${base}. Push that branch first, or choose another base.`;
     throw invalidField("/base", "must be a branch at the server", message);
