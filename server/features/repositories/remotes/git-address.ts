@@ -123,13 +123,14 @@ function namedUrl(proxied: string, remote: string): string {
   const { origin, pathname } = new URL(proxied);
   const address = addressOf(remote);
   const name = address === null ? remote.replace(/^file:\/\//, "") : `${address.host}/${address.path}`;
+  // Git LFS cannot read a setting with `=` in its key.
   const shown = name.replace(/[^\w.:/~%-]/gu, (character) => Buffer.from(character).toString("hex").replace(/../g, "%$&"));
-  return `${origin}?git-proxy=${encodeURIComponent(pathname)},${shown.length}@${shown}`;
+  return `${origin}?git-proxy,${encodeURIComponent(pathname)},${shown.length}@${shown}`;
 }
 
 /** Returns the path and the query that a request to a `namedUrl` stands for; those of any other request unchanged. Pure. */
 export function proxiedPath(requested: string): string {
-  const [start, path = "", length] = /^\/\?git-proxy=([^,]+),(\d+)@/.exec(requested) ?? [];
+  const [start, path = "", length] = /^\/\?git-proxy,([^,]+),(\d+)@/.exec(requested) ?? [];
   if (start === undefined) return requested;
   return decodeURIComponent(path) + requested.slice(start.length + Number(length)).replace("&", "?");
 }
