@@ -50,7 +50,7 @@ export interface KnownAgent {
   readonly failureNotification?: object;
   /** Environment variables that keep it from storing the session of a test. */
   readonly checkEnv?: Readonly<Record<string, string>>;
-  /** Settings with which it has no tools, runs no hooks and stores as little as it can. */
+  /** Settings with which it has no tools, runs no hooks, fails early and stores as little as it can. */
   readonly withoutTools?: {
     readonly env?: Readonly<Record<string, string>>;
     readonly sessionMeta?: Readonly<Record<string, unknown>>;
@@ -59,6 +59,8 @@ export interface KnownAgent {
     /** File in its `home.variableFolder`, and the table in it whose MCP servers have to be disabled one by one. */
     readonly servers?: { readonly file: string; readonly table: string };
   };
+  /** Method that names a session. Without a name, it asks a model for one, in a further session that has the user's tools. */
+  readonly titleMethod?: string;
   /** Location of its sessions, if the gateway has to remove the files. */
   readonly projectFolders?: ProjectFolders;
   /** Command that deletes a session, in place of `session/delete`. */
@@ -174,6 +176,8 @@ export interface ForkFacts {
   readonly sharedHistoryMessage?: string;
 }
 
+/** Replaces the long instructions for coding. */
+const WRITER_INSTRUCTIONS = "You write texts for a developer.";
 /** Features of Codex that give it tools, run programs or store memories. */
 const CODEX_FEATURES = [
   ...["shell_tool", "unified_exec", "shell_snapshot", "view_image", "sleep_tool", "multi_agent", "goals", "tool_suggest", "skill_search"],
@@ -201,9 +205,9 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     },
     keyRetryNotification: { method: "_claude/sdkMessage", params: { message: { subtype: "api_retry", error_status: 401 } } },
     withoutTools: {
-      env: { CLAUDE_CODE_DISABLE_AUTO_MEMORY: "1" },
+      env: { CLAUDE_CODE_DISABLE_AUTO_MEMORY: "1", CLAUDE_CODE_MAX_RETRIES: "1" },
       sessionMeta: {
-        systemPrompt: "You write texts for a developer.",
+        systemPrompt: WRITER_INSTRUCTIONS,
         claudeCode: { options: { tools: [], strictMcpConfig: true, persistSession: false, settings: { disableAllHooks: true } } },
       },
     },
@@ -263,12 +267,14 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
       env: { INITIAL_AGENT_MODE: "read-only" },
       config: {
         features: Object.fromEntries(CODEX_FEATURES.map((name) => [name, false])),
+        instructions: WRITER_INSTRUCTIONS,
         web_search: "disabled",
         notify: [],
         history: { persistence: "none" },
       },
       servers: { file: "config.toml", table: "mcp_servers" },
     },
+    titleMethod: "session/set_title",
     omitsSubagentTokens: true,
     resumedModelNotice: "but is resuming with",
     discardsCommandContext: true,

@@ -30,6 +30,18 @@ async def test_a_turn_is_awaited_in_several_requests_with_one_key_beyond_the_tim
     assert requests[0].extensions["timeout"]["read"] > 1
 
 
+async def test_a_slow_request_reports_its_progress_until_it_has_a_result() -> None:
+    answers = [
+        httpx.Response(202, json={"step": "Pushing"}, headers={"content-type": "application/vnd.diminuendo.progress+json"}),
+        httpx.Response(200, json={"commit": "a", "branch": "b"}),
+    ]
+    steps: list[str] = []
+    async with httpx.AsyncClient(transport=httpx.MockTransport(lambda _: answers.pop(0))) as http:
+        rest = RestClient(URL, http=http, on_progress=lambda progress: steps.append(progress["step"]))
+        result = await rest.session_pull_requests.push(session_id="s", commit="a")
+    assert (result["branch"], steps) == ("b", ["Pushing"])
+
+
 def test_a_caller_who_sets_the_preference_gets_the_running_turn_and_an_error_has_it(rest: SyncRestClient) -> None:
     def run(prefer: str) -> str:
         result = rest.turns.run(agent_type="coding-agent", text="Greet", permissions="ask", idempotency_key="waits", prefer=prefer)

@@ -351,6 +351,13 @@ export class AcpInstance implements AgentInstance, RequestContext {
     await this.#pending.readUntil(this.#prompts.set(method, params));
   }
 
+  /** Keeps the agent from asking a model for the title of its session. Never rejects, because older versions lack the method. */
+  async preventTitle(): Promise<void> {
+    const method = this.known?.titleMethod;
+    if (method === undefined) return;
+    await this.#connection.agent.request(method, { sessionId: this.#session?.sessionId, title: "Question" }).catch(() => undefined);
+  }
+
   async close(): Promise<void> {
     if (!this.#isShuttingDown) {
       this.#beginShutdown();

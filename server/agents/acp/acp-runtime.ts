@@ -2,7 +2,7 @@ import { realpath } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
-import { waitAtMost } from "../../../packages/async/timeout.ts";
+import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import { withoutNpx } from "../agent-programs.ts";
 import { modelKeyNames } from "../entry-secrets.ts";
 import { withVirtualEnvironment } from "../home/virtual-environment.ts";
@@ -71,6 +71,7 @@ export class AcpRuntime implements AgentRuntime {
     const own = { ...context, launchSettings: { ...context.launchSettings, environment }, memory: { read: async () => stored, write } };
     const instance = await this.#start(own, []);
     try {
+      await untilAborted(instance.preventTitle(), question.signal);
       await askInstance(instance, question);
     } finally {
       const ended = this.#endCheck(instance, own).catch((error: unknown) =>

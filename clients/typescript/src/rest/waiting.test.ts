@@ -36,3 +36,19 @@ test("a caller who sets the preference gets the 202, and an error has the turn",
   request.refuse("TURN_TIMED_OUT", { turn: { text: "So far" } as never });
   expect(await failed).toMatchObject({ code: "TURN_TIMED_OUT", turn: { text: "So far" } });
 });
+
+test("a slow request reports its progress, outlasts a rate limit, and ends with its own 202", async () => {
+  const gateway = await ScriptedHttpGateway.start();
+  const clock = stopClock();
+  const next = () => clock.advanceUntil(gateway.next());
+  const steps: string[] = [];
+  const rest = new RestClient({ url: gateway.url, maxRetries: 0 });
+  const result = rest.sessions.rewind({ sessionId: "s", body: { turnId: "t" } }, { onProgress: ({ step }) => void steps.push(step) });
+  const first = await gateway.next();
+  first.answer(202, { step: "Working" }, { "content-type": "application/vnd.diminuendo.progress+json" });
+  (await next()).refuse("RATE_LIMITED");
+  const last = await next();
+  last.answer(202, { turnId: "t" });
+  expect([(await result).body, steps]).toEqual([{ turnId: "t" }, ["Working"]]);
+  expect(last.headers).toMatchObject({ prefer: "wait=2", "idempotency-key": first.headers["idempotency-key"] });
+});

@@ -25,6 +25,7 @@ test.each<[Partial<Work>, object]>([
   [{ log: ["feat(cart): add tax", "fix: round", "Release"] }, { message: "fix: the total" }],
   [{ log: ["[SHOP-3] Add tax"] }, { title: "[SHOP-12] Fix the total" }],
   [{ log: ["OPS-3: Add tax"] }, { title: "Fix the total" }],
+  [{ name: "Round a.js. Then run the…" }, { message: "Round a.js" }],
   [{ commits: ["Round"] }, { message: "Update cart.ts", title: "Fix the total" }],
   [{ commits: ["Round"], pending: [] }, { title: "Round" }],
   [{ template: "## Why" }, { body: "- `src/cart.ts` +2 −1\n\n## Why" }],

@@ -119,9 +119,9 @@ function filesSubject(files: readonly ChangedFile[]): string {
   return names.length <= 2 ? `Update ${names.join(" and ")}` : `Update ${names[0]} and ${names.length - 1} more files`;
 }
 
-/** Gives a subject the prefix that most commits of the repository have. */
+/** Cuts a subject after its first sentence, and gives it the prefix that most commits of the repository have. */
 function styled(given: string, { log, branch, conversation }: Work): string {
-  const subject = redactSecrets(given).replace(/\.$/, "");
+  const subject = redactSecrets(given).replace(/(?<=\p{L}{2})[.!?]( \p{Lu}.*)?$/u, "");
   const isUsual = (pattern: RegExp) => 2 * log.filter((message) => pattern.test(message)).length > log.length;
   if (isUsual(CONVENTIONAL) && !CONVENTIONAL.test(subject)) {
     const type = /^(fix|repair|correct)\b/i.test(subject) ? "fix" : /^(add|implement|support|create)\b/i.test(subject) ? "feat" : "chore";

@@ -79,7 +79,7 @@ export class SideQuestions {
         code = "AGENT_FAILED",
         message = "",
       } = await this.#checks.check(agentType, call.membership, use, { session, meter: answer.meter });
-      if (!ready) throw new GatewayError(code, message);
+      if (!ready) throw new GatewayError(code, code === "UPSTREAM_TIMEOUT" ? "The agent did not answer in time." : message);
       isComplete = true;
       return answer.text;
     } finally {
