@@ -1105,6 +1105,11 @@ export interface SessionDiscardsCreateInput {
    * different request, or if the first request is still being processed.
    */
   idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
   body: WithDefaults<NewDiscard, "ignoreWhitespace">;
 }
 
@@ -1119,6 +1124,11 @@ export interface SessionDiscardsUndoInput {
    * different request, or if the first request is still being processed.
    */
   idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
   body: WithDefaults<NewUndo, "overwrite">;
 }
 
@@ -3344,6 +3354,11 @@ export interface CheckoutsCreatePullRequestInput {
    * different request, or if the first request is still being processed.
    */
   idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
   body: WithDefaults<NewSessionPullRequest, "body" | "draft">;
 }
 

@@ -343,7 +343,7 @@ interface Checkouts {
   )
   createPullRequest(
     @path sessionId: SessionId,
-    ...IdempotentRequest,
+    ...SlowRequest,
     @body body: NewSessionPullRequest,
-  ): CreatedAtGithub<GithubPullRequest> | Problem;
+  ): CreatedAtGithub<GithubPullRequest> | InProgress | Problem;
 }

@@ -58,9 +58,9 @@ interface SessionDiscards {
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED, ErrorCode.NOT_FOUND,
     ErrorCode.FILE_NOT_FOUND, ErrorCode.TURN_IN_PROGRESS, ErrorCode.PATH_OUTSIDE_WORKSPACE, ErrorCode.INVALID_STATE, ErrorCode.CONFLICT
   )
-  create(@path sessionId: SessionId, ...IdempotentRequest, @body body: NewDiscard): {
+  create(@path sessionId: SessionId, ...SlowRequest, @body body: NewDiscard): {
     @body body: DiscardReceipt;
-  } | Problem;
+  } | InProgress | Problem;
 
   /**
    * Undoes a discard. Later edits stay. If they overlap the discarded changes, it fails with `CONFLICT` and a detail for `/body/overwrite`.
@@ -74,9 +74,9 @@ interface SessionDiscards {
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED, ErrorCode.NOT_FOUND,
     ErrorCode.TURN_IN_PROGRESS, ErrorCode.INVALID_STATE, ErrorCode.CONFLICT
   )
-  undo(@path sessionId: SessionId, @path discardId: DiscardId, ...IdempotentRequest, @body body: NewUndo): {
+  undo(@path sessionId: SessionId, @path discardId: DiscardId, ...SlowRequest, @body body: NewUndo): {
     @body body: DiscardReceipt;
-  } | Problem;
+  } | InProgress | Problem;
 }
 
 /** Discarding changes. */

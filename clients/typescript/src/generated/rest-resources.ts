@@ -3627,7 +3627,7 @@ export class SessionDiscardsRest {
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/discards`.
    */
   create(input: SessionDiscardsCreateParams, options?: RequestOptions): Promise<Answer<DiscardReceipt>> {
-    return this.#rest.request<DiscardReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/discards","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<DiscardReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/discards","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
   }
 
   /**
@@ -3637,7 +3637,7 @@ export class SessionDiscardsRest {
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/discards/{discardId}/undo`.
    */
   undo(input: SessionDiscardsUndoParams, options?: RequestOptions): Promise<Answer<DiscardReceipt>> {
-    return this.#rest.request<DiscardReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/discards/{discardId}/undo","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<DiscardReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/discards/{discardId}/undo","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
   }
 }
 
@@ -6185,7 +6185,7 @@ export class CheckoutsRest {
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/pull-request`.
    */
   createPullRequest(input: CheckoutsCreatePullRequestParams, options?: RequestOptions): Promise<Answer<GithubPullRequest>> {
-    return this.#rest.request<GithubPullRequest>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pull-request","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
+    return this.#rest.request<GithubPullRequest>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pull-request","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"},"statuses":[201]}, input, options);
   }
 }
 

@@ -17,7 +17,7 @@ export interface UploadSource {
   slice(start: number, end: number): { arrayBuffer(): Promise<ArrayBuffer> };
 }
 
-export interface UploadOptions extends RequestOptions {
+export interface UploadOptions extends Pick<RequestOptions, "signal"> {
   /** Name of the file. That of the source by default. */
   readonly name?: string;
   /** Keep the file until somebody deletes it, even if no prompt uses it. */

@@ -3806,6 +3806,7 @@ class SessionDiscardsOperations:
                 },
             ),
             takes_key=True,
+            is_slow=True,
             body=gathered(
                 {
                     "from": from_,
@@ -3857,6 +3858,7 @@ class SessionDiscardsOperations:
                 },
             ),
             takes_key=True,
+            is_slow=True,
             body=gathered(
                 {},
                 {
@@ -12903,6 +12905,7 @@ class CheckoutsOperations:
             ),
             statuses=[201],
             takes_key=True,
+            is_slow=True,
             body=gathered(
                 {
                     "title": title,

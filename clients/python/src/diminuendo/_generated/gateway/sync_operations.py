@@ -3805,6 +3805,7 @@ class SyncSessionDiscardsOperations:
                 },
             ),
             takes_key=True,
+            is_slow=True,
             body=gathered(
                 {
                     "from": from_,
@@ -3856,6 +3857,7 @@ class SyncSessionDiscardsOperations:
                 },
             ),
             takes_key=True,
+            is_slow=True,
             body=gathered(
                 {},
                 {
@@ -12902,6 +12904,7 @@ class SyncCheckoutsOperations:
             ),
             statuses=[201],
             takes_key=True,
+            is_slow=True,
             body=gathered(
                 {
                     "title": title,
