@@ -110,9 +110,9 @@ export const SessionBranchRead_query = validate_14146ca7ea76;
 export const SessionBranchUpdate_path = validate_cf5f523dbbaa;
 export const SessionBranchUpdate_header = validate_2764cfe11555;
 export const SessionDiscardsCreate_path = validate_cf5f523dbbaa;
-export const SessionDiscardsCreate_header = validate_8308e4d4dcc9;
+export const SessionDiscardsCreate_header = validate_2764cfe11555;
 export const SessionDiscardsUndo_path = validate_af10553d4c6b;
-export const SessionDiscardsUndo_header = validate_8308e4d4dcc9;
+export const SessionDiscardsUndo_header = validate_2764cfe11555;
 export const SessionDeliveryWaysRead_path = validate_cf5f523dbbaa;
 export const SessionPullRequestsPush_path = validate_cf5f523dbbaa;
 export const SessionPullRequestsPush_header = validate_2764cfe11555;
@@ -412,7 +412,7 @@ export const GithubCreatePullRequest_path = validate_8faae36bfff6;
 export const GithubCreatePullRequest_header = validate_8308e4d4dcc9;
 export const CheckoutsRead_path = validate_cf5f523dbbaa;
 export const CheckoutsCreatePullRequest_path = validate_cf5f523dbbaa;
-export const CheckoutsCreatePullRequest_header = validate_8308e4d4dcc9;
+export const CheckoutsCreatePullRequest_header = validate_2764cfe11555;
 
 const func_0044e423799d = codePoints;
 
