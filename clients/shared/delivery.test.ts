@@ -19,6 +19,7 @@ test.each<[string, object, string | undefined]>([
   ["an outdated pull request", { ...open({ commit: "a" }), ways: ["merge", "pull_request"] }, "pull_request"],
   ["a pull request with a colleague's commit", { ...open({ commit: "z" }), ...delivered("push") }, undefined],
   ["a start from a pull request", { session: { source: { remote: "origin", head: "login", pullRequest: 4 } } }, "push"],
+  ["no work since such a start", { session: { ...open().session, source: { pullRequest: 1 } } }, undefined],
   ["a pull request with conflicts", { ...open(), ...conflict }, "resolve"],
   ["a merge with conflicts", { ...dirty, ...conflict, ways: ["merge"] }, "resolve"],
   ["an unfinished rebase", { ...dirty, branch: { operation: {} } }, "resolve"],

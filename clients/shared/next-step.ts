@@ -71,6 +71,8 @@ function isUndelivered(way: Way, { session, changes, branch, deliveries }: Situa
   const has = (how: string, delivered: string | null) => deliveries.some((each) => each.how === how && each.commit === delivered);
   if (way === "commit" || (changes.commits.length === 0 && !hasWork(changes))) return false;
   if (way === "apply") return !has(way, changes.checkpoint);
+  // The pull request that the session began from has its commits, too.
+  if (way === "pull_request" && session.pullRequest?.state === "open" && session.pullRequest.commit === changes.head) return false;
   const isPushed = has("push", changes.head) || session.pullRequest?.commit === changes.head;
   const isAtOwnBranch = branch?.head === changes.head && branch.isPushed;
   if (way === "push") return !isPushed && (updatedSource(session) !== undefined || !isAtOwnBranch);

@@ -51,8 +51,7 @@ test("a pull request is created from the review, shows a failed check, and is re
   await host.reportFailure(await git(host.pushUrl, "rev-parse", source?.branch ?? ""));
   await call("GET", `/sessions/${id}/pull-request`);
   await page.locator(".page-header").getByRole("link", { name: "#1 · 1 check failed" }).waitFor();
-  await page.locator(".changes").getByRole("button", { name: "Ask the agent to fix it" }).click();
-  await expect.poll(() => page.getByRole("textbox").inputValue()).toMatch(/pull request #1 failed.*\n- test/);
+  await page.locator(".split-button").getByRole("button", { name: "Send 1 failed check" }).waitFor();
 
   await runShell(client, id, "echo 2 > login.js && git commit -qa --amend -m Two");
   await page.getByRole("button", { name: "Update pull request" }).click();
