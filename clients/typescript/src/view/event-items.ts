@@ -33,6 +33,7 @@ type EventWithoutItems = Extract<
       | "queue.updated"
       | "file_restored"
       | "file_saved"
+      | "branch.updated"
       | `changes.${string}`
       | `checkpoint.${string}`
       | `commit.${string}`
