@@ -70,10 +70,10 @@ test("a session gets a remote that its folder has gained, and an import reaches 
   const work = "git fetch -q --all; git branch -r --list '*/main'; git push -q 2>&1; git config remote.origin.url";
   expect(await here.shell(id, work)).toBe(`  folder/main\n  origin/main\n${url}`);
   expect(await git(server.pathOf("shop"), "branch")).toContain(id.slice(0, 8));
-  const key = /\/git\/([\w-]+)/.exec(await readFile(join(here.gateway.dataDir, "sessions", id, "workspace/.git/FETCH_HEAD"), "utf8"));
+  expect(await readFile(join(here.gateway.dataDir, "sessions", id, "workspace/.git/FETCH_HEAD"), "utf8")).not.toMatch(/[\w-]{43}/);
   await here.shell(id, "git remote -v");
   const { archive } = await here.ada.export();
-  expect(Object.values(await entriesOf(archive)).join()).not.toMatch(new RegExp(`token-of-ada|${key?.[1]}`));
+  expect(Object.values(await entriesOf(archive)).join()).not.toMatch(/token-of-ada|git(?:\/|%2F)[\w-]{43}/);
 
   expect((await there.ada.import(archive)).problems).toEqual([]);
   expect(await there.shell(id, work)).toBe(`  folder/main\n  origin/main\n${url}`);

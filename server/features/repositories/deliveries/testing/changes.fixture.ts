@@ -42,6 +42,7 @@ export default {
       const { path, to } = await changed(tenant);
       return { path, body: { tree: to } };
     },
+    "SessionBranchNames.rename": async (tenant) => ({ path: (await changed(tenant)).path }),
     "SessionBranch.read": async (tenant) => ({ path: (await shared(tenant)).path }),
     "SessionBranch.update": async (tenant) => {
       const { path, location } = await changed(tenant);
