@@ -129,7 +129,11 @@ function RunState({ sessionId, command, process, isListening }: RunStateProps): 
     <div>
       <p class={code === undefined ? "soft" : "bad"} role="status">
         {process !== undefined && code === undefined && <span class="dot working" />}
-        {process === undefined ? "Its page appears here." : code === undefined ? "Waiting for it to open a port…" : `It ${ended}.`}
+        {process === undefined
+          ? "Start a server, and its page appears here."
+          : code === undefined
+            ? "Waiting for it to open a port…"
+            : `It ${ended}.`}
       </p>
       <Button size="small" onClick={() => askAgent(sessionId, prompt)}>
         Ask the agent

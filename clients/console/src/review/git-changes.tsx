@@ -20,6 +20,7 @@ import { OtherComments } from "./comments/comment-card.tsx";
 import { AlsoPublished, CommitList } from "./delivery/also-published.tsx";
 import { ChangedFileCard } from "./diff/changed-file.tsx";
 import { ChangesFrame } from "./diff/changes-frame.tsx";
+import { LastDiscard } from "./discarding/discard.tsx";
 import { GitIcon } from "./git-icons.tsx";
 import { lookBefore, looksAt, withLook } from "./last-look.ts";
 import { openThreads } from "./pull-request/feedback.ts";
@@ -116,6 +117,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
         from={shown.from}
         to={shown.to}
         mayChange={mayChange(session)}
+        mayDiscard={mayChange(session) && !isSince}
         ignoreWhitespace={ignoreWhitespace}
       />
     );
@@ -126,6 +128,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
       scope={choice}
       files={shown?.items ?? []}
       draw={draw}
+      footer={<LastDiscard view={view} />}
     >
       <div ref={notes} class="changes-notes">
         <header class="review-header">

@@ -10,6 +10,7 @@ import { memo } from "../../ui/memo.ts";
 import { Skeleton } from "../../ui/status.tsx";
 import { useLoaded } from "../../ui/use-loaded.ts";
 import { shownComments } from "../comments/line-comments.ts";
+import { DiscardHunk, FileMenu } from "../discarding/discard.tsx";
 import { remarksOn } from "../file-remarks.ts";
 import { threadNotes } from "../pull-request/threads.tsx";
 import { numberedLines } from "./diff-lines.ts";
@@ -30,6 +31,7 @@ interface ChangedFileProps {
   readonly from: string;
   readonly to: string;
   readonly mayChange: boolean;
+  readonly mayDiscard?: boolean;
   readonly ignoreWhitespace?: boolean;
   /** If present, `from` and `to` are sides of this comparison instead of trees. */
   readonly comparisonId?: string;
@@ -37,7 +39,7 @@ interface ChangedFileProps {
 
 /** A file that differs between two trees. Its diff is loaded, and loaded again for other trees, only while it is unfolded, and in sight or has comments. */
 export const ChangedFileCard = memo(
-  ({ sessionId, file, from, to, mayChange, ignoreWhitespace = false, comparisonId }: ChangedFileProps) => {
+  ({ sessionId, file, from, to, mayChange, mayDiscard = false, ignoreWhitespace = false, comparisonId }: ChangedFileProps) => {
     const { path, oldPath, additions, deletions, binary, change, mode } = file;
     const element = useRef<HTMLElement>(null);
     const isNeeded = useIsInSight(element) || shownComments(sessionId).some((comment) => comment.path === path);
@@ -73,6 +75,13 @@ export const ChangedFileCard = memo(
           : "Empty";
     const isFile = comparisonId === undefined && change !== "deleted" && (mode === "file" || mode === "executable");
     const imageType = binary && isFile ? imageTypeOf(path) : null;
+    const menu = comparisonId === undefined && (
+      <FileMenu sessionId={sessionId} file={file} from={from} to={to} firstHunk={diff?.hunks[0]} mayDiscard={mayDiscard} />
+    );
+    const hunkAction = (index: number) => {
+      const hunk = diff?.hunks[index];
+      return diff && hunk && <DiscardHunk sessionId={sessionId} file={file} hunk={hunk} {...diff.range} />;
+    };
     return (
       <FileSection
         sessionId={sessionId}
@@ -85,6 +94,8 @@ export const ChangedFileCard = memo(
         removed={deletions}
         remarks={remarksOn(file)}
         lines={lines}
+        actions={menu}
+        hunkAction={mayDiscard && change !== "created" && isFile ? hunkAction : undefined}
         notes={comparisonId === undefined ? threadNotes(sessionId, path, mayChange) : undefined}
         warning={file.hook ? "This file is a git hook or configures hooks. It can run on the machine of whoever checks it out." : undefined}
       >

@@ -28,6 +28,8 @@ interface ChangesFrameProps<File> {
   readonly draw: (file: File) => ComponentChildren;
   /** The path of each note of other people, which the tree counts. */
   readonly noted?: readonly string[];
+  /** Shown below the files. */
+  readonly footer?: ComponentChildren;
   /** Shown above the files. */
   readonly children: ComponentChildren;
 }
@@ -39,6 +41,7 @@ export function ChangesFrame<File extends ListedFile>({
   files,
   draw,
   noted = [],
+  footer,
   children,
 }: ChangesFrameProps<File>): JSX.Element {
   const scroller = useRef<HTMLDivElement>(null);
@@ -83,6 +86,7 @@ export function ChangesFrame<File extends ListedFile>({
         <div ref={scroller} class="pane-scroller" tabIndex={0}>
           {children}
           <FileList sessionId={sessionId} files={files} wanted={wanted} draw={draw} />
+          {footer}
         </div>
       </div>
     </div>

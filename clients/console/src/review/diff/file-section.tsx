@@ -77,7 +77,6 @@ export function FileSection({ sessionId, file, element, lines, mayChange, isFile
             </span>
           </Button>
         </h3>
-        {shown.actions}
         {isFile && mayChange && hasLines && (
           <Link to={{ page: "file", sessionId, path, query: "?edit" }} class="icon-button" aria-label={`Edit ${path}`} title="Edit">
             <Icon name="edit" size={14} />
@@ -93,6 +92,7 @@ export function FileSection({ sessionId, file, element, lines, mayChange, isFile
             <Drawing node={Download} size={14} />
           </Button>
         )}
+        {shown.actions}
         <label class="check">
           <input type="checkbox" aria-label={`Viewed ${path}`} checked={isChecked} onChange={check} />
           Viewed

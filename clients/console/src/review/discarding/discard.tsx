@@ -1,5 +1,5 @@
 import Undo from "lucide/dist/esm/icons/undo-2.mjs";
-import type { ComponentChildren, JSX } from "preact";
+import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { ChangedFile, DiffHunk, NewDiscard } from "#sdk";
 import type { SessionView } from "#sdk/view";
@@ -20,25 +20,23 @@ interface ReviewedFile {
 }
 
 interface FileMenuProps extends ReviewedFile {
-  /** Line at which an editor opens the file. */
-  readonly line: number | undefined;
+  /** An editor opens the file at its first change. */
+  readonly firstHunk: DiffHunk | undefined;
   readonly mayDiscard: boolean;
-  /** Further items. */
-  readonly children?: ComponentChildren;
 }
 
 /** Whether this page has asked for a discard whose line has not appeared yet. */
 let isExpected = false;
 
 /** The actions for a changed file. */
-export function FileMenu({ line, mayDiscard, children, ...reviewed }: FileMenuProps): JSX.Element {
+export function FileMenu({ firstHunk, mayDiscard, ...reviewed }: FileMenuProps): JSX.Element {
   const { sessionId, file } = reviewed;
   const { start, isBusy, dialog } = useDiscard(reviewed, {});
+  const line = firstHunk && Math.max(1, firstHunk.newStart + firstHunk.lines.findIndex((text) => !text.startsWith(" ")));
   return (
     <>
       <Menu label={`Actions for ${file.path}`} icon="more">
         {file.change !== "deleted" && <EditorItems sessionId={sessionId} path={file.path} line={line} />}
-        {children}
         {mayDiscard && (
           <MenuItem isDangerous disabled={isBusy} onClick={start}>
             Discard changes
