@@ -59,7 +59,7 @@ test("Vite starts from the preview and updates a module in it, HTML is rendered,
   await page.keyboard.type("FREE", { delay: 20 });
   expect([await composer.inputValue(), await coupon.inputValue()]).toEqual(["Add tea", "FREE"]);
   await page.getByLabel("Path or address").click();
-  for (const key of ["Tab", "Tab", "End", "!"]) await page.keyboard.press(key, { delay: 20 });
+  for (const key of ["Tab", "Tab", "Tab", "End", "!"]) await page.keyboard.press(key, { delay: 20 });
   expect(await coupon.inputValue()).toBe("FREE!");
 
   await page.getByRole("link", { name: `http://localhost:${port}/cart` }).click();
