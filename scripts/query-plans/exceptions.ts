@@ -132,6 +132,10 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     ],
   },
   {
+    reason: "Stops at the last prompt. Runs once after a session was loaded, rewound or had a discard.",
+    statements: ["server/sessions/history/discards.ts: WHERE seq > coalesce"],
+  },
+  {
     reason: "Stops at the first checkpoint from one end of the log. Each turn of a session with a repository has one.",
     statements: [
       "server/sessions/changes/checkpoint-history.ts: 'checkpoint.created' ORDER BY seq",
