@@ -40,7 +40,7 @@ interface GitChangesProps extends TabProps {
   readonly withoutGit: (failure: ComponentChildren) => JSX.Element;
 }
 
-/** The changes of a session's repository, and the actions that deliver them. */
+/** The changes of a session's repository. */
 export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: GitChangesProps): JSX.Element {
   const { id: sessionId } = session;
   const [wanted, setWanted] = useState<"branch" | "push" | "uncommitted" | "since">("branch");
@@ -88,7 +88,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
         <option value="since" disabled={lastLook === undefined}>
           Since I last looked
         </option>
-        {(value?.branch.unpushed !== undefined || wanted === "push") && <option value="push">All that a push publishes</option>}
+        {(value?.hasUnpushed || wanted === "push") && <option value="push">All that a push publishes</option>}
         <option value="uncommitted">Uncommitted changes</option>
         <optgroup label="Turns">
           {view.turns.toReversed().map(({ id, start }) => (

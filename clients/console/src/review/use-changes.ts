@@ -17,8 +17,8 @@ interface Review {
   readonly ignoreWhitespace: boolean;
   /** Its later pages are added as they arrive. */
   readonly shown: ChangedFilePage;
-  /** The changes of the whole branch. Their files may be missing. */
-  readonly branch: ChangedFilePage;
+  /** Whether a push publishes commits of the folder, as of the last review that reports them. */
+  readonly hasUnpushed: boolean;
   /** The state of the turns when it was requested. */
   readonly turns: string;
 }
@@ -103,7 +103,7 @@ export function useChanges(sessionId: string, view: SessionView, scope: Scope, i
 /** Reads all pages of a review. Shows them as they arrive, unless that would shorten the list of the same scope. */
 async function readReview(
   sessionId: string,
-  wanted: Omit<Review, "shown" | "branch">,
+  wanted: Omit<Review, "shown" | "hasUnpushed">,
   fetch: boolean,
   known: Review | null,
   show: (review: Review) => void,
@@ -111,14 +111,14 @@ async function readReview(
   const { scope, ignoreWhitespace } = wanted;
   const query = { ...queryOf(sessionId, scope), ignoreWhitespace, fetch };
   let { body: shown } = await rest.sessionChanges.list(query);
-  const branch = scope === "branch" ? shown : (await rest.sessionChanges.list({ sessionId, limit: 1, fetch: false })).body;
+  const hasUnpushed = scope === "branch" || scope === "push" ? shown.unpushed !== undefined : known?.hasUnpushed === true;
   const earlier = known?.scope === scope ? known.shown : null;
   if (earlier?.checkpoint === shown.checkpoint && earlier.from === shown.from && known?.ignoreWhitespace === ignoreWhitespace) {
     shown = { ...shown, items: earlier.items, nextCursor: earlier.nextCursor };
   }
   while (shown.nextCursor !== null) {
-    if (earlier === null) show({ ...wanted, shown, branch });
+    if (earlier === null) show({ ...wanted, shown, hasUnpushed });
     shown = await withNextPage(query, shown, shown.nextCursor);
   }
-  show({ ...wanted, shown, branch });
+  show({ ...wanted, shown, hasUnpushed });
 }
