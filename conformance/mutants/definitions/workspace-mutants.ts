@@ -39,8 +39,9 @@ export const CHANGE_MUTANTS: readonly Mutant[] = [
         ? { status: 200, headers: JSON_TYPE, body: { commit: "0".repeat(40), tree: "0".repeat(40) } }
         : answer,
   })),
-  onHttp({ name: "draft-without-message", rule: "REST-DRAFT-1", about: "Omits the commit message of a draft." }, () => ({
-    answer: (request, answer) => (request.path.endsWith("/drafts") ? withoutField(answer, "message") : answer),
+  onHttp({ name: "draft-without-message", rule: "REST-DRAFT-1", about: "Leaves the commit message of a draft empty." }, () => ({
+    answer: (request, answer) =>
+      request.path.endsWith("/drafts") ? { ...answer, body: { ...(answer.body as object), message: "" } } : answer,
   })),
   onHttp({ name: "feedback-of-nothing", rule: "REST-PULL-2", about: "Returns feedback for a session without a pull request." }, () => ({
     answer: (request, answer) =>
