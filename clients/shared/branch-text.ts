@@ -1,4 +1,13 @@
-import type { BranchComparison, BranchState, BranchUpdated, NewBranchUpdate, UnfinishedOperation } from "#sdk";
+import type {
+  BranchComparison,
+  BranchState,
+  BranchUpdated,
+  NewBranchUpdate,
+  RestClient,
+  Session,
+  UnfinishedOperation,
+  UpdateMethod,
+} from "#sdk";
 
 /** A branch that a session can be updated from. */
 export type BranchSide = NonNullable<NewBranchUpdate["from"]>;
@@ -33,4 +42,19 @@ export function operationText({ kind }: UnfinishedOperation): string {
 export function updateText({ how, branch = "", hasConflicts }: BranchUpdated): string {
   const done = { merge: `merged ${branch}`, rebase: `rebased on ${branch}`, continue: "continued the update", abort: "aborted the update" };
   return hasConflicts ? `${done[how]}, with conflicts` : done[how];
+}
+
+/** Returns the method that the user has last chosen for a session's repository; undefined if there is none. Never rejects. */
+export async function readMethod(rest: RestClient, session: Session): Promise<UpdateMethod | undefined> {
+  const chosen = (await rest.me.readPreferences().catch(() => null))?.body.preferences[preferenceOf(session)];
+  return chosen === "merge" || chosen === "rebase" ? chosen : undefined;
+}
+
+/** Stores a method as the user's choice for a session's repository. Never rejects. */
+export async function rememberMethod(rest: RestClient, session: Session, method: UpdateMethod): Promise<void> {
+  await rest.me.updatePreferences({ body: { preferences: { [preferenceOf(session)]: method } } }).catch(() => undefined);
+}
+
+function preferenceOf({ source }: Session): string {
+  return `update.${source?.repositoryId ?? "github"}`;
 }

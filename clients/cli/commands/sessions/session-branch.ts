@@ -1,5 +1,5 @@
-import type { BranchState, BranchUpdateReceipt } from "#sdk";
-import { comparisonsOf, distanceText, operationText } from "../../../shared/branch-text.ts";
+import type { BranchState, BranchUpdateReceipt, RestClient, UpdateMethod } from "#sdk";
+import { comparisonsOf, distanceText, operationText, readMethod, rememberMethod } from "../../../shared/branch-text.ts";
 import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
@@ -41,7 +41,12 @@ export const COMMANDS = [
         about: "base, folder for the branch that you have checked out, or pushed for the session's branch at the server (default: base)",
         choices: ["base", "folder", "pushed"],
       },
-      method: { type: "string", value: "WAY", about: "merge or rebase (default: by your pull.rebase)", choices: ["merge", "rebase"] },
+      method: {
+        type: "string",
+        value: "WAY",
+        about: "merge or rebase (default: your last choice, else by your pull.rebase)",
+        choices: ["merge", "rebase"],
+      },
       resolve: { type: "boolean", about: "start a turn in which the agent resolves conflicts, also those of an unfinished update" },
       continue: { type: "boolean", about: "complete an unfinished merge or rebase whose conflicts are resolved" },
       abort: { type: "boolean", about: "undo an unfinished merge or rebase" },
@@ -65,7 +70,11 @@ export const COMMANDS = [
         return { json: { ...operation, turnId }, footer };
       }
       const action = abort ? "abort" : options.continue ? "continue" : "start";
-      const { body: receipt } = await rest.sessionBranch.update({ sessionId, body: { action, ...chosen, ...skippedSteps(options) } });
+      const way = action === "start" && (await methodField(rest, sessionId, method));
+      const { body: receipt } = await rest.sessionBranch.update({
+        sessionId,
+        body: { action, ...chosen, ...way, ...skippedSteps(options) },
+      });
       const { outcome, conflicts, prompt, warning } = receipt;
       const note = [OUTCOMES[outcome], ...pathLines(conflicts)].join("\n");
       const result = { json: receipt, note, ...(warning !== undefined && { warning: harmless(warning) }) };
@@ -79,6 +88,14 @@ export const COMMANDS = [
     },
   }),
 ];
+
+/** Remembers a given method, or else returns the remembered one. */
+async function methodField(rest: RestClient, sessionId: string, given: UpdateMethod | undefined): Promise<{ method?: UpdateMethod }> {
+  const { body: session } = await rest.sessions.read({ sessionId });
+  if (given !== undefined) await rememberMethod(rest, session, given);
+  const method = given ?? (await readMethod(rest, session));
+  return method === undefined ? {} : { method };
+}
 
 function stateText(state: BranchState): string {
   const { operation, missingBase } = state;

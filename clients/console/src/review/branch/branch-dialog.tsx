@@ -1,15 +1,16 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import type { BranchState, NewBranchUpdate, Session, UnfinishedOperation } from "#sdk";
-import { type BranchSide, comparisonsOf, distanceText, nextSide, operationText } from "../../../../shared/branch-text.ts";
+import type { BranchState, NewBranchUpdate, Session, UnfinishedOperation, UpdateMethod } from "#sdk";
+import { type BranchSide, comparisonsOf, distanceText, nextSide, operationText, rememberMethod } from "../../../../shared/branch-text.ts";
 import { visibleText } from "../../content/visible-text.tsx";
 import { mayChange } from "../../gateway/may-change.ts";
+import { rest } from "../../gateway/rest.ts";
 import { runTurn } from "../../gateway/run-turn.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Problem, useAction } from "../../ui/form.tsx";
 import { Switch } from "../../ui/switch.tsx";
-import { branchOf, chosenMethod, loadBranch, updateBranch } from "./branch-state.ts";
+import { branchOf, loadBranch, updateBranch } from "./branch-state.ts";
 import { useSkippedSteps } from "./skipped-steps.tsx";
 import { withDetails } from "./with-details.ts";
 
@@ -52,8 +53,11 @@ export function BranchDialog({ session, state, from, error, isBusy, onClose }: B
   const others = comparisonsOf(state);
   const behind = others.filter((other) => other.behind > 0);
   const selected = behind.find(({ side }) => side === (chosen ?? nextSide(state))) ?? behind[0];
-  const remembered = chosenMethod(session);
-  const method = remembered.current.value ?? state.method;
+  const method = branchOf(id).method.value ?? state.method;
+  const choose = (next: UpdateMethod) => {
+    branchOf(id).method.value = next;
+    void rememberMethod(rest, session, next);
+  };
   const isOffered = mayChange(session) && (operation ?? selected) !== undefined;
   const step = branchOf(id).step.value;
   const disabled = isBusy || action.isBusy || step !== null;
@@ -123,7 +127,7 @@ export function BranchDialog({ session, state, from, error, isBusy, onClose }: B
       )}
       {isOffered && operation === undefined && selected !== undefined && (
         <div class="dialog-actions">
-          <Switch label="Method" value={method} choices={METHODS} onChange={remembered.set} />
+          <Switch label="Method" value={method} choices={METHODS} onChange={choose} />
           <Button variant="primary" disabled={disabled} onClick={() => update({ from: selected.side, method })}>
             {selected.conflicts?.length ? "Update and resolve" : "Update"}
           </Button>

@@ -2,12 +2,11 @@ import { type Signal, signal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import type { BranchState, NewBranchUpdate, RequestProgress, Session, UpdateMethod } from "#sdk";
 import type { SessionView } from "#sdk/view";
-import type { BranchSide } from "../../../../shared/branch-text.ts";
+import { type BranchSide, readMethod } from "../../../../shared/branch-text.ts";
 import { rest } from "../../gateway/rest.ts";
 import { runTurn } from "../../gateway/run-turn.ts";
 import { announce } from "../../page/announce.ts";
 import { showProblem } from "../../page/problems.ts";
-import { type Stored, stored } from "../../page/stored.ts";
 
 /** The branch of a session on this page. */
 interface Branch {
@@ -15,6 +14,8 @@ interface Branch {
   readonly state: Signal<BranchState | null>;
   /** Set while its dialog is open. */
   readonly dialog: Signal<{ readonly from?: BranchSide | undefined; readonly error?: Error } | null>;
+  /** The method that the person has chosen for its repository. */
+  readonly method: Signal<UpdateMethod | undefined>;
   /** The step of the running update; null if none runs. */
   readonly step: Signal<string | null>;
   /** Number of the latest request for the state. */
@@ -28,7 +29,13 @@ const FETCHING_MS = 3000;
 const branches = new Map<string, Branch>();
 
 export function branchOf(sessionId: string): Branch {
-  const branch = branches.get(sessionId) ?? { state: signal(null), dialog: signal(null), step: signal(null), requests: 0 };
+  const branch = branches.get(sessionId) ?? {
+    state: signal(null),
+    dialog: signal(null),
+    method: signal(undefined),
+    step: signal(null),
+    requests: 0,
+  };
   branches.set(sessionId, branch);
   return branch;
 }
@@ -50,7 +57,13 @@ export async function loadBranch(sessionId: string, query: { fetch?: boolean; ta
 }
 
 /** Returns the state of a branch, and keeps it fresh while the page is visible. */
-export function useBranchState({ id, archived, pullRequest }: Session, view: SessionView): BranchState | null {
+export function useBranchState(session: Session, view: SessionView): BranchState | null {
+  const { id, archived, pullRequest } = session;
+  useEffect(() => {
+    void readMethod(rest, session).then((method) => {
+      branchOf(id).method.value = method;
+    });
+  }, [id]);
   const state = branchOf(id).state.value;
   // Taking a checkpoint for each new one would keep two pages loading.
   const renew = () => void loadBranch(id, { takeCheckpoint: false });
@@ -73,12 +86,6 @@ export function useBranchState({ id, archived, pullRequest }: Session, view: Ses
     };
   }, [id, archived]);
   return state;
-}
-
-/** Returns the method that the person has last chosen for the repository of a session; null if none. */
-export function chosenMethod({ source, repository }: Session): Stored<UpdateMethod | null> {
-  const key = `console.update.${source?.repositoryId ?? `${repository?.owner}/${repository?.name}`}`;
-  return stored(key, (json) => (json === "merge" || json === "rebase" ? json : null));
 }
 
 /** Updates a branch, and hands to the agent what is left. @throws GatewayError */

@@ -8,7 +8,7 @@ import { mayChange } from "../../gateway/may-change.ts";
 import { counted } from "../../page/format.ts";
 import { Button } from "../../ui/button.tsx";
 import { BranchDialog } from "./branch-dialog.tsx";
-import { branchOf, chosenMethod, showBranch, updateBranch, useBranchState } from "./branch-state.ts";
+import { branchOf, showBranch, updateBranch, useBranchState } from "./branch-state.ts";
 
 /** The distance of a session's branch from its base, which opens the details, and the button that updates it. */
 export function BranchStatus({ session, view }: { session: Session; view: SessionView }): JSX.Element | null {
@@ -23,7 +23,7 @@ export function BranchStatus({ session, view }: { session: Session; view: Sessio
   const from = nextSide(state);
   const next = comparisonsOf(state).find(({ side }) => side === from);
   const isBusy = view.activeTurn !== null;
-  const method = chosenMethod(session).current.value ?? state.method;
+  const method = branchOf(id).method.value ?? state.method;
   const update = () =>
     updateBranch(id, { from, method }).catch((error: Error) => {
       dialog.value = { from, error };
