@@ -32,7 +32,7 @@ const UNRECORDED: Readonly<Record<string, readonly string[]>> = {
   "Is an event in the log of a session, from which the journal gets its entries later.": [
     ...["runTurn", "stop", "steer", "answer", "rewind", "restoreFile"].map((name) => `Sessions.${name}`),
     ...["SessionQueue.update", "SessionQueue.withdraw", "SessionSettings.update", "SessionFiles.save"],
-    ...["SessionDiscards.create", "SessionDiscards.undo"],
+    ...["SessionDiscards.create", "SessionDiscards.undo", "SessionBranch.update"],
     ...["SessionPullRequests.push", "SessionPullRequests.sendFeedback", "SessionCommits.create", "SessionCommits.deliver"],
   ],
   "The start of a sign-in is recorded.": ["AgentSignIns", "PersonalSignIns"].flatMap((name) => [`${name}.sendCode`, `${name}.cancel`]),
