@@ -189,7 +189,7 @@ export class PullRequests {
     if (current.state !== "open") return current;
     const [key, now] = [digest(revision, current.number, current.commit, current.checks), this.#options.now()];
     let cached = this.#details.use(record.id);
-    if (cached?.key !== key || cached.until <= now) {
+    if (cached?.key !== key || cached.until <= now || cached.merge?.blocker === "checking") {
       cached = { ...(await readDetails(host, current)), key, until: now + DETAILS_MS };
       this.#details.set(record.id, cached);
     }

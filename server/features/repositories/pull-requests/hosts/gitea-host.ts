@@ -65,6 +65,8 @@ const STYLES: readonly { readonly style: string; readonly method: MergeMethod; r
   { style: "fast-forward-only", method: "fastForward", setting: "allow_fast_forward_only_merge" },
 ];
 const REVIEW_RESULTS: Readonly<Record<string, HostedThread["review"]>> = { APPROVED: "approved", REQUEST_CHANGES: "changesRequested" };
+/** Time that Gitea may take to look for conflicts, in ms. */
+const CHECK_MS = 30_000;
 /** ID of the account as which Actions write. */
 const ACTIONS_USER = -2;
 const STATUSES = z.array(
@@ -173,8 +175,9 @@ export class GiteaHost implements CodeHost {
 
   async #blocker(found: z.infer<typeof PULL_REQUEST>, checks: readonly PullRequestCheck[]): Promise<MergeBlocker | undefined> {
     if (toHostedPullRequest(found).draft) return "draft";
-    // It is also false while Gitea checks. A branch that contains its base cannot conflict.
-    if (found.mergeable === false) return found.merge_base === found.base.sha ? "checking" : "conflict";
+    // It is also false while Gitea checks, as after a push. A branch that contains its base cannot conflict.
+    const isRecent = Math.abs(Date.now() - Date.parse(found.updated_at ?? "")) < CHECK_MS;
+    if (found.mergeable === false) return isRecent || found.merge_base === found.base.sha ? "checking" : "conflict";
     const rules = await this.#api.request(PROTECTION, "GET", `${this.#url}/branches/${encodeURIComponent(found.base.label)}`);
     if (!rules.user_can_merge) return "permission";
     if (rules.enable_status_check && !hasPassed(rules.status_check_contexts ?? [], checks)) return "checks";
