@@ -3,14 +3,11 @@ import type { PullRequestCheck, PullRequestFeedback, PullRequestThread, Session,
 import { visibleText } from "../content/visible-text.tsx";
 import { mayChange } from "../gateway/may-change.ts";
 import { counted } from "../page/format.ts";
-import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
-import { Problem, useAction } from "../ui/form.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { GitIcon } from "./git-icons.tsx";
 import { useFeedback } from "./pull-request/feedback.ts";
 import { HostLink } from "./pull-request/host-link.tsx";
-import { archiveSession, hasNewFeedback, mayArchive, sendFeedback } from "./pull-request/steps.ts";
 import { FeedbackActions, Thread } from "./pull-request/threads.tsx";
 
 export { HostLink };
@@ -51,9 +48,7 @@ interface CardProps {
 /** The pull request of a session with its checks and comments, and with what prevents its merge. */
 export function PullRequestCard({ session, pullRequest, isBrief = false }: CardProps): JSX.Element {
   const { title, state, merge } = pullRequest;
-  const { value: feedback, problem: failure, reload } = useFeedback(session);
-  const { run, isBusy, problem } = useAction();
-  const isMerged = state === "merged";
+  const { value: feedback, problem, reload } = useFeedback(session);
   return (
     <section class="card pull-request" aria-label="Pull request">
       <header>
@@ -61,14 +56,8 @@ export function PullRequestCard({ session, pullRequest, isBrief = false }: CardP
         <span class="cut push" dir="auto">
           {title}
         </span>
-        {(isMerged ? mayArchive(session) : hasNewFeedback(pullRequest) && mayChange(session)) && (
-          <Button size="small" disabled={isBusy} onClick={() => run(() => (isMerged ? archiveSession : sendFeedback)(session.id))}>
-            {isMerged ? "Archive the session" : "Send to the agent"}
-          </Button>
-        )}
       </header>
-      <Problem message={problem} />
-      {failure !== null && <Failure message={failure} onRetry={reload} />}
+      {problem !== null && <Failure message={problem} onRetry={reload} />}
       {feedback !== null && <FeedbackRows session={session} feedback={feedback} isBrief={isBrief} />}
       {state === "open" && !isBrief && (
         <OtherChecks checks={pullRequest.checks.filter((check) => feedback === null || check.state !== "failed")} />
