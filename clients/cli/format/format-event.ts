@@ -12,8 +12,8 @@ import type {
   TurnUsage,
 } from "#sdk";
 import { type SessionView, type ToolItem, type TurnView, titleOf } from "#sdk/view";
-import { updateText } from "../../shared/branch-text.ts";
 import { markUnseen } from "../../../packages/text-files/unseen-characters.ts";
+import { updateText } from "../../shared/branch-text.ts";
 import { summaryOf } from "../../shared/call-summary.ts";
 import { creditText, moneyText } from "../../shared/cost-text.ts";
 import { type DiffLine, diffLines } from "../../shared/line-diff.ts";

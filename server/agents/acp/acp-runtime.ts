@@ -11,13 +11,7 @@ import { sessionMcpServers } from "../mcp/agent-servers.ts";
 import type { McpFailure } from "../mcp/mcp-failure.ts";
 import { probeServers } from "../mcp/probe-servers.ts";
 import { type Environment, minimalEnvironment } from "../process/process-environment.ts";
-import {
-  type AgentContext,
-  type AgentCopies,
-  type AgentInstance,
-  type AgentRuntime,
-  type SingleQuestion,
-} from "../runtime/agent-runtime.ts";
+import type { AgentContext, AgentCopies, AgentInstance, AgentRuntime, SingleQuestion } from "../runtime/agent-runtime.ts";
 import type { SignInContext } from "../runtime/sign-in-context.ts";
 import { askInstance, UNATTENDED_OUTPUT } from "../runtime/single-question.ts";
 import { createSandbox } from "../sandbox/create-sandbox.ts";

@@ -23,7 +23,7 @@ import { Elapsed } from "./turn.tsx";
 
 const loadSkills = async () => (await import("../skills/session-skills.tsx")).SessionSkills;
 const loadSharing = async () => (await import("../sharing/sharing-dialog.tsx")).SharingDialog;
-const EditorItems = lazy(async () => (await import("../files/editor-items.tsx")).EditorItems, true);
+const EditorItems = lazy(async () => (await import("../content/editor-items.tsx")).EditorItems, true);
 const loadMcp = async () => (await import("../mcp/mcp-dialog.tsx")).McpDialog;
 
 interface HeaderProps {

@@ -36,7 +36,7 @@ test.each<[Partial<Work>, object]>([
 test("a prompt keeps the task and the end of a long conversation, without secrets", () => {
   const texts = ["Task with password=hunter2", ...Array(40).fill("x".repeat(5000)), "Done"];
   const prompt = draftPrompt({ ...WORK, conversation: texts.map((text) => ({ role: "user", text })) }, "");
-  expect(prompt).toMatch(/Task with password=\[redacted\][^]*user: Done/);
+  expect(prompt).toMatch(/Task with password=\[redacted\][\s\S]*user: Done/);
   expect(prompt.length).toBeLessThan(13_000);
 });
 

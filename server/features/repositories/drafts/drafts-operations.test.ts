@@ -28,7 +28,12 @@ test("a state is drafted and charged once, without tools and personal files; a f
 
   expect(await draft({ paths: ["none"] })).toMatchObject({ details: [{ path: "/body/paths/0" }] });
   for (const name of ["b.txt", "CLAUDE.local.md"]) await writeFile(join(workspace, name), `In ${name}\n`);
-  expect(await draft({})).toMatchObject({ title: "Add b", body: expect.stringMatching(/b.txt[^]*## Why$/), source: "plain", problem: {} });
+  expect(await draft({})).toMatchObject({
+    title: "Add b",
+    body: expect.stringMatching(/b.txt[\s\S]*## Why$/),
+    source: "plain",
+    problem: {},
+  });
   expect(await draft({}, { "idempotency-key": "a", prefer: "wait=0" })).toMatchObject({ step: "Drafting" });
   const again = draft({});
   written.resolve();

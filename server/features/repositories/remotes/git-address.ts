@@ -1,7 +1,7 @@
+import type { NewRepository } from "../../../../generated/gateway/types.ts";
 import { invalidField } from "../../../core/request/gateway-error.ts";
 import { configVariables } from "../../../sessions/git/git.ts";
 import type { Repository } from "../../integrations/github/github-login.ts";
-import type { Remote } from "./remote.ts";
 
 const SSH = /^(?:(?:git\+)?ssh:\/\/(?:[^@/]+@)?([\w.-]+)(?::\d+)?\/|[\w.-]+@([\w.-]+):\/?)([\w./~-]+)$/;
 /** Numbers of the parts of a repository's path. GitLab has sub-groups, and servers other than GitHub may be below a path. */
@@ -27,7 +27,7 @@ export function repositoryAt(location: string): Repository {
 }
 
 /** Returns the URL of a repository as it is stored. Pure. @throws GatewayError INVALID_MESSAGE, which never repeats a password */
-export function serverLocation(kind: Exclude<Remote["kind"], "folder">, given: string): string {
+export function serverLocation(kind: Exclude<NewRepository["kind"], "folder">, given: string): string {
   const invalid = (rule: string, remedy: string) => invalidField("/location", rule, `The location ${rule}. ${remedy}`);
   const [, sshHost, scpHost, sshPath] = SSH.exec(given.trim()) ?? [];
   if (sshPath !== undefined) {
@@ -62,13 +62,13 @@ export function urlAtServer(location: string, url: string): string | null {
 }
 
 /** Whether two URLs lead to one repository. The known services ignore case. Pure. */
-export function isSameRepository({ kind, location }: Pick<Remote, "kind" | "location">, url: string): boolean {
+export function isSameRepository({ kind, location }: Pick<NewRepository, "kind" | "location">, url: string): boolean {
   const [one, other] = [withoutEnding(location), withoutEnding(url)];
   return kind === "git" || kind === "folder" ? one === other : one.toLowerCase() === other.toLowerCase();
 }
 
 /** Returns the header by which git logs in. GitHub requires this user name for the tokens of apps; the others accept any. Pure. */
-export function basicAuthorization(kind: Remote["kind"], token: string): string {
+export function basicAuthorization(kind: NewRepository["kind"], token: string): string {
   const login = token.includes(":") ? token : `${kind === "github" ? "x-access-token" : "oauth2"}:${token}`;
   return `Basic ${Buffer.from(login).toString("base64")}`;
 }

@@ -3,7 +3,7 @@ import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { ChangedFile, DiffHunk, NewDiscard } from "#sdk";
 import type { SessionView } from "#sdk/view";
-import { EditorItems } from "../../files/editor-items.tsx";
+import { EditorItems } from "../../content/editor-items.tsx";
 import { rest } from "../../gateway/rest.ts";
 import { Button } from "../../ui/button.tsx";
 import { Drawing, Icon } from "../../ui/icon.tsx";

@@ -2,7 +2,6 @@ import "../styles/editor-items.css";
 import { type Signal, signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
-import { writeToClipboard } from "../content/code-block.tsx";
 import { remembered } from "../gateway/remembered.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
@@ -10,6 +9,7 @@ import { showProblem } from "../page/problems.ts";
 import { SIGN_IN } from "../page/root.ts";
 import { Icon } from "../ui/icon.tsx";
 import { MenuItem } from "../ui/menu.tsx";
+import { writeToClipboard } from "./code-block.tsx";
 import { EDITORS, type Editor, editorLink } from "./editor-links.ts";
 
 /** Kept in the browser, because each machine has its own editors. */
