@@ -9,6 +9,7 @@ test.each([
   ["git push", { command: "git push --force" }, "git push --force", null],
   // A command that is part of another word of the title.
   ["Show details", { command: "ls" }, "ls", "Show details"],
+  ["rm", { command: ["rm", { toString: 1 }] }, `rm '{"toString":1}'`, null],
   ["Think", undefined, "Think", null],
 ])("%j with the input %j shows %j", (title, input, text, note) => {
   expect(subjectOf({ title, input }, {})).toMatchObject({ text, note, details: [] });
@@ -33,6 +34,7 @@ test.each([
     ],
   ],
   ["a command with a text as its arguments", { command: "rm", args: "-rf /" }, [["Args", "-rf /"]]],
+  ["a tool whose fields cannot be converted to a text", { server: { toString: 1 } }, [["Server", "toString: 1"]]],
   ["a list", ["a", 1], [["Input", "a\n1"]]],
 ])("the input of %s is shown whole", (_, input, details) => {
   expect(subjectOf({ title: "delete_repository", input }, {}).details).toEqual(details);

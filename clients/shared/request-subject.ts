@@ -37,7 +37,7 @@ export function subjectOf(request: Request, workspace: Workspace): Subject {
   const plan = planOf(request);
   const [command, fields] = splitInput(withoutChanges(withoutServer(title, input), diffs, workspace));
   const note = command === null ? null : noteOf(title, command, fields);
-  const isOwnFolder = ([name, value]: Field) => name === "cwd" && relativeTitle(String(value), workspace) === ".";
+  const isOwnFolder = ([name, value]: Field) => name === "cwd" && relativeTitle(written(value), workspace) === ".";
   const isSaid = ([name, value]: Field) => INCIDENTAL.has(name) || (typeof value === "string" && (value === note || value === plan));
   const rest = fields.filter((field) => !isOwnFolder(field) && !((command ?? plan) !== null && isSaid(field)));
   const isElsewhere = rest.some(([name]) => /^(?:cwd|workdir|dir)/i.test(name));
@@ -96,7 +96,7 @@ function noteOf(title: string, command: string, fields: readonly Field[]): strin
 function withoutServer(title: string, input: unknown): unknown {
   const { server, tool, arguments: given, ...rest } = fieldsOf(input);
   // An argument with the name `command` must not take the place of the title.
-  return title === `${server}: ${tool}` && Object.keys(rest).length === 0 && commandOf(given) === null ? given : input;
+  return title === `${written(server)}: ${written(tool)}` && Object.keys(rest).length === 0 && commandOf(given) === null ? given : input;
 }
 
 /** Returns the input of a tool without the fields that diffs show. */
@@ -143,6 +143,6 @@ function written(value: unknown): string {
 }
 
 function word(part: unknown): string {
-  const text = String(part);
+  const text = typeof part === "string" ? part : JSON.stringify(part);
   return PLAIN.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -9,6 +9,9 @@ test.each([
   ["ls ROOT; ls ROOT/", "ls .; ls ."],
   ["cd ROOT/app && cat ROOT/a", "cd app && cat ROOT/a"],
   ["cd /tmp && rm -r ROOT/src", "cd /tmp && rm -r ROOT/src"],
+  ["cd; rm -r ROOT/src", "cd; rm -r ROOT/src"],
+  ["ln -s ROOT/a /bin/a", "ln -s ROOT/a /bin/a"],
+  ["cat > a <<E\nROOT/b\nE", "cat > a <<E\nROOT/b\nE"],
   ["rm -r ROOT/../other ROOT/a/../../b ROOT2/a ROOT/-rf", "rm -r ROOT/../other ROOT/a/../../b ROOT2/a ROOT/-rf"],
 ])("the command %s reads %s", (command, shown) => {
   expect(relativeCommand(command.replaceAll("ROOT", ROOT), { sessionId })).toBe(shown.replaceAll("ROOT", ROOT));

@@ -11,8 +11,8 @@ const START = String.raw`(?<![\p{L}\p{N}_.@+~/\\})-])(?:file://)?`;
 const FOLDERS = String.raw`(?:/(?:Application\\? Support|[\p{L}\p{N}_.@+~-]+)){0,40}?`;
 /** End of a word in a command. */
 const END = String.raw`(?=$|[\s'"\x60;&|)])`;
-/** Commands after which a relative path would mean another file. */
-const CHANGES_FOLDER = /\b(?:cd|pushd|chdir|ssh|docker)\s|\s(?:-C|--(?:cwd|prefix|dir|directory))\b/;
+/** Commands in which a relative path would mean something else: they change the folder, create a link, or write a text. */
+const NEEDS_WHOLE_PATHS = /\b(?:cd|pushd|popd|chdir|ssh|docker|podman|ln)[\s;&|]|\s(?:-C|--(?:cwd|prefix|dir|directory)\b)|<</;
 
 function rootPattern({ sessionId, cwd = "" }: Workspace): string {
   const escaped = (text: string) => text.replace(/[$()*+.?[\\\]^{|}]/g, "\\$&");
@@ -35,10 +35,10 @@ export function relativeTitle(text: string, workspace: Workspace): string {
   return relativePaths(text, workspace).replace(new RegExp(`${START}${rootPattern(workspace)}/?${END}`, "gu"), ".");
 }
 
-/** Shortens a command that starts in the workspace. If it changes to another folder, it stays as it is. Pure. */
+/** Shortens a command that starts in the workspace. Its paths stay whole if relative ones would mislead. Pure. */
 export function relativeCommand(command: string, workspace: Workspace): string {
   const rest = command.replace(new RegExp(`^cd (["']?)${rootPattern(workspace)}/?\\1 *&&\\s*`, "u"), "");
-  if (!CHANGES_FOLDER.test(rest)) return relativeTitle(rest, workspace);
+  if (!NEEDS_WHOLE_PATHS.test(rest)) return relativeTitle(rest, workspace);
   const [first = ""] = /^cd \S+ *&&/.exec(rest) ?? [];
   return relativePaths(first, workspace) + rest.slice(first.length);
 }
