@@ -23,8 +23,6 @@ async function sendNext(page: Page, prompt: string): Promise<void> {
 
 /** Returns the conversation as it is read, without times. */
 async function conversationOf(page: Page): Promise<string> {
-  // Diffs are loaded when the first one is shown.
-  await expect.poll(() => page.getByRole("log").locator(".skeleton").count()).toBe(0);
   const text = await page.getByRole("log").innerText();
   return text.replaceAll(/\d+(\.\d+)? (ms|s)\b/g, "…");
 }
@@ -180,7 +178,6 @@ test("a gateway that is killed in the middle of a turn and returns leaves the pa
   await page.locator(".turn.finished", { hasText: "/plan later" }).getByText("Done").waitFor();
   const fresh = await openConsole(browser, page.url());
   await fresh.page.locator(".turn.finished", { hasText: "/plan later" }).getByText("Done").waitFor();
-  // The code of diffs loads later.
   await expect.poll(() => conversationOf(fresh.page)).toBe(await conversationOf(page));
   expect(fresh.complaints).toEqual([]);
 });

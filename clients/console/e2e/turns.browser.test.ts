@@ -42,7 +42,8 @@ test("a long prompt folds, an edit is shown once, its rejection is no failure, a
   output.emit({ type: "tool_error", toolCallId: "edit", message: "The user rejected this call." });
   await write("later\n");
   complete();
-  await log.getByText("rejected by you").waitFor();
+  await log.getByText("rejected by you").click();
+  await log.getByText("* quantity").waitFor();
   await log.locator(".turn.finished").nth(1).waitFor();
   expect(await log.locator(".bad").count()).toBe(0);
 

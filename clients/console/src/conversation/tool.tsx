@@ -137,7 +137,8 @@ function Result({ tool, permission, work, summary }: Summarized & Pick<ToolProps
 }
 
 function Body({ tool, permission, summary, scope }: Summarized & Pick<ToolProps, "scope">): ComponentChildren {
-  const { kind, title, text, diffs, hasFailed } = summary;
+  const { kind, title, text, hasFailed } = summary;
+  const diffs = isRejected(permission) ? (tool.content ?? []).filter((block) => block.type === "diff") : summary.diffs;
   if (kind === "plan") {
     return (
       <div class="card proposed-plan">
@@ -149,7 +150,7 @@ function Body({ tool, permission, summary, scope }: Summarized & Pick<ToolProps,
   const isCommand = kind === "execute";
   const command = isCommand ? (commandOf(tool.input) ?? title) : "";
   const output = isRejected(permission) ? "" : text;
-  const hasInput = !isCommand && (output === "" || kind === "other") && !hasFailed;
+  const hasInput = kind === "other" || (!isCommand && output === "" && !hasFailed);
   const subject = hasInput ? subjectOf({ title, input: tool.input }, scope) : null;
   return (
     <div class="card">
