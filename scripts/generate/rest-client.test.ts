@@ -93,6 +93,7 @@ test("every stream of events has its route", () => {
 test("every type that requests, answers and items of pages name is part of the client", () => {
   const code = emitRestClient(gateway);
   const imported = /import type \{([^}]*)\} from "\.\/types\.ts"/.exec(code)?.[1]?.match(/\w+/g) ?? [];
-  expect(imported).toEqual(restTypes(gateway));
+  // The transport reads the progress of slow requests.
+  expect(imported).toEqual(restTypes(gateway).filter((name) => name !== "RequestProgress"));
   for (const name of imported) expect(Object.keys(gateway.$defs)).toContain(name);
 });

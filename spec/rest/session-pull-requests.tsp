@@ -286,7 +286,7 @@ model PullRequestEntries {
     commit: GitObjectId;
 
     /** Branch that the changes are for. */
-    base: string;
+    base: GitReference;
 
     method: MergeMethod;
 

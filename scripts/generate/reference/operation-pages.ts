@@ -48,7 +48,10 @@ function operationSection(protocol: ProtocolModel, operation: OperationModel, fu
     parameterTable(parameters, protocol.$defs),
     block("http", requestSample(protocol, operation, full)),
     // The example of a type shows a success.
-    ...responses.filter(({ status }) => status < 400).map((response) => block("http", responseSample(protocol, operation, response, full))),
+    ...responses
+      .filter(({ status }) => status < 400)
+      .flatMap((response) => responseSamples(protocol, operation, response, full))
+      .map((sample) => block("http", sample)),
   );
 }
 
@@ -84,20 +87,20 @@ function requestSample(protocol: ProtocolModel, { method, path, parameters, body
   ].join("\n");
 }
 
-/** Returns a sample response. For a stream other than a session's events it has only the headers. */
-function responseSample(
+/** Returns a sample of a response for each media type. For a stream other than a session's events it has only the headers. */
+function responseSamples(
   protocol: ProtocolModel,
   operation: OperationModel,
   { status, headers, content }: ResponseModel,
   full: Examples,
-): string {
+): string[] {
   const head = [`HTTP/1.1 ${status} ${STATUS_CODES[status] ?? ""}`, ...headers.map((name) => `${name}: …`)];
   const samples = Object.entries(content).map(([mediaType, schema]) => {
     const text =
       schema === null ? streamSample(protocol, operation, mediaType, full) : JSON.stringify(exampleOf(schema, full) ?? {}, null, 2);
     return [...head, `content-type: ${mediaType}`, ...(text === "" ? [] : ["", text])].join("\n");
   });
-  return samples.length === 0 ? head.join("\n") : samples.join("\n\n");
+  return samples.length === 0 ? [head.join("\n")] : samples;
 }
 
 function exampleOf(schema: { $ref?: string } | null, full: Examples): unknown {

@@ -29,7 +29,7 @@ function section(text: string, heading: string): string {
 function examplesIn(text: string): unknown[] {
   return [...text.matchAll(/^```(json|http)\n([\s\S]*?)\n```$/gm)].flatMap(([, language, content = ""]) => {
     const body = language === "json" ? content : content.slice(content.indexOf("\n\n") + 1).trim();
-    return body.startsWith("{") && !body.includes("\n{") ? [JSON.parse(body.split("\n\nHTTP/")[0] ?? "")] : [];
+    return body.startsWith("{") && !body.includes("\n{") ? [JSON.parse(body)] : [];
   });
 }
 

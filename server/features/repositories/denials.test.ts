@@ -41,7 +41,7 @@ test("an automation proposes work only for a member, and none of a private sessi
     const define = (_name: string, operation: (...call: unknown[]) => unknown) => (work: unknown) =>
       operation({ record: { visibility } }, work);
     const parts = { owners: { define }, members: { current }, diffs: { ofBranch: pass }, pullRequests: { propose: pass } };
-    return unattendedProposals(stub(parts))[name](stub({ commit: "commit" }));
+    return unattendedProposals(stub(parts))[name](stub({ commit: "commit", body: "" }));
   };
   await expectNeedsMember((current) => run("propose", "tenant", current));
   for (const name of ["commit", "propose"] as const) {

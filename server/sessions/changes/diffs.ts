@@ -44,12 +44,12 @@ export class Diffs {
 
   /**
    * @param scope `push` begins before the unpushed commits of a folder
-   * @param fetch whether the mirror is updated first
+   * @param mayFetch whether the mirror is updated first
    */
-  async ofBranch(tenantId: string, session: SessionRuntime, scope: "branch" | "push" = "branch", fetch = true): Promise<Diff> {
+  async ofBranch(tenantId: string, session: SessionRuntime, scope: "branch" | "push" = "branch", mayFetch = true): Promise<Diff> {
     const { bases } = this.#options;
     const reading = this.#current(tenantId, session);
-    const finding = fetch ? bases.fetchAndFind(tenantId, session, reading) : bases.find(tenantId, session, await reading);
+    const finding = mayFetch ? bases.fetchAndFind(tenantId, session, reading) : bases.find(tenantId, session, await reading);
     const { commit, tip, parts, warning } = await finding;
     const { store, checkpoint, warnings } = await reading;
     const base = await treeOf(store.git, commit);
@@ -73,8 +73,8 @@ export class Diffs {
   }
 
   /** Compares the files with an earlier checkpoint, without the changes of the base in between. @throws GatewayError NOT_FOUND */
-  async since(tenantId: string, session: SessionRuntime, id: string, fetch: boolean): Promise<Diff> {
-    const { store, base, checkpoint, warnings } = await this.ofBranch(tenantId, session, "branch", fetch);
+  async since(tenantId: string, session: SessionRuntime, id: string, mayFetch: boolean): Promise<Diff> {
+    const { store, base, checkpoint, warnings } = await this.ofBranch(tenantId, session, "branch", mayFetch);
     const earlier = await store.read(id);
     if (earlier === null) throw new GatewayError("NOT_FOUND", `The session has no checkpoint ${id}.`);
     const from = await withChanges(store.git, earlier.tree, await this.#baseOf(tenantId, session, store, earlier), base);

@@ -46,13 +46,13 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
     this.#tips = new BranchTips(options);
   }
 
-  read({ fetch, takeCheckpoint }: rest.SessionBranchReadInput, call: SessionCall) {
+  read({ fetch: mayFetch, takeCheckpoint }: rest.SessionBranchReadInput, call: SessionCall) {
     return reportingGitErrors(async () => {
       const { record } = call.session;
       const { checkpoints } = this.#options.git;
       const { checkpoint, warnings } = await this.#current(call, takeCheckpoint);
       const { head } = checkpoint;
-      const { tips, lastPush } = await this.#tipsOf(call, checkpoint, fetch);
+      const { tips, lastPush } = await this.#tipsOf(call, checkpoint, mayFetch);
       // The fetch may have created the mirror, from which the store borrows.
       const store = await checkpoints.storeOf(call.membership.tenantId, record);
       const [base, folder, pushed] = await Promise.all(SIDES.map((side) => this.#compare(store, checkpoint, tips, side)));

@@ -66,10 +66,10 @@ export class SessionBranches {
   readonly #fetch: (remote: Remote, refs: FetchedRefs) => Promise<void>;
   readonly #queue = new SerialQueue();
 
-  /** @param fetch see `Mirrors.fetch`. Mirrors are created later, because they use the proxy */
-  constructor(layout: Pick<Layout, "createdBranches">, fetch: (remote: Remote, refs: FetchedRefs) => Promise<void>) {
+  /** @param fetchRefs see `Mirrors.fetch`. Mirrors are created later, because they use the proxy */
+  constructor(layout: Pick<Layout, "createdBranches">, fetchRefs: (remote: Remote, refs: FetchedRefs) => Promise<void>) {
     this.#layout = layout;
-    this.#fetch = fetch;
+    this.#fetch = fetchRefs;
   }
 
   /** Whether a session may write a branch. Unless its name is reserved, the write must fail if the branch is no longer as in `refs`. */
