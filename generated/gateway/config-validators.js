@@ -71,8 +71,6 @@ const schema_5186f2189363 = {"type":"object","properties":{"runtime":{"type":"st
 
 const schema_5696378187a1 = {"type":"string","enum":["INVALID_JSON","INVALID_MESSAGE","INVALID_REQUEST","METHOD_NOT_FOUND","REQUEST_CANCELLED","MESSAGE_TOO_LARGE","UNAUTHENTICATED","AUTH_FAILED","AUTH_TIMEOUT","AUTH_RATE_LIMITED","FORBIDDEN","STEP_UP_REQUIRED","RATE_LIMITED","PROTOCOL_VERSION_MISMATCH","SESSION_NOT_FOUND","SESSION_ARCHIVED","INVALID_STATE","TURN_IN_PROGRESS","NO_ACTIVE_TURN","QUESTION_NOT_FOUND","FILE_NOT_FOUND","ITERATION_NOT_FOUND","PATH_OUTSIDE_WORKSPACE","FILE_TOO_LARGE","RANGE_NOT_SATISFIABLE","QUOTA_EXCEEDED","UNSUPPORTED_MEDIA_TYPE","OBJECTS_UNAVAILABLE","QUEUE_FULL","TURN_NOT_QUEUED","TURN_STOPPED","TURN_TIMED_OUT","OUTPUT_INVALID","AGENT_NOT_FOUND","AGENT_UNAVAILABLE","AGENT_FAILED","UPSTREAM_TIMEOUT","GATEWAY_RESTARTED","INSUFFICIENT_CREDITS","BUDGET_EXCEEDED","ROOM_NOT_FOUND","ROOM_EXISTS","ROOM_FULL","JOIN_DENIED","EVENT_NOT_ALLOWED","VALIDATION_FAILED","MEMBER_NOT_FOUND","LAST_OWNER","TENANT_SUSPENDED","TENANT_ARCHIVED","NOT_FOUND","CONFLICT","VERSION_CONFLICT","PRECONDITION_FAILED","INTEGRATION_NOT_CONNECTED","INTEGRATION_REFUSED","INTEGRATION_UNAVAILABLE","CONFIG_UNAVAILABLE","COMPACTED","SLOW_CONSUMER","SHUTTING_DOWN","OWNER_UNAVAILABLE","OUTCOME_UNKNOWN","INTERNAL"]};
 
-const schema_6c2e482daeee = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"type":"string"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","pull_request.proposed","pull_request.merged","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","member.erased","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
-
 const schema_74e1672dc6ad = {"type":"object","properties":{"runtime":{"type":"string","const":"ensemble"},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"startMs":{"type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"type":"boolean","default":false},"outlivesGateway":{"type":"boolean","default":true},"sandbox":{"anyOf":[{"$ref":"spec://protocol/#/$defs/AgentSandboxSettings"},{"type":"boolean"}]},"api":{"type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"$ref":"spec://protocol/#/$defs/AgentModelName"},"deployment":{"type":"string","minLength":1,"maxLength":200},"contextTokens":{"type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"type":"string","maxLength":200,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"},"headers":{"type":"object","additionalProperties":{"type":"string"}},"secretHeaders":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"mcpServers":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}},"instructions":{"type":"string","maxLength":10000},"namesSessions":{"type":"boolean","default":false}},"required":["runtime","api","model"]};
 
 const schema_816e742f8b89 = {"type":"object","required":["type"],"properties":{"type":{"enum":["start","command","call","result","taken","committed","client","resume","discard","end","permit","process_call"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/StartHostedAgent"},{"$ref":"spec://protocol/#/$defs/HostCommand"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostTaken"},{"$ref":"spec://protocol/#/$defs/HostCommitted"},{"$ref":"spec://protocol/#/$defs/HostClient"},{"$ref":"spec://protocol/#/$defs/ResumeHostedAgent"},{"$ref":"spec://protocol/#/$defs/DiscardHostedAgent"},{"$ref":"spec://protocol/#/$defs/EndHost"},{"$ref":"spec://protocol/#/$defs/HostPermit"},{"$ref":"spec://protocol/#/$defs/HostProcessCall"}]};
@@ -88,6 +86,8 @@ const schema_c8a92a794c5b = {"type":"object","required":["runtime"],"properties"
 const schema_cf79766e88d7 = {"type":"object","properties":{"kind":{"type":"string","enum":["agent","gateway","other"]},"code":{"type":"string"},"message":{"type":"string"},"isSafe":{"type":"boolean"},"data":{"type":"object","additionalProperties":true}},"required":["kind","code","message"]};
 
 const schema_d557c4e0fc15 = {"type":"string","enum":["pause","dailyLimit","overload"]};
+
+const schema_da00a7e36c29 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","pull_request.proposed","pull_request.merged","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","member.erased","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
 
 const schema_e0d26e3e3751 = {"type":"object","properties":{"clientTurnId":{"$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"type":"string","enum":["reject","queue","interrupt"],"default":"reject"}},"required":[]};
 
@@ -10279,7 +10279,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delive
 return false;
 }
 if(!((((data30 === "branch") || (data30 === "merge")) || (data30 === "apply")) || (data30 === "push"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_6c2e482daeee.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_da00a7e36c29.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid25 = _errs75 === errors;
@@ -10566,7 +10566,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed
 return false;
 }
 if(!((((data43 === "end_turn") || (data43 === "max_tokens")) || (data43 === "max_turn_requests")) || (data43 === "refusal"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_6c2e482daeee.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_da00a7e36c29.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid36 = _errs108 === errors;
@@ -12479,10 +12479,32 @@ var valid89 = true;
 }
 if(valid89){
 if(data141.base !== undefined){
+let data144 = data141.base;
 const _errs321 = errors;
-if(typeof data141.base !== "string"){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"#/properties/pull_request.merged/properties/base/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+const _errs322 = errors;
+if(errors === _errs322){
+if(typeof data144 === "string"){
+if(data144.length > 250 && func_0044e423799d(data144) > 250){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
+}
+else {
+if(data144.length < 1){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_4ba7c4dde302.test(data144)){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
+return false;
+}
+}
+}
+}
+else {
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/base",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
 }
 var valid89 = _errs321 === errors;
 }
@@ -12492,7 +12514,7 @@ var valid89 = true;
 if(valid89){
 if(data141.method !== undefined){
 let data145 = data141.method;
-const _errs323 = errors;
+const _errs324 = errors;
 if(typeof data145 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
@@ -12501,19 +12523,19 @@ if(!((((data145 === "merge") || (data145 === "squash")) || (data145 === "rebase"
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/method",schemaPath:"spec://protocol/#/$defs/MergeMethod/enum",keyword:"enum",params:{allowedValues: schema_a1c15f938a10.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid89 = _errs323 === errors;
+var valid89 = _errs324 === errors;
 }
 else {
 var valid89 = true;
 }
 if(valid89){
 if(data141.isQueued !== undefined){
-const _errs326 = errors;
+const _errs327 = errors;
 if(typeof data141.isQueued !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/pull_request.merged/isQueued",schemaPath:"#/properties/pull_request.merged/properties/isQueued/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid89 = _errs326 === errors;
+var valid89 = _errs327 === errors;
 }
 else {
 var valid89 = true;
@@ -12537,8 +12559,8 @@ var valid0 = true;
 if(valid0){
 if(data["branch.renamed"] !== undefined){
 let data147 = data["branch.renamed"];
-const _errs328 = errors;
-if(errors === _errs328){
+const _errs329 = errors;
+if(errors === _errs329){
 if(data147 && typeof data147 == "object" && !Array.isArray(data147)){
 let missing38;
 if((data147.name === undefined) && (missing38 = "name")){
@@ -12548,8 +12570,8 @@ return false;
 else {
 if(data147.name !== undefined){
 let data148 = data147.name;
-const _errs331 = errors;
-if(errors === _errs331){
+const _errs332 = errors;
+if(errors === _errs332){
 if(typeof data148 === "string"){
 if(data148.length > 250 && func_0044e423799d(data148) > 250){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed/name",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
@@ -12581,27 +12603,15 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/branch.renamed
 return false;
 }
 }
-var valid0 = _errs328 === errors;
+var valid0 = _errs329 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["comparison.created"] !== undefined){
-const _errs333 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.created"], {instancePath:instancePath+"/comparison.created",parentData:data,parentDataProperty:"comparison.created",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs333 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comparison.ready"] !== undefined){
 const _errs334 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
+if(!(validate_type_ComparisonEntry(data["comparison.created"], {instancePath:instancePath+"/comparison.created",parentData:data,parentDataProperty:"comparison.created",rootData}))){
 vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
@@ -12611,10 +12621,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.feedback_sent"] !== undefined){
+if(data["comparison.ready"] !== undefined){
 const _errs335 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
-vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.ready"], {instancePath:instancePath+"/comparison.ready",parentData:data,parentDataProperty:"comparison.ready",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs335 === errors;
@@ -12623,10 +12633,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.retested"] !== undefined){
+if(data["comparison.feedback_sent"] !== undefined){
 const _errs336 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
+if(!(validate_type_AttemptEntry(data["comparison.feedback_sent"], {instancePath:instancePath+"/comparison.feedback_sent",parentData:data,parentDataProperty:"comparison.feedback_sent",rootData}))){
+vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs336 === errors;
@@ -12635,10 +12645,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.kept"] !== undefined){
+if(data["comparison.retested"] !== undefined){
 const _errs337 = errors;
-if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
-vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
+if(!(validate_type_ComparisonEntry(data["comparison.retested"], {instancePath:instancePath+"/comparison.retested",parentData:data,parentDataProperty:"comparison.retested",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs337 === errors;
@@ -12647,10 +12657,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comparison.stopped"] !== undefined){
+if(data["comparison.kept"] !== undefined){
 const _errs338 = errors;
-if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
-vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
+if(!(validate_type_AttemptEntry(data["comparison.kept"], {instancePath:instancePath+"/comparison.kept",parentData:data,parentDataProperty:"comparison.kept",rootData}))){
+vErrors = vErrors === null ? validate_type_AttemptEntry.errors : vErrors.concat(validate_type_AttemptEntry.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs338 === errors;
@@ -12659,10 +12669,22 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["comparison.stopped"] !== undefined){
+const _errs339 = errors;
+if(!(validate_type_ComparisonEntry(data["comparison.stopped"], {instancePath:instancePath+"/comparison.stopped",parentData:data,parentDataProperty:"comparison.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_ComparisonEntry.errors : vErrors.concat(validate_type_ComparisonEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs339 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["agent.changed"] !== undefined){
 let data155 = data["agent.changed"];
-const _errs339 = errors;
-if(errors === _errs339){
+const _errs340 = errors;
+if(errors === _errs340){
 if(data155 && typeof data155 == "object" && !Array.isArray(data155)){
 let missing39;
 if((data155.agentType === undefined) && (missing39 = "agentType")){
@@ -12672,8 +12694,8 @@ return false;
 else {
 if(data155.agentType !== undefined){
 let data156 = data155.agentType;
-const _errs342 = errors;
-if(errors === _errs342){
+const _errs343 = errors;
+if(errors === _errs343){
 if(typeof data156 === "string"){
 if(data156.length > 64 && func_0044e423799d(data156) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
@@ -12705,7 +12727,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed"
 return false;
 }
 }
-var valid0 = _errs339 === errors;
+var valid0 = _errs340 === errors;
 }
 else {
 var valid0 = true;
@@ -12713,8 +12735,8 @@ var valid0 = true;
 if(valid0){
 if(data["agent.deleted"] !== undefined){
 let data157 = data["agent.deleted"];
-const _errs344 = errors;
-if(errors === _errs344){
+const _errs345 = errors;
+if(errors === _errs345){
 if(data157 && typeof data157 == "object" && !Array.isArray(data157)){
 let missing40;
 if((data157.agentType === undefined) && (missing40 = "agentType")){
@@ -12724,8 +12746,8 @@ return false;
 else {
 if(data157.agentType !== undefined){
 let data158 = data157.agentType;
-const _errs347 = errors;
-if(errors === _errs347){
+const _errs348 = errors;
+if(errors === _errs348){
 if(typeof data158 === "string"){
 if(data158.length > 64 && func_0044e423799d(data158) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
@@ -12757,7 +12779,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted"
 return false;
 }
 }
-var valid0 = _errs344 === errors;
+var valid0 = _errs345 === errors;
 }
 else {
 var valid0 = true;
@@ -12765,8 +12787,8 @@ var valid0 = true;
 if(valid0){
 if(data["mcp_server.changed"] !== undefined){
 let data159 = data["mcp_server.changed"];
-const _errs349 = errors;
-if(errors === _errs349){
+const _errs350 = errors;
+if(errors === _errs350){
 if(data159 && typeof data159 == "object" && !Array.isArray(data159)){
 let missing41;
 if((data159.name === undefined) && (missing41 = "name")){
@@ -12776,8 +12798,8 @@ return false;
 else {
 if(data159.name !== undefined){
 let data160 = data159.name;
-const _errs352 = errors;
-if(errors === _errs352){
+const _errs353 = errors;
+if(errors === _errs353){
 if(typeof data160 === "string"){
 if(data160.length > 64 && func_0044e423799d(data160) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
@@ -12809,7 +12831,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.cha
 return false;
 }
 }
-var valid0 = _errs349 === errors;
+var valid0 = _errs350 === errors;
 }
 else {
 var valid0 = true;
@@ -12817,8 +12839,8 @@ var valid0 = true;
 if(valid0){
 if(data["mcp_server.deleted"] !== undefined){
 let data161 = data["mcp_server.deleted"];
-const _errs354 = errors;
-if(errors === _errs354){
+const _errs355 = errors;
+if(errors === _errs355){
 if(data161 && typeof data161 == "object" && !Array.isArray(data161)){
 let missing42;
 if((data161.name === undefined) && (missing42 = "name")){
@@ -12828,8 +12850,8 @@ return false;
 else {
 if(data161.name !== undefined){
 let data162 = data161.name;
-const _errs357 = errors;
-if(errors === _errs357){
+const _errs358 = errors;
+if(errors === _errs358){
 if(typeof data162 === "string"){
 if(data162.length > 64 && func_0044e423799d(data162) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
@@ -12861,7 +12883,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.del
 return false;
 }
 }
-var valid0 = _errs354 === errors;
+var valid0 = _errs355 === errors;
 }
 else {
 var valid0 = true;
@@ -12869,34 +12891,22 @@ var valid0 = true;
 if(valid0){
 if(data["member.erased"] !== undefined){
 let data163 = data["member.erased"];
-const _errs359 = errors;
-if(errors === _errs359){
+const _errs360 = errors;
+if(errors === _errs360){
 if(!(data163 && typeof data163 == "object" && !Array.isArray(data163))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.erased",schemaPath:"#/properties/member.erased/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs359 === errors;
+var valid0 = _errs360 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["room.changed"] !== undefined){
-const _errs361 = errors;
-if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs361 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["room.deleted"] !== undefined){
 const _errs362 = errors;
-if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -12906,14 +12916,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.created"] !== undefined){
-let data166 = data["api_key.created"];
+if(data["room.deleted"] !== undefined){
 const _errs363 = errors;
-if(errors === _errs363){
-if(!(data166 && typeof data166 == "object" && !Array.isArray(data166))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs363 === errors;
 }
@@ -12921,16 +12928,31 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["api_key.created"] !== undefined){
+let data166 = data["api_key.created"];
+const _errs364 = errors;
+if(errors === _errs364){
+if(!(data166 && typeof data166 == "object" && !Array.isArray(data166))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs364 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["api_key.changed"] !== undefined){
 let data167 = data["api_key.changed"];
-const _errs365 = errors;
-if(errors === _errs365){
+const _errs366 = errors;
+if(errors === _errs366){
 if(!(data167 && typeof data167 == "object" && !Array.isArray(data167))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs365 === errors;
+var valid0 = _errs366 === errors;
 }
 else {
 var valid0 = true;
@@ -12938,14 +12960,14 @@ var valid0 = true;
 if(valid0){
 if(data["api_key.rotated"] !== undefined){
 let data168 = data["api_key.rotated"];
-const _errs367 = errors;
-if(errors === _errs367){
+const _errs368 = errors;
+if(errors === _errs368){
 if(!(data168 && typeof data168 == "object" && !Array.isArray(data168))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs367 === errors;
+var valid0 = _errs368 === errors;
 }
 else {
 var valid0 = true;
@@ -12953,14 +12975,14 @@ var valid0 = true;
 if(valid0){
 if(data["api_key.deleted"] !== undefined){
 let data169 = data["api_key.deleted"];
-const _errs369 = errors;
-if(errors === _errs369){
+const _errs370 = errors;
+if(errors === _errs370){
 if(!(data169 && typeof data169 == "object" && !Array.isArray(data169))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs369 === errors;
+var valid0 = _errs370 === errors;
 }
 else {
 var valid0 = true;
@@ -12968,14 +12990,14 @@ var valid0 = true;
 if(valid0){
 if(data["role.created"] !== undefined){
 let data170 = data["role.created"];
-const _errs371 = errors;
-if(errors === _errs371){
+const _errs372 = errors;
+if(errors === _errs372){
 if(!(data170 && typeof data170 == "object" && !Array.isArray(data170))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs371 === errors;
+var valid0 = _errs372 === errors;
 }
 else {
 var valid0 = true;
@@ -12983,14 +13005,14 @@ var valid0 = true;
 if(valid0){
 if(data["role.changed"] !== undefined){
 let data171 = data["role.changed"];
-const _errs373 = errors;
-if(errors === _errs373){
+const _errs374 = errors;
+if(errors === _errs374){
 if(!(data171 && typeof data171 == "object" && !Array.isArray(data171))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs373 === errors;
+var valid0 = _errs374 === errors;
 }
 else {
 var valid0 = true;
@@ -12998,34 +13020,22 @@ var valid0 = true;
 if(valid0){
 if(data["role.deleted"] !== undefined){
 let data172 = data["role.deleted"];
-const _errs375 = errors;
-if(errors === _errs375){
+const _errs376 = errors;
+if(errors === _errs376){
 if(!(data172 && typeof data172 == "object" && !Array.isArray(data172))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs375 === errors;
+var valid0 = _errs376 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["job.dead"] !== undefined){
-const _errs377 = errors;
-if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs377 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.cancelled"] !== undefined){
 const _errs378 = errors;
-if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
+if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
 vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
 errors = vErrors.length;
 }
@@ -13035,9 +13045,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.retried"] !== undefined){
+if(data["job.cancelled"] !== undefined){
 const _errs379 = errors;
-if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
 vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
 errors = vErrors.length;
 }
@@ -13047,14 +13057,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.created"] !== undefined){
-let data176 = data["sign_in_provider.created"];
+if(data["job.retried"] !== undefined){
 const _errs380 = errors;
-if(errors === _errs380){
-if(!(data176 && typeof data176 == "object" && !Array.isArray(data176))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs380 === errors;
 }
@@ -13062,16 +13069,31 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["sign_in_provider.created"] !== undefined){
+let data176 = data["sign_in_provider.created"];
+const _errs381 = errors;
+if(errors === _errs381){
+if(!(data176 && typeof data176 == "object" && !Array.isArray(data176))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs381 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["sign_in_provider.changed"] !== undefined){
 let data177 = data["sign_in_provider.changed"];
-const _errs382 = errors;
-if(errors === _errs382){
+const _errs383 = errors;
+if(errors === _errs383){
 if(!(data177 && typeof data177 == "object" && !Array.isArray(data177))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs382 === errors;
+var valid0 = _errs383 === errors;
 }
 else {
 var valid0 = true;
@@ -13079,14 +13101,14 @@ var valid0 = true;
 if(valid0){
 if(data["sign_in_provider.deleted"] !== undefined){
 let data178 = data["sign_in_provider.deleted"];
-const _errs384 = errors;
-if(errors === _errs384){
+const _errs385 = errors;
+if(errors === _errs385){
 if(!(data178 && typeof data178 == "object" && !Array.isArray(data178))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs384 === errors;
+var valid0 = _errs385 === errors;
 }
 else {
 var valid0 = true;
@@ -13094,14 +13116,14 @@ var valid0 = true;
 if(valid0){
 if(data["directory_user.created"] !== undefined){
 let data179 = data["directory_user.created"];
-const _errs386 = errors;
-if(errors === _errs386){
+const _errs387 = errors;
+if(errors === _errs387){
 if(!(data179 && typeof data179 == "object" && !Array.isArray(data179))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs386 === errors;
+var valid0 = _errs387 === errors;
 }
 else {
 var valid0 = true;
@@ -13109,14 +13131,14 @@ var valid0 = true;
 if(valid0){
 if(data["directory_user.changed"] !== undefined){
 let data180 = data["directory_user.changed"];
-const _errs388 = errors;
-if(errors === _errs388){
+const _errs389 = errors;
+if(errors === _errs389){
 if(!(data180 && typeof data180 == "object" && !Array.isArray(data180))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.changed",schemaPath:"#/properties/directory_user.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs388 === errors;
+var valid0 = _errs389 === errors;
 }
 else {
 var valid0 = true;
@@ -13124,14 +13146,14 @@ var valid0 = true;
 if(valid0){
 if(data["directory_user.deleted"] !== undefined){
 let data181 = data["directory_user.deleted"];
-const _errs390 = errors;
-if(errors === _errs390){
+const _errs391 = errors;
+if(errors === _errs391){
 if(!(data181 && typeof data181 == "object" && !Array.isArray(data181))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.deleted",schemaPath:"#/properties/directory_user.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs390 === errors;
+var valid0 = _errs391 === errors;
 }
 else {
 var valid0 = true;
@@ -13139,14 +13161,14 @@ var valid0 = true;
 if(valid0){
 if(data["directory_group.created"] !== undefined){
 let data182 = data["directory_group.created"];
-const _errs392 = errors;
-if(errors === _errs392){
+const _errs393 = errors;
+if(errors === _errs393){
 if(!(data182 && typeof data182 == "object" && !Array.isArray(data182))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.created",schemaPath:"#/properties/directory_group.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs392 === errors;
+var valid0 = _errs393 === errors;
 }
 else {
 var valid0 = true;
@@ -13154,14 +13176,14 @@ var valid0 = true;
 if(valid0){
 if(data["directory_group.changed"] !== undefined){
 let data183 = data["directory_group.changed"];
-const _errs394 = errors;
-if(errors === _errs394){
+const _errs395 = errors;
+if(errors === _errs395){
 if(!(data183 && typeof data183 == "object" && !Array.isArray(data183))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs394 === errors;
+var valid0 = _errs395 === errors;
 }
 else {
 var valid0 = true;
@@ -13169,34 +13191,22 @@ var valid0 = true;
 if(valid0){
 if(data["directory_group.deleted"] !== undefined){
 let data184 = data["directory_group.deleted"];
-const _errs396 = errors;
-if(errors === _errs396){
+const _errs397 = errors;
+if(errors === _errs397){
 if(!(data184 && typeof data184 == "object" && !Array.isArray(data184))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs396 === errors;
+var valid0 = _errs397 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credential.changed"] !== undefined){
-const _errs398 = errors;
-if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs398 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["credential.deleted"] !== undefined){
 const _errs399 = errors;
-if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
+if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
@@ -13206,10 +13216,22 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["credential.deleted"] !== undefined){
+const _errs400 = errors;
+if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs400 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["credential.key_rotated"] !== undefined){
 let data187 = data["credential.key_rotated"];
-const _errs400 = errors;
-if(errors === _errs400){
+const _errs401 = errors;
+if(errors === _errs401){
 if(data187 && typeof data187 == "object" && !Array.isArray(data187)){
 let missing43;
 if(((data187.keyId === undefined) && (missing43 = "keyId")) || ((data187.count === undefined) && (missing43 = "count"))){
@@ -13219,9 +13241,9 @@ return false;
 else {
 if(data187.keyId !== undefined){
 let data188 = data187.keyId;
-const _errs402 = errors;
 const _errs403 = errors;
-if(errors === _errs403){
+const _errs404 = errors;
+if(errors === _errs404){
 if(typeof data188 === "string"){
 if(data188.length > 64 && func_0044e423799d(data188) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
@@ -13239,21 +13261,21 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid102 = _errs402 === errors;
+var valid103 = _errs403 === errors;
 }
 else {
-var valid102 = true;
+var valid103 = true;
 }
-if(valid102){
+if(valid103){
 if(data187.count !== undefined){
 let data189 = data187.count;
-const _errs405 = errors;
 const _errs406 = errors;
+const _errs407 = errors;
 if(!(((typeof data189 == "number") && (!(data189 % 1) && !isNaN(data189))) && (isFinite(data189)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs406){
+if(errors === _errs407){
 if((typeof data189 == "number") && (isFinite(data189))){
 if(data189 < 0 || isNaN(data189)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
@@ -13261,10 +13283,10 @@ return false;
 }
 }
 }
-var valid102 = _errs405 === errors;
+var valid103 = _errs406 === errors;
 }
 else {
-var valid102 = true;
+var valid103 = true;
 }
 }
 }
@@ -13274,7 +13296,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid0 = _errs400 === errors;
+var valid0 = _errs401 === errors;
 }
 else {
 var valid0 = true;
@@ -13282,8 +13304,8 @@ var valid0 = true;
 if(valid0){
 if(data["personal_credential.changed"] !== undefined){
 let data190 = data["personal_credential.changed"];
-const _errs408 = errors;
-if(errors === _errs408){
+const _errs409 = errors;
+if(errors === _errs409){
 if(data190 && typeof data190 == "object" && !Array.isArray(data190)){
 let missing44;
 if((data190.name === undefined) && (missing44 = "name")){
@@ -13293,8 +13315,8 @@ return false;
 else {
 if(data190.name !== undefined){
 let data191 = data190.name;
-const _errs411 = errors;
-if(errors === _errs411){
+const _errs412 = errors;
+if(errors === _errs412){
 if(typeof data191 === "string"){
 if(data191.length > 100 && func_0044e423799d(data191) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
@@ -13326,7 +13348,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs408 === errors;
+var valid0 = _errs409 === errors;
 }
 else {
 var valid0 = true;
@@ -13334,8 +13356,8 @@ var valid0 = true;
 if(valid0){
 if(data["personal_credential.deleted"] !== undefined){
 let data192 = data["personal_credential.deleted"];
-const _errs413 = errors;
-if(errors === _errs413){
+const _errs414 = errors;
+if(errors === _errs414){
 if(data192 && typeof data192 == "object" && !Array.isArray(data192)){
 let missing45;
 if((data192.name === undefined) && (missing45 = "name")){
@@ -13345,8 +13367,8 @@ return false;
 else {
 if(data192.name !== undefined){
 let data193 = data192.name;
-const _errs416 = errors;
-if(errors === _errs416){
+const _errs417 = errors;
+if(errors === _errs417){
 if(typeof data193 === "string"){
 if(data193.length > 100 && func_0044e423799d(data193) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
@@ -13378,7 +13400,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs413 === errors;
+var valid0 = _errs414 === errors;
 }
 else {
 var valid0 = true;
@@ -13386,8 +13408,8 @@ var valid0 = true;
 if(valid0){
 if(data["personal_sign_in.started"] !== undefined){
 let data194 = data["personal_sign_in.started"];
-const _errs418 = errors;
-if(errors === _errs418){
+const _errs419 = errors;
+if(errors === _errs419){
 if(data194 && typeof data194 == "object" && !Array.isArray(data194)){
 let missing46;
 if((data194.agentType === undefined) && (missing46 = "agentType")){
@@ -13397,8 +13419,8 @@ return false;
 else {
 if(data194.agentType !== undefined){
 let data195 = data194.agentType;
-const _errs421 = errors;
-if(errors === _errs421){
+const _errs422 = errors;
+if(errors === _errs422){
 if(typeof data195 === "string"){
 if(data195.length > 64 && func_0044e423799d(data195) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
@@ -13430,7 +13452,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs418 === errors;
+var valid0 = _errs419 === errors;
 }
 else {
 var valid0 = true;
@@ -13438,8 +13460,8 @@ var valid0 = true;
 if(valid0){
 if(data["personal_sign_in.created"] !== undefined){
 let data196 = data["personal_sign_in.created"];
-const _errs423 = errors;
-if(errors === _errs423){
+const _errs424 = errors;
+if(errors === _errs424){
 if(data196 && typeof data196 == "object" && !Array.isArray(data196)){
 let missing47;
 if((data196.agentType === undefined) && (missing47 = "agentType")){
@@ -13449,8 +13471,8 @@ return false;
 else {
 if(data196.agentType !== undefined){
 let data197 = data196.agentType;
-const _errs426 = errors;
-if(errors === _errs426){
+const _errs427 = errors;
+if(errors === _errs427){
 if(typeof data197 === "string"){
 if(data197.length > 64 && func_0044e423799d(data197) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
@@ -13482,7 +13504,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs423 === errors;
+var valid0 = _errs424 === errors;
 }
 else {
 var valid0 = true;
@@ -13490,8 +13512,8 @@ var valid0 = true;
 if(valid0){
 if(data["personal_sign_in.deleted"] !== undefined){
 let data198 = data["personal_sign_in.deleted"];
-const _errs428 = errors;
-if(errors === _errs428){
+const _errs429 = errors;
+if(errors === _errs429){
 if(data198 && typeof data198 == "object" && !Array.isArray(data198)){
 let missing48;
 if((data198.agentType === undefined) && (missing48 = "agentType")){
@@ -13501,8 +13523,8 @@ return false;
 else {
 if(data198.agentType !== undefined){
 let data199 = data198.agentType;
-const _errs431 = errors;
-if(errors === _errs431){
+const _errs432 = errors;
+if(errors === _errs432){
 if(typeof data199 === "string"){
 if(data199.length > 64 && func_0044e423799d(data199) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
@@ -13534,7 +13556,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs428 === errors;
+var valid0 = _errs429 === errors;
 }
 else {
 var valid0 = true;
@@ -13542,14 +13564,14 @@ var valid0 = true;
 if(valid0){
 if(data["integration.connected"] !== undefined){
 let data200 = data["integration.connected"];
-const _errs433 = errors;
-if(errors === _errs433){
+const _errs434 = errors;
+if(errors === _errs434){
 if(!(data200 && typeof data200 == "object" && !Array.isArray(data200))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs433 === errors;
+var valid0 = _errs434 === errors;
 }
 else {
 var valid0 = true;
@@ -13557,14 +13579,14 @@ var valid0 = true;
 if(valid0){
 if(data["integration.changed"] !== undefined){
 let data201 = data["integration.changed"];
-const _errs435 = errors;
-if(errors === _errs435){
+const _errs436 = errors;
+if(errors === _errs436){
 if(!(data201 && typeof data201 == "object" && !Array.isArray(data201))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs435 === errors;
+var valid0 = _errs436 === errors;
 }
 else {
 var valid0 = true;
@@ -13572,34 +13594,22 @@ var valid0 = true;
 if(valid0){
 if(data["integration.disconnected"] !== undefined){
 let data202 = data["integration.disconnected"];
-const _errs437 = errors;
-if(errors === _errs437){
+const _errs438 = errors;
+if(errors === _errs438){
 if(!(data202 && typeof data202 == "object" && !Array.isArray(data202))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs437 === errors;
+var valid0 = _errs438 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["issue.created"] !== undefined){
-const _errs439 = errors;
-if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs439 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comment.created"] !== undefined){
 const _errs440 = errors;
-if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
+if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
 vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
 errors = vErrors.length;
 }
@@ -13609,9 +13619,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["pull_request.created"] !== undefined){
+if(data["comment.created"] !== undefined){
 const _errs441 = errors;
-if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
 vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
 errors = vErrors.length;
 }
@@ -13621,14 +13631,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.created"] !== undefined){
-let data206 = data["webhook.created"];
+if(data["pull_request.created"] !== undefined){
 const _errs442 = errors;
-if(errors === _errs442){
-if(!(data206 && typeof data206 == "object" && !Array.isArray(data206))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs442 === errors;
 }
@@ -13636,16 +13643,31 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["webhook.created"] !== undefined){
+let data206 = data["webhook.created"];
+const _errs443 = errors;
+if(errors === _errs443){
+if(!(data206 && typeof data206 == "object" && !Array.isArray(data206))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs443 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["webhook.changed"] !== undefined){
 let data207 = data["webhook.changed"];
-const _errs444 = errors;
-if(errors === _errs444){
+const _errs445 = errors;
+if(errors === _errs445){
 if(!(data207 && typeof data207 == "object" && !Array.isArray(data207))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs444 === errors;
+var valid0 = _errs445 === errors;
 }
 else {
 var valid0 = true;
@@ -13653,14 +13675,14 @@ var valid0 = true;
 if(valid0){
 if(data["webhook.rotated"] !== undefined){
 let data208 = data["webhook.rotated"];
-const _errs446 = errors;
-if(errors === _errs446){
+const _errs447 = errors;
+if(errors === _errs447){
 if(!(data208 && typeof data208 == "object" && !Array.isArray(data208))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs446 === errors;
+var valid0 = _errs447 === errors;
 }
 else {
 var valid0 = true;
@@ -13668,8 +13690,8 @@ var valid0 = true;
 if(valid0){
 if(data["webhook.disabled"] !== undefined){
 let data209 = data["webhook.disabled"];
-const _errs448 = errors;
-if(errors === _errs448){
+const _errs449 = errors;
+if(errors === _errs449){
 if(data209 && typeof data209 == "object" && !Array.isArray(data209)){
 let missing49;
 if(((data209.reason === undefined) && (missing49 = "reason")) || ((data209.owner === undefined) && (missing49 = "owner"))){
@@ -13679,26 +13701,26 @@ return false;
 else {
 if(data209.reason !== undefined){
 let data210 = data209.reason;
-const _errs450 = errors;
+const _errs451 = errors;
 if(typeof data210 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((data210 === "gone") || (data210 === "failing"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_6c2e482daeee.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_da00a7e36c29.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid115 = _errs450 === errors;
+var valid116 = _errs451 === errors;
 }
 else {
-var valid115 = true;
+var valid116 = true;
 }
-if(valid115){
+if(valid116){
 if(data209.owner !== undefined){
 let data211 = data209.owner;
-const _errs452 = errors;
 const _errs453 = errors;
-if(errors === _errs453){
+const _errs454 = errors;
+if(errors === _errs454){
 if(typeof data211 === "string"){
 if(data211.length > 255 && func_0044e423799d(data211) > 255){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
@@ -13716,10 +13738,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid115 = _errs452 === errors;
+var valid116 = _errs453 === errors;
 }
 else {
-var valid115 = true;
+var valid116 = true;
 }
 }
 }
@@ -13729,7 +13751,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid0 = _errs448 === errors;
+var valid0 = _errs449 === errors;
 }
 else {
 var valid0 = true;
@@ -13737,14 +13759,14 @@ var valid0 = true;
 if(valid0){
 if(data["webhook.tested"] !== undefined){
 let data212 = data["webhook.tested"];
-const _errs455 = errors;
-if(errors === _errs455){
+const _errs456 = errors;
+if(errors === _errs456){
 if(!(data212 && typeof data212 == "object" && !Array.isArray(data212))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs455 === errors;
+var valid0 = _errs456 === errors;
 }
 else {
 var valid0 = true;
@@ -13752,14 +13774,14 @@ var valid0 = true;
 if(valid0){
 if(data["webhook.deleted"] !== undefined){
 let data213 = data["webhook.deleted"];
-const _errs457 = errors;
-if(errors === _errs457){
+const _errs458 = errors;
+if(errors === _errs458){
 if(!(data213 && typeof data213 == "object" && !Array.isArray(data213))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs457 === errors;
+var valid0 = _errs458 === errors;
 }
 else {
 var valid0 = true;
@@ -13767,8 +13789,8 @@ var valid0 = true;
 if(valid0){
 if(data["credits.granted"] !== undefined){
 let data214 = data["credits.granted"];
-const _errs459 = errors;
-if(errors === _errs459){
+const _errs460 = errors;
+if(errors === _errs460){
 if(data214 && typeof data214 == "object" && !Array.isArray(data214)){
 let missing50;
 if((data214.amount === undefined) && (missing50 = "amount")){
@@ -13778,8 +13800,8 @@ return false;
 else {
 if(data214.amount !== undefined){
 let data215 = data214.amount;
-const _errs462 = errors;
-if(errors === _errs462){
+const _errs463 = errors;
+if(errors === _errs463){
 if(typeof data215 === "string"){
 if(!pattern_be135fba95f1.test(data215)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
@@ -13799,7 +13821,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.grante
 return false;
 }
 }
-var valid0 = _errs459 === errors;
+var valid0 = _errs460 === errors;
 }
 else {
 var valid0 = true;
@@ -13807,14 +13829,14 @@ var valid0 = true;
 if(valid0){
 if(data["budget.changed"] !== undefined){
 let data216 = data["budget.changed"];
-const _errs464 = errors;
-if(errors === _errs464){
+const _errs465 = errors;
+if(errors === _errs465){
 if(!(data216 && typeof data216 == "object" && !Array.isArray(data216))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs464 === errors;
+var valid0 = _errs465 === errors;
 }
 else {
 var valid0 = true;
@@ -13822,8 +13844,8 @@ var valid0 = true;
 if(valid0){
 if(data["budget.exceeded"] !== undefined){
 let data217 = data["budget.exceeded"];
-const _errs466 = errors;
-if(errors === _errs466){
+const _errs467 = errors;
+if(errors === _errs467){
 if(data217 && typeof data217 == "object" && !Array.isArray(data217)){
 let missing51;
 if((data217.period === undefined) && (missing51 = "period")){
@@ -13838,7 +13860,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceede
 return false;
 }
 if(!((data218 === "day") || (data218 === "month"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_6c2e482daeee.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_da00a7e36c29.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 }
@@ -13849,7 +13871,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceede
 return false;
 }
 }
-var valid0 = _errs466 === errors;
+var valid0 = _errs467 === errors;
 }
 else {
 var valid0 = true;
@@ -13857,14 +13879,14 @@ var valid0 = true;
 if(valid0){
 if(data["automation.created"] !== undefined){
 let data219 = data["automation.created"];
-const _errs470 = errors;
-if(errors === _errs470){
+const _errs471 = errors;
+if(errors === _errs471){
 if(!(data219 && typeof data219 == "object" && !Array.isArray(data219))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs470 === errors;
+var valid0 = _errs471 === errors;
 }
 else {
 var valid0 = true;
@@ -13872,14 +13894,14 @@ var valid0 = true;
 if(valid0){
 if(data["automation.changed"] !== undefined){
 let data220 = data["automation.changed"];
-const _errs472 = errors;
-if(errors === _errs472){
+const _errs473 = errors;
+if(errors === _errs473){
 if(!(data220 && typeof data220 == "object" && !Array.isArray(data220))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs472 === errors;
+var valid0 = _errs473 === errors;
 }
 else {
 var valid0 = true;
@@ -13887,14 +13909,14 @@ var valid0 = true;
 if(valid0){
 if(data["automation.paused"] !== undefined){
 let data221 = data["automation.paused"];
-const _errs474 = errors;
-if(errors === _errs474){
+const _errs475 = errors;
+if(errors === _errs475){
 if(!(data221 && typeof data221 == "object" && !Array.isArray(data221))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs474 === errors;
+var valid0 = _errs475 === errors;
 }
 else {
 var valid0 = true;
@@ -13902,14 +13924,14 @@ var valid0 = true;
 if(valid0){
 if(data["automation.resumed"] !== undefined){
 let data222 = data["automation.resumed"];
-const _errs476 = errors;
-if(errors === _errs476){
+const _errs477 = errors;
+if(errors === _errs477){
 if(!(data222 && typeof data222 == "object" && !Array.isArray(data222))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs476 === errors;
+var valid0 = _errs477 === errors;
 }
 else {
 var valid0 = true;
@@ -13917,14 +13939,14 @@ var valid0 = true;
 if(valid0){
 if(data["automation.deleted"] !== undefined){
 let data223 = data["automation.deleted"];
-const _errs478 = errors;
-if(errors === _errs478){
+const _errs479 = errors;
+if(errors === _errs479){
 if(!(data223 && typeof data223 == "object" && !Array.isArray(data223))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs478 === errors;
+var valid0 = _errs479 === errors;
 }
 else {
 var valid0 = true;
@@ -13932,8 +13954,8 @@ var valid0 = true;
 if(valid0){
 if(data["automation_run.created"] !== undefined){
 let data224 = data["automation_run.created"];
-const _errs480 = errors;
-if(errors === _errs480){
+const _errs481 = errors;
+if(errors === _errs481){
 if(data224 && typeof data224 == "object" && !Array.isArray(data224)){
 let missing52;
 if(((data224.runId === undefined) && (missing52 = "runId")) || ((data224.cause === undefined) && (missing52 = "cause"))){
@@ -13943,12 +13965,12 @@ return false;
 else {
 if(data224.runId !== undefined){
 let data225 = data224.runId;
-const _errs482 = errors;
 const _errs483 = errors;
+const _errs484 = errors;
 if(typeof data225 === "string"){
 func_223810ecdb56(data225, data224, "runId");
 }
-if(errors === _errs483){
+if(errors === _errs484){
 if(typeof data225 === "string"){
 if(!pattern_7048d6116204.test(data225)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
@@ -13960,15 +13982,15 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid120 = _errs482 === errors;
+var valid121 = _errs483 === errors;
 }
 else {
-var valid120 = true;
+var valid121 = true;
 }
-if(valid120){
+if(valid121){
 if(data224.cause !== undefined){
 let data226 = data224.cause;
-const _errs485 = errors;
+const _errs486 = errors;
 if(typeof data226 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
@@ -13977,10 +13999,10 @@ if(!(((((data226 === "schedule") || (data226 === "interval")) || (data226 === "e
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema_1cc7928049bb.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid120 = _errs485 === errors;
+var valid121 = _errs486 === errors;
 }
 else {
-var valid120 = true;
+var valid121 = true;
 }
 }
 }
@@ -13990,7 +14012,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs480 === errors;
+var valid0 = _errs481 === errors;
 }
 else {
 var valid0 = true;
@@ -13998,8 +14020,8 @@ var valid0 = true;
 if(valid0){
 if(data["automation_run.held"] !== undefined){
 let data227 = data["automation_run.held"];
-const _errs488 = errors;
-if(errors === _errs488){
+const _errs489 = errors;
+if(errors === _errs489){
 if(data227 && typeof data227 == "object" && !Array.isArray(data227)){
 let missing53;
 if(((data227.runId === undefined) && (missing53 = "runId")) || ((data227.heldBy === undefined) && (missing53 = "heldBy"))){
@@ -14009,12 +14031,12 @@ return false;
 else {
 if(data227.runId !== undefined){
 let data228 = data227.runId;
-const _errs490 = errors;
 const _errs491 = errors;
+const _errs492 = errors;
 if(typeof data228 === "string"){
 func_223810ecdb56(data228, data227, "runId");
 }
-if(errors === _errs491){
+if(errors === _errs492){
 if(typeof data228 === "string"){
 if(!pattern_7048d6116204.test(data228)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
@@ -14026,15 +14048,15 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid123 = _errs490 === errors;
+var valid124 = _errs491 === errors;
 }
 else {
-var valid123 = true;
+var valid124 = true;
 }
-if(valid123){
+if(valid124){
 if(data227.heldBy !== undefined){
 let data229 = data227.heldBy;
-const _errs493 = errors;
+const _errs494 = errors;
 if(typeof data229 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
@@ -14043,10 +14065,10 @@ if(!(((data229 === "pause") || (data229 === "dailyLimit")) || (data229 === "over
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/enum",keyword:"enum",params:{allowedValues: schema_d557c4e0fc15.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid123 = _errs493 === errors;
+var valid124 = _errs494 === errors;
 }
 else {
-var valid123 = true;
+var valid124 = true;
 }
 }
 }
@@ -14056,27 +14078,15 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs488 === errors;
+var valid0 = _errs489 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.released"] !== undefined){
-const _errs496 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.released"], {instancePath:instancePath+"/automation_run.released",parentData:data,parentDataProperty:"automation_run.released",rootData}))){
-vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs496 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation_run.started"] !== undefined){
 const _errs497 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
+if(!(validate_type_AutomationRunData(data["automation_run.released"], {instancePath:instancePath+"/automation_run.released",parentData:data,parentDataProperty:"automation_run.released",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
@@ -14086,9 +14096,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.waiting"] !== undefined){
+if(data["automation_run.started"] !== undefined){
 const _errs498 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
+if(!(validate_type_AutomationRunData(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
@@ -14098,10 +14108,22 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["automation_run.waiting"] !== undefined){
+const _errs499 = errors;
+if(!(validate_type_AutomationRunData(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs499 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["automation_run.decided"] !== undefined){
 let data233 = data["automation_run.decided"];
-const _errs499 = errors;
-if(errors === _errs499){
+const _errs500 = errors;
+if(errors === _errs500){
 if(data233 && typeof data233 == "object" && !Array.isArray(data233)){
 let missing54;
 if(((data233.runId === undefined) && (missing54 = "runId")) || ((data233.approved === undefined) && (missing54 = "approved"))){
@@ -14111,12 +14133,12 @@ return false;
 else {
 if(data233.runId !== undefined){
 let data234 = data233.runId;
-const _errs501 = errors;
 const _errs502 = errors;
+const _errs503 = errors;
 if(typeof data234 === "string"){
 func_223810ecdb56(data234, data233, "runId");
 }
-if(errors === _errs502){
+if(errors === _errs503){
 if(typeof data234 === "string"){
 if(!pattern_7048d6116204.test(data234)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
@@ -14128,22 +14150,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid126 = _errs501 === errors;
+var valid127 = _errs502 === errors;
 }
 else {
-var valid126 = true;
+var valid127 = true;
 }
-if(valid126){
+if(valid127){
 if(data233.approved !== undefined){
-const _errs504 = errors;
+const _errs505 = errors;
 if(typeof data233.approved !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid126 = _errs504 === errors;
+var valid127 = _errs505 === errors;
 }
 else {
-var valid126 = true;
+var valid127 = true;
 }
 }
 }
@@ -14153,19 +14175,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs499 === errors;
+var valid0 = _errs500 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.succeeded"] !== undefined){
-const _errs506 = errors;
+const _errs507 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs506 === errors;
+var valid0 = _errs507 === errors;
 }
 else {
 var valid0 = true;
@@ -14173,8 +14195,8 @@ var valid0 = true;
 if(valid0){
 if(data["automation_run.posted"] !== undefined){
 let data237 = data["automation_run.posted"];
-const _errs507 = errors;
-if(errors === _errs507){
+const _errs508 = errors;
+if(errors === _errs508){
 if(data237 && typeof data237 == "object" && !Array.isArray(data237)){
 let missing55;
 if(((data237.runId === undefined) && (missing55 = "runId")) || ((data237.url === undefined) && (missing55 = "url"))){
@@ -14184,12 +14206,12 @@ return false;
 else {
 if(data237.runId !== undefined){
 let data238 = data237.runId;
-const _errs509 = errors;
 const _errs510 = errors;
+const _errs511 = errors;
 if(typeof data238 === "string"){
 func_223810ecdb56(data238, data237, "runId");
 }
-if(errors === _errs510){
+if(errors === _errs511){
 if(typeof data238 === "string"){
 if(!pattern_7048d6116204.test(data238)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
@@ -14201,16 +14223,16 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid128 = _errs509 === errors;
+var valid129 = _errs510 === errors;
 }
 else {
-var valid128 = true;
+var valid129 = true;
 }
-if(valid128){
+if(valid129){
 if(data237.url !== undefined){
 let data239 = data237.url;
-const _errs512 = errors;
-if(errors === _errs512){
+const _errs513 = errors;
+if(errors === _errs513){
 if(typeof data239 === "string"){
 if(data239.length > 2000 && func_0044e423799d(data239) > 2000){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/url",schemaPath:"#/properties/automation_run.posted/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
@@ -14222,10 +14244,10 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid128 = _errs512 === errors;
+var valid129 = _errs513 === errors;
 }
 else {
-var valid128 = true;
+var valid129 = true;
 }
 }
 }
@@ -14235,7 +14257,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs507 === errors;
+var valid0 = _errs508 === errors;
 }
 else {
 var valid0 = true;
@@ -14243,8 +14265,8 @@ var valid0 = true;
 if(valid0){
 if(data["automation_run.failed"] !== undefined){
 let data240 = data["automation_run.failed"];
-const _errs514 = errors;
-if(errors === _errs514){
+const _errs515 = errors;
+if(errors === _errs515){
 if(data240 && typeof data240 == "object" && !Array.isArray(data240)){
 let missing56;
 if(((data240.runId === undefined) && (missing56 = "runId")) || ((data240.code === undefined) && (missing56 = "code"))){
@@ -14254,12 +14276,12 @@ return false;
 else {
 if(data240.runId !== undefined){
 let data241 = data240.runId;
-const _errs516 = errors;
 const _errs517 = errors;
+const _errs518 = errors;
 if(typeof data241 === "string"){
 func_223810ecdb56(data241, data240, "runId");
 }
-if(errors === _errs517){
+if(errors === _errs518){
 if(typeof data241 === "string"){
 if(!pattern_7048d6116204.test(data241)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
@@ -14271,15 +14293,15 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid130 = _errs516 === errors;
+var valid131 = _errs517 === errors;
 }
 else {
-var valid130 = true;
+var valid131 = true;
 }
-if(valid130){
+if(valid131){
 if(data240.code !== undefined){
 let data242 = data240.code;
-const _errs519 = errors;
+const _errs520 = errors;
 if(typeof data242 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
@@ -14288,10 +14310,10 @@ if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data242 === 
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema_5696378187a1.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid130 = _errs519 === errors;
+var valid131 = _errs520 === errors;
 }
 else {
-var valid130 = true;
+var valid131 = true;
 }
 }
 }
@@ -14301,28 +14323,16 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs514 === errors;
+var valid0 = _errs515 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.cancelled"] !== undefined){
-const _errs522 = errors;
+const _errs523 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs522 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["export.created"] !== undefined){
-const _errs523 = errors;
-if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
-vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs523 === errors;
@@ -14331,10 +14341,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["export.completed"] !== undefined){
+if(data["export.created"] !== undefined){
 const _errs524 = errors;
-if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
-vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
+if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
+vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs524 === errors;
@@ -14343,14 +14353,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["export.failed"] !== undefined){
-let data246 = data["export.failed"];
+if(data["export.completed"] !== undefined){
 const _errs525 = errors;
-if(errors === _errs525){
-if(!(data246 && typeof data246 == "object" && !Array.isArray(data246))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
+vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs525 === errors;
 }
@@ -14358,10 +14365,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["export.failed"] !== undefined){
+let data246 = data["export.failed"];
+const _errs526 = errors;
+if(errors === _errs526){
+if(!(data246 && typeof data246 == "object" && !Array.isArray(data246))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs526 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["import.created"] !== undefined){
 let data247 = data["import.created"];
-const _errs527 = errors;
-if(errors === _errs527){
+const _errs528 = errors;
+if(errors === _errs528){
 if(data247 && typeof data247 == "object" && !Array.isArray(data247)){
 let missing57;
 if(((data247.fileId === undefined) && (missing57 = "fileId")) || ((data247.dryRun === undefined) && (missing57 = "dryRun"))){
@@ -14371,12 +14393,12 @@ return false;
 else {
 if(data247.fileId !== undefined){
 let data248 = data247.fileId;
-const _errs529 = errors;
 const _errs530 = errors;
+const _errs531 = errors;
 if(typeof data248 === "string"){
 func_223810ecdb56(data248, data247, "fileId");
 }
-if(errors === _errs530){
+if(errors === _errs531){
 if(typeof data248 === "string"){
 if(!pattern_7048d6116204.test(data248)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
@@ -14388,22 +14410,22 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid133 = _errs529 === errors;
+var valid134 = _errs530 === errors;
 }
 else {
-var valid133 = true;
+var valid134 = true;
 }
-if(valid133){
+if(valid134){
 if(data247.dryRun !== undefined){
-const _errs532 = errors;
+const _errs533 = errors;
 if(typeof data247.dryRun !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid133 = _errs532 === errors;
+var valid134 = _errs533 === errors;
 }
 else {
-var valid133 = true;
+var valid134 = true;
 }
 }
 }
@@ -14413,19 +14435,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid0 = _errs527 === errors;
+var valid0 = _errs528 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.completed"] !== undefined){
-const _errs534 = errors;
+const _errs535 = errors;
 if(!(validate_type_TransferEntryData(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
 vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs534 === errors;
+var valid0 = _errs535 === errors;
 }
 else {
 var valid0 = true;
@@ -14433,14 +14455,14 @@ var valid0 = true;
 if(valid0){
 if(data["import.failed"] !== undefined){
 let data251 = data["import.failed"];
-const _errs535 = errors;
-if(errors === _errs535){
+const _errs536 = errors;
+if(errors === _errs536){
 if(!(data251 && typeof data251 == "object" && !Array.isArray(data251))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs535 === errors;
+var valid0 = _errs536 === errors;
 }
 else {
 var valid0 = true;

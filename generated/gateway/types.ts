@@ -4750,7 +4750,7 @@ export interface JournalData {
     number: number;
     commit: GitObjectId;
     /** Branch that the changes are for. */
-    base: string;
+    base: GitReference;
     method: MergeMethod;
     /** Whether the server merges it later. */
     isQueued: boolean;
