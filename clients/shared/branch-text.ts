@@ -8,6 +8,7 @@ import type {
   UnfinishedOperation,
   UpdateMethod,
 } from "#sdk";
+import { readChoice, rememberChoice } from "./choices.ts";
 
 /** A branch that a session can be updated from. */
 export type BranchSide = NonNullable<NewBranchUpdate["from"]>;
@@ -46,15 +47,11 @@ export function updateText({ how, branch = "", hasConflicts }: BranchUpdated): s
 
 /** Returns the method that the user has last chosen for a session's repository; undefined if there is none. Never rejects. */
 export async function readMethod(rest: RestClient, session: Session): Promise<UpdateMethod | undefined> {
-  const chosen = (await rest.me.readPreferences().catch(() => null))?.body.preferences[preferenceOf(session)];
+  const chosen = await readChoice(rest, session, "update");
   return chosen === "merge" || chosen === "rebase" ? chosen : undefined;
 }
 
 /** Stores a method as the user's choice for a session's repository. Never rejects. */
 export async function rememberMethod(rest: RestClient, session: Session, method: UpdateMethod): Promise<void> {
-  await rest.me.updatePreferences({ body: { preferences: { [preferenceOf(session)]: method } } }).catch(() => undefined);
-}
-
-function preferenceOf({ source }: Session): string {
-  return `update.${source?.repositoryId ?? "github"}`;
+  await rememberChoice(rest, session, "update", method);
 }

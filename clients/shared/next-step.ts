@@ -1,4 +1,5 @@
 import type { BranchState, ChangedFilePage, CommitDelivered, DeliveryWays, RestClient, Session } from "#sdk";
+import { readChoice, rememberChoice } from "./choices.ts";
 
 /** A way to deliver the work of a session. Each but `apply` commits it first; `commit` does only that. */
 export type Way = DeliveryWays["ways"][number] | "commit";
@@ -82,20 +83,15 @@ function isUndelivered(way: Way, { session, changes, branch, deliveries }: Situa
 
 /** Reads the ways of a session, with the one that the user has chosen for its repository first. @throws GatewayError */
 export async function readWays(rest: RestClient, session: Session): Promise<DeliveryWays> {
-  const [{ body }, preferences] = await Promise.all([
+  const [{ body }, chosen] = await Promise.all([
     rest.sessionDeliveryWays.read({ sessionId: session.id }),
-    rest.me.readPreferences().catch(() => null),
+    readChoice(rest, session, "delivery"),
   ]);
-  const chosen = preferences?.body.preferences[preferenceOf(session)];
   return { ...body, ways: body.ways.toSorted((a, b) => Number(b === chosen) - Number(a === chosen)) };
 }
 
 /** Stores a way as the user's choice for the session's repository, unless a pull request decides it. Never rejects. */
 export async function rememberWay(rest: RestClient, session: Session, way: Way): Promise<void> {
   if (way === "commit" || session.pullRequest?.state === "open" || updatedSource(session) !== undefined) return;
-  await rest.me.updatePreferences({ body: { preferences: { [preferenceOf(session)]: way } } }).catch(() => undefined);
-}
-
-function preferenceOf({ source }: Session): string {
-  return `delivery.${source?.repositoryId ?? "github"}`;
+  await rememberChoice(rest, session, "delivery", way);
 }
