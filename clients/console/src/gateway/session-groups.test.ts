@@ -60,6 +60,8 @@ test("attempts follow their session in the order of their start, and lift it whi
   ]);
   expect(groupSessions([task, first, entry("B", asked(1), at(3, "task"))]).attempts).toEqual(new Set(["A", "B"]));
   expect(outline([task, first, other, entry("B", {}, { ...at(3, "task"), archived: true })])).toEqual(["undefined: other A task"]);
+  const nested = [entry("B", {}, at(3, "task")), entry("A1", {}, at(5, "A")), entry("A2", {}, at(6, "A"))];
+  expect(outline([task, first, other, ...nested])).toEqual(["undefined: task A B A1 A2 other"]);
 });
 
 test("sessions that were changed at the same time have one order, however they arrive", () => {

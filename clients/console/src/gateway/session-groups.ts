@@ -39,7 +39,10 @@ export function groupSessions(entries: readonly SessionActivity[]): SessionGroup
   const recent = shown.filter((entry) => !isWaiting(entry) && !isWorking(entry)).sort(byChange);
   const rivals = Map.groupBy(shown, ({ session }) => session.attemptOf ?? session);
   const attempts = new Set([...rivals.values()].flatMap((same) => (same.length > 1 ? same.map(({ session }) => session.id) : [])));
-  const families = Map.groupBy([...working, ...recent], ({ session }) => (attempts.has(session.id) ? session.attemptOf : session.id));
+  const origins = new Map(shown.map(({ session }) => [session.id, session.attemptOf]));
+  // An attempt can have attempts of its own.
+  const rootOf = (id = ""): string => (attempts.has(id) ? rootOf(origins.get(id)) : id);
+  const families = Map.groupBy([...working, ...recent], ({ session }) => rootOf(session.id));
   const listed = Map.groupBy(
     [...families.values()].flatMap((family) => family.sort((one, other) => byCreation(other, one))),
     groupKey,
