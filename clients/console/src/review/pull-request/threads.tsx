@@ -1,8 +1,7 @@
 import "../../styles/pull-request.css";
 import type { JSX } from "preact";
 import type { FailedCheck, PullRequestThread } from "#sdk";
-import { markUnseen } from "../../../../../packages/text-files/unseen-characters.ts";
-import { Markdown } from "../../content/markdown/markdown.tsx";
+import { visibleText } from "../../content/visible-text.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Problem, useAction } from "../../ui/form.tsx";
 import { openThreads } from "./feedback.ts";
@@ -29,19 +28,19 @@ export function threadNotes(sessionId: string, path: string, maySend: boolean) {
   });
 }
 
-/** A reviewer's comment with its replies. */
+/** A reviewer's comment with its replies. They are plain text, because Markdown can hide words that the agent would receive. */
 export function Thread(props: ItemProps<PullRequestThread>): JSX.Element {
   const { comments, startLine, line } = props.item;
   return (
     <div class="review-thread">
       {comments.map(({ author, isBot, body }, index) => (
         <div key={index}>
-          <b>{markUnseen(author)}</b>
+          <b>{visibleText(author)}</b>
           <span class="soft">
             {isBot && " · bot"}
             {index === 0 && startLine !== undefined && ` · lines ${startLine}–${line}`}
           </span>
-          <Markdown text={markUnseen(body)} />
+          <p dir="auto">{visibleText(body)}</p>
         </div>
       ))}
       <FeedbackActions {...props} />
