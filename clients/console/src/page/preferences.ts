@@ -11,6 +11,8 @@ export interface Preferences {
   readonly panel: boolean;
   /** Whether diffs show the earlier and the new file side by side, if there is room. */
   readonly splitDiff: boolean;
+  /** Whether diffs hide changes of whitespace. */
+  readonly ignoreWhitespace: boolean;
   /** Whether demonstrations, rooms and privacy controls are shown also while they are of no use. */
   readonly everything: boolean;
   /** Agent of the last new task. */
@@ -23,6 +25,7 @@ const DEFAULTS: Preferences = {
   notifications: false,
   panel: true,
   splitDiff: false,
+  ignoreWhitespace: false,
   everything: false,
   agent: null,
 };

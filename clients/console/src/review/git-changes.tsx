@@ -5,12 +5,12 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { type ChangedFile, type ChangedFilePage, GatewayError } from "#sdk";
 import { Counts } from "../content/counts.tsx";
 import { visibleText } from "../content/visible-text.tsx";
-import { identity } from "../gateway/client.ts";
 import { mayChange } from "../gateway/may-change.ts";
+import { remembered } from "../gateway/remembered.ts";
 import { rewinding } from "../gateway/rewinding.ts";
 import { counted } from "../page/format.ts";
+import { prefer, preferences } from "../page/preferences.ts";
 import { open } from "../page/router.ts";
-import { stored } from "../page/stored.ts";
 import type { TabProps } from "../page/tab-props.ts";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
@@ -22,7 +22,7 @@ import { ChangedFileCard } from "./diff/changed-file.tsx";
 import { ChangesFrame } from "./diff/changes-frame.tsx";
 import { LastDiscard } from "./discarding/discard.tsx";
 import { GitIcon } from "./git-icons.tsx";
-import { lookBefore, looksAt, withLook } from "./last-look.ts";
+import { type Looks, lookBefore, withLook } from "./last-look.ts";
 import { openThreads } from "./pull-request/feedback.ts";
 import { PullRequestCard } from "./pull-request.tsx";
 import { originOf } from "./session-origin.ts";
@@ -33,7 +33,8 @@ const SKIP_REASONS = { size: "too large", repository: "nested repository", submo
 /** Number of characters of a prompt that name its turn. */
 const PROMPT_LENGTH = 60;
 
-const whitespaceChoice = stored("console.ignoreWhitespace", (json) => json === true);
+/** The looks of the person at each session. */
+const allLooks = remembered("looks", (value): value is Looks => typeof Object(value).latest?.checkpoint === "string");
 
 interface GitChangesProps extends TabProps {
   /** Draws the tab if the workspace turns out to be no git repository. */
@@ -48,12 +49,12 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
   const turn = view.turns.find(({ id }) => id === turnId);
   // The chosen turn may have been rewound. In a long session it may just not be loaded.
   const isOfTurn = turnId !== undefined && (turn !== undefined || view.firstSeq > 1);
-  const looks = looksAt(sessionId, identity.value?.userId);
+  const looks = allLooks.all.value.get(sessionId) ?? {};
   const lastTurnId = view.turns.at(-1)?.id ?? "";
-  const lastLook = lookBefore(looks.current.value, lastTurnId);
+  const lastLook = lookBefore(looks, lastTurnId);
   const since: Scope = lastLook === undefined ? "branch" : `since ${lastLook.checkpoint}`;
   const scope: Scope = isOfTurn ? `turn ${turnId}` : wanted === "since" ? since : wanted;
-  const ignoreWhitespace = whitespaceChoice.current.value;
+  const { ignoreWhitespace } = preferences.value;
   const { value, problem, isBehind, reload } = useChanges(sessionId, view, scope, ignoreWhitespace, isPaneOpen ? route : null);
   const shown = value?.scope === scope ? value.shown : null;
   const isIdle = view.activeTurn === null && view.queue.length === 0;
@@ -62,11 +63,11 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
     if (shown === null || isBehind || !isIdle || scope === "uncommitted" || document.hidden || !notes.current?.offsetParent) return;
     // An earlier turn does not show the current files.
     if (isOfTurn && turnId !== lastTurnId) return;
-    looks.set(withLook(looks.current.value, { checkpoint: shown.checkpoint, tree: shown.to, turnId: lastTurnId }));
+    allLooks.set(sessionId, withLook(looks, { checkpoint: shown.checkpoint, tree: shown.to, turnId: lastTurnId }));
   }, [shown, isBehind, isIdle]);
   const code = problem instanceof GatewayError ? problem.code : undefined;
   // The gateway may have lost the checkpoint of the last look, for example by restoring a backup.
-  const retry = code === "NOT_FOUND" && scope.startsWith("since ") ? () => looks.set({}) : reload;
+  const retry = code === "NOT_FOUND" && scope.startsWith("since ") ? () => allLooks.set(sessionId, undefined) : reload;
   const failure = problem !== null && <Failure message={problem.message} onRetry={retry} />;
   if (scope === "branch" && code === "INVALID_STATE") return withoutGit(failure);
   const choose = (chosen: string) => {
@@ -102,7 +103,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
         aria-label="Hide changes of whitespace"
         title="Hide changes of whitespace"
         aria-pressed={ignoreWhitespace}
-        onClick={() => whitespaceChoice.set(!ignoreWhitespace)}
+        onClick={() => prefer({ ignoreWhitespace: !ignoreWhitespace })}
       >
         <Drawing node={Pilcrow} size={15} />
       </Button>

@@ -1,5 +1,3 @@
-import { type Stored, stored } from "../page/stored.ts";
-
 /** A state of a session's files that the person has had on the screen. */
 export interface Look {
   readonly checkpoint: string;
@@ -27,11 +25,4 @@ export function withLook(looks: Looks, look: Look): Looks {
   // Without a further turn, the files can change in an editor or a terminal.
   const earlier = lookBefore(looks, look.turnId) ?? (looks.latest?.tree === look.tree ? undefined : looks.latest);
   return { latest: look, ...(earlier !== undefined && { earlier }) };
-}
-
-/** Returns the looks of a person at a session in this browser. */
-export function looksAt(sessionId: string, userId: string | undefined): Stored<Looks> {
-  return stored<Looks>(`console.looks ${userId} ${sessionId}`, (json) =>
-    Object.fromEntries(Object.entries(Object(json) as Looks).filter(([, look]) => typeof look?.checkpoint === "string")),
-  );
 }

@@ -10,8 +10,6 @@ import { useFeedback } from "./pull-request/feedback.ts";
 import { HostLink } from "./pull-request/host-link.tsx";
 import { FeedbackActions, Thread } from "./pull-request/threads.tsx";
 
-export { HostLink };
-
 const CHECK_STATES = { pending: "Running", passed: "Passed", failed: "Failed", skipped: "Skipped" };
 
 const PULL_REQUEST_STATES = { open: "Open", draft: "Draft", closed: "Closed", merged: "Merged" };
@@ -54,7 +52,7 @@ export function PullRequestCard({ session, pullRequest, isBrief = false }: CardP
       <header>
         <PullRequestLink pullRequest={pullRequest} />
         <span class="cut push" dir="auto">
-          {title}
+          {visibleText(title)}
         </span>
       </header>
       {problem !== null && <Failure message={problem} onRetry={reload} />}
@@ -120,7 +118,7 @@ function OtherChecks({ checks }: { checks: readonly PullRequestCheck[] }): JSX.E
       <ul>
         {checks.map((check, index) => (
           <li key={index}>
-            <HostLink url={check.url}>{check.name}</HostLink>
+            <HostLink url={check.url}>{visibleText(check.name)}</HostLink>
             <span class={TONES[check.state]}>{stateOf(check)}</span>
           </li>
         ))}
@@ -146,7 +144,7 @@ function Row({ name, preview, note, tone = "soft", isOpen = false, children }: R
       <summary>
         <Icon name="open" size={14} />
         <span class="cut">{visibleText(name)}</span>
-        <span class="cut soft preview-text">{preview}</span>
+        <span class="cut soft preview-text">{preview && visibleText(preview)}</span>
         <span class={tone}>{note}</span>
       </summary>
       <div>{children}</div>

@@ -5,7 +5,8 @@ import { branchOf } from "./branch/branch-state.ts";
 import { BranchStatus } from "./branch/branch-status.tsx";
 import { BranchName } from "./branch-name.tsx";
 import { GitIcon } from "./git-icons.tsx";
-import { HostLink, PullRequestLink } from "./pull-request.tsx";
+import { HostLink } from "./pull-request/host-link.tsx";
+import { PullRequestLink } from "./pull-request.tsx";
 import { originOf, shortHash } from "./session-origin.ts";
 
 /** The repository of a session with its branch and its pull request, or the progress of cloning it. */

@@ -50,6 +50,11 @@ async function withNextPage(query: Query, changes: ChangedFilePage, cursor: stri
   return { ...changes, items: [...changes.items, ...items], nextCursor };
 }
 
+/** Returns the sequence number of the last event outside of turns that may have changed a session's files or its base. Pure. */
+export function lastChangeOf({ workspaceEvents }: SessionView): number | undefined {
+  return workspaceEvents.findLast(({ type }) => type !== "process.output" && type !== "checkpoint.failed")?.seq;
+}
+
 /**
  * Loads the changes of a session, and again after each event that may have changed them. Reading takes a checkpoint, so checkpoints are
  * not among these events: two pages would keep each other loading.
@@ -62,7 +67,6 @@ export function useChanges(sessionId: string, view: SessionView, scope: Scope, i
   const [loaded, setLoaded] = useState<Loaded<Review>>({ value: null, problem: null });
   const known = useRef<Review | null>(null);
   const running = useRef<Promise<unknown>>(Promise.resolve());
-  const lastEvent = view.workspaceEvents.findLast(({ type }) => type !== "process.output" && type !== "checkpoint.failed");
   useEffect(() => {
     // The person may return from an editor that has changed the files.
     addEventListener("focus", reload);
@@ -70,7 +74,7 @@ export function useChanges(sessionId: string, view: SessionView, scope: Scope, i
   }, []);
   const turns = `${view.turns.length} ${view.activeTurn === null}`;
   const causes = useRef<readonly unknown[]>([]);
-  if (visit !== null) causes.current = [visit, scope, ignoreWhitespace, reloads, view.files, turns, lastEvent];
+  if (visit !== null) causes.current = [visit, scope, ignoreWhitespace, reloads, view.files, turns, lastChangeOf(view)];
   useEffect(() => {
     let isReplaced = false;
     const show = (value: Review) => {

@@ -12,7 +12,7 @@ import { memo } from "../ui/memo.ts";
 import { Dot } from "../ui/status.tsx";
 import { DiscardLine } from "./discarding/discard-line.tsx";
 import { GitIcon } from "./git-icons.tsx";
-import { HostLink } from "./pull-request.tsx";
+import { HostLink } from "./pull-request/host-link.tsx";
 import { shortHash } from "./session-origin.ts";
 
 const PULL_REQUEST_NEWS = { open: "was opened", closed: "was closed", merged: "was merged" };

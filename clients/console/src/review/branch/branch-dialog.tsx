@@ -2,17 +2,17 @@ import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { BranchState, NewBranchUpdate, Session, UnfinishedOperation, UpdateMethod } from "#sdk";
 import { type BranchSide, comparisonsOf, distanceText, nextSide, operationText, rememberMethod } from "../../../../shared/branch-text.ts";
+import { remediesFor } from "../../../../shared/delivery.ts";
 import { visibleText } from "../../content/visible-text.tsx";
 import { mayChange } from "../../gateway/may-change.ts";
 import { rest } from "../../gateway/rest.ts";
 import { runTurn } from "../../gateway/run-turn.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { Problem, useAction } from "../../ui/form.tsx";
+import { useAction } from "../../ui/form.tsx";
 import { Switch } from "../../ui/switch.tsx";
+import { Progress, Reason, SKIP_LABELS } from "../step-status.tsx";
 import { branchOf, loadBranch, updateBranch } from "./branch-state.ts";
-import { useSkippedSteps } from "./skipped-steps.tsx";
-import { withDetails } from "./with-details.ts";
 
 const METHODS = [
   { value: "merge", name: "Merge" },
@@ -36,20 +36,14 @@ export function BranchDialog({ session, state, from, error, isBusy, onClose }: B
   const { id } = session;
   const { operation, missingBase, warning } = state;
   const action = useAction();
-  const skipped = useSkippedSteps();
+  const [failure, setFailure] = useState<{ error: Error; body?: NewBranchUpdate } | undefined>(error && { error });
   const [chosen, setChosen] = useState(from);
-  const run = (work: () => Promise<unknown>) =>
-    action.run(() =>
-      work().then(onClose, (failure: unknown) => {
-        skipped.offer(failure);
-        throw withDetails(failure);
-      }),
-    );
-  const update = (body: NewBranchUpdate) => run(() => updateBranch(id, { ...body, ...skipped.fields }));
-  useEffect(() => {
-    void loadBranch(id, { fetch: true });
-    if (error !== undefined) run(() => Promise.reject(error));
-  }, []);
+  const run = (work: Promise<unknown>, body: NewBranchUpdate = {}) => {
+    setFailure(undefined);
+    action.run(() => work.then(onClose, (cause: Error) => setFailure({ error: cause, body })));
+  };
+  const update = (body: NewBranchUpdate) => run(updateBranch(id, body), body);
+  useEffect(() => void loadBranch(id, true), []);
   const others = comparisonsOf(state);
   const behind = others.filter((other) => other.behind > 0);
   const selected = behind.find(({ side }) => side === (chosen ?? nextSide(state))) ?? behind[0];
@@ -59,8 +53,16 @@ export function BranchDialog({ session, state, from, error, isBusy, onClose }: B
     void rememberMethod(rest, session, next);
   };
   const isOffered = mayChange(session) && (operation ?? selected) !== undefined;
-  const step = branchOf(id).step.value;
-  const disabled = isBusy || action.isBusy || step !== null;
+  const running = branchOf(id).update.value;
+  const disabled = isBusy || action.isBusy || running !== null;
+  const next: NewBranchUpdate = operation === undefined ? { from: selected?.side ?? "base", method } : { action: "continue" };
+  const skip = failure && remediesFor({ step: "merge", ...failure }, []).find((one) => one === "skipHooks" || one === "skipSigning");
+  const { skipHooks = false, skipSigning = false } = failure?.body ?? {};
+  const skipButton = skip !== undefined && (
+    <Button disabled={disabled} onClick={() => update({ ...next, skipHooks, skipSigning, [skip]: true })}>
+      {SKIP_LABELS[skip]}
+    </Button>
+  );
   return (
     <Dialog title={operation === undefined ? "Branch" : operationText(operation)} class="review-dialog branch-dialog" onClose={onClose}>
       {missingBase !== undefined && <p class="warning">{visibleText(missingBase)} no longer exists. The default branch takes its place.</p>}
@@ -91,18 +93,13 @@ export function BranchDialog({ session, state, from, error, isBusy, onClose }: B
       {warning !== undefined && (
         <p class="warning">
           {visibleText(warning)}{" "}
-          <Button size="small" disabled={action.isBusy} onClick={() => action.run(() => loadBranch(id, { fetch: true }))}>
+          <Button size="small" disabled={action.isBusy} onClick={() => action.run(() => loadBranch(id, true))}>
             Fetch again
           </Button>
         </p>
       )}
-      {step !== null && (
-        <p class="soft" role="status">
-          {step}…
-        </p>
-      )}
-      <Problem message={action.problem} />
-      {skipped.checkboxes}
+      {running !== null && <Progress activity="Updating" progress={running.progress} />}
+      {failure !== undefined && <Reason error={failure.error} />}
       {isOffered && isBusy && <p class="soft">You can update the branch when the turn has ended.</p>}
       {isOffered && operation !== undefined && (
         <div class="dialog-actions">
@@ -114,12 +111,13 @@ export function BranchDialog({ session, state, from, error, isBusy, onClose }: B
           <Button
             variant={operation.hasMarkers ? "primary" : "normal"}
             disabled={disabled}
-            onClick={() => run(() => runTurn(id, operation.prompt, []))}
+            onClick={() => run(runTurn(id, operation.prompt, []))}
           >
             Ask the agent
           </Button>
+          {skipButton}
           {!operation.hasMarkers && (
-            <Button variant="primary" disabled={disabled} onClick={() => update({ action: "continue" })}>
+            <Button variant="primary" disabled={disabled} onClick={() => update(next)}>
               Continue
             </Button>
           )}
@@ -128,7 +126,8 @@ export function BranchDialog({ session, state, from, error, isBusy, onClose }: B
       {isOffered && operation === undefined && selected !== undefined && (
         <div class="dialog-actions">
           <Switch label="Method" value={method} choices={METHODS} onChange={choose} />
-          <Button variant="primary" disabled={disabled} onClick={() => update({ from: selected.side, method })}>
+          {skipButton}
+          <Button variant="primary" disabled={disabled} onClick={() => update(next)}>
             {selected.conflicts?.length ? "Update and resolve" : "Update"}
           </Button>
         </div>

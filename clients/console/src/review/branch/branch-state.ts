@@ -7,6 +7,7 @@ import { rest } from "../../gateway/rest.ts";
 import { runTurn } from "../../gateway/run-turn.ts";
 import { announce } from "../../page/announce.ts";
 import { showProblem } from "../../page/problems.ts";
+import { lastChangeOf } from "../use-changes.ts";
 
 /** The branch of a session on this page. */
 interface Branch {
@@ -16,8 +17,8 @@ interface Branch {
   readonly dialog: Signal<{ readonly from?: BranchSide | undefined; readonly error?: Error } | null>;
   /** The method that the person has chosen for its repository. */
   readonly method: Signal<UpdateMethod | undefined>;
-  /** The step of the running update; null if none runs. */
-  readonly step: Signal<string | null>;
+  /** The running update; null if none runs. */
+  readonly update: Signal<{ readonly progress?: RequestProgress } | null>;
   /** Number of the latest request for the state. */
   requests: number;
 }
@@ -33,7 +34,7 @@ export function branchOf(sessionId: string): Branch {
     state: signal(null),
     dialog: signal(null),
     method: signal(undefined),
-    step: signal(null),
+    update: signal(null),
     requests: 0,
   };
   branches.set(sessionId, branch);
@@ -45,11 +46,14 @@ export function showBranch(sessionId: string, from?: BranchSide): void {
   branchOf(sessionId).dialog.value = { from };
 }
 
-/** Loads the state of a branch. If that fails, the earlier one stays, with the reason. */
-export async function loadBranch(sessionId: string, query: { fetch?: boolean; takeCheckpoint?: boolean } = {}): Promise<void> {
+/**
+ * Loads the state of a branch. If that fails, the earlier one stays, with the reason. The header's button takes the checkpoints: taking one
+ * for each new one would keep two pages loading.
+ */
+export async function loadBranch(sessionId: string, fetch = false): Promise<void> {
   const branch = branchOf(sessionId);
   const request = ++branch.requests;
-  const state = await rest.sessionBranch.read({ sessionId, ...query }).then(
+  const state = await rest.sessionBranch.read({ sessionId, fetch, takeCheckpoint: fetch }).then(
     ({ body }) => body,
     ({ message }: Error) => branch.state.value && { ...branch.state.value, isFetching: false, warning: message },
   );
@@ -65,10 +69,8 @@ export function useBranchState(session: Session, view: SessionView): BranchState
     });
   }, [id]);
   const state = branchOf(id).state.value;
-  // Taking a checkpoint for each new one would keep two pages loading.
-  const renew = () => void loadBranch(id, { takeCheckpoint: false });
-  const lastEvent = view.workspaceEvents.findLast(({ type }) => !type.startsWith("process."));
-  useEffect(renew, [id, view.checkpoint?.checkpoint, view.rewoundTo, lastEvent, pullRequest?.base]);
+  const renew = () => void loadBranch(id);
+  useEffect(renew, [id, view.checkpoint?.checkpoint, view.rewoundTo, lastChangeOf(view), pullRequest?.base]);
   const isFetching = useRef(false);
   isFetching.current = state?.isFetching === true;
   useEffect(() => {
@@ -77,12 +79,10 @@ export function useBranchState(session: Session, view: SessionView): BranchState
     const timer = setInterval(() => {
       if (!document.hidden && (isFetching.current || ++ticks % (POLL_MS / FETCHING_MS) === 0)) renew();
     }, FETCHING_MS);
-    // The person may return from an editor that has changed the files.
-    const reload = () => void loadBranch(id);
-    addEventListener("focus", reload);
+    addEventListener("focus", renew);
     return () => {
       clearInterval(timer);
-      removeEventListener("focus", reload);
+      removeEventListener("focus", renew);
     };
   }, [id, archived]);
   return state;
@@ -90,18 +90,18 @@ export function useBranchState(session: Session, view: SessionView): BranchState
 
 /** Updates a branch, and hands to the agent what is left. @throws GatewayError */
 export async function updateBranch(sessionId: string, body: NewBranchUpdate): Promise<void> {
-  const { step } = branchOf(sessionId);
+  const { update } = branchOf(sessionId);
   const onProgress = (progress: RequestProgress) => {
-    step.value = progress.step;
+    update.value = { progress };
   };
-  step.value = "Updating";
+  update.value = {};
   try {
     const { outcome, prompt, warning } = (await rest.sessionBranch.update({ sessionId, body }, { onProgress })).body;
     if (prompt !== undefined) await runTurn(sessionId, prompt, []);
     else if (outcome !== "aborted") announce("The branch is up to date.");
     if (warning !== undefined) showProblem(warning);
   } finally {
-    await loadBranch(sessionId, { takeCheckpoint: false });
-    step.value = null;
+    await loadBranch(sessionId);
+    update.value = null;
   }
 }

@@ -14,7 +14,7 @@ import { branchOf, showBranch, updateBranch, useBranchState } from "./branch-sta
 export function BranchStatus({ session, view }: { session: Session; view: SessionView }): JSX.Element | null {
   const { id } = session;
   const state = useBranchState(session, view);
-  const { dialog, step } = branchOf(id);
+  const { dialog, update: running } = branchOf(id);
   const close = () => {
     dialog.value = null;
   };
@@ -40,10 +40,14 @@ export function BranchStatus({ session, view }: { session: Session; view: Sessio
           variant="quiet"
           class="update"
           title={method === "merge" ? `Merge ${next.label}` : `Rebase on ${next.label}`}
-          disabled={step.value !== null}
+          disabled={running.value !== null}
           onClick={update}
         >
-          {step.value !== null ? `${step.value}…` : next.conflicts?.length ? "Update and resolve" : "Update"}
+          {running.value !== null
+            ? `${running.value.progress?.step ?? "Updating"}…`
+            : next.conflicts?.length
+              ? "Update and resolve"
+              : "Update"}
         </Button>
       )}
       {dialog.value !== null && <BranchDialog {...dialog.value} session={session} state={state} isBusy={isBusy} onClose={close} />}

@@ -1,21 +1,22 @@
-import "../../styles/delivery.css";
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { ChangedFilePage, DeliveryWays, Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
-import { nextStep, possibleWays, readWays, type Step, usualWay, type Way } from "../../../../shared/next-step.ts";
+import { hasWork, nextStep, possibleWays, readWays, type Step, usualWay, type Way } from "../../../../shared/next-step.ts";
 import { connection } from "../../gateway/client.ts";
 import { mayChange } from "../../gateway/may-change.ts";
 import { rest } from "../../gateway/rest.ts";
 import { announce } from "../../page/announce.ts";
-import { attempt } from "../../page/problems.ts";
+import { attempt, showProblem } from "../../page/problems.ts";
 import { Button } from "../../ui/button.tsx";
+import { useAction } from "../../ui/form.tsx";
 import { Menu, MenuItem } from "../../ui/menu.tsx";
 import { Dot } from "../../ui/status.tsx";
 import { branchOf, showBranch } from "../branch/branch-state.ts";
 import { MergeDialog } from "../pull-request/merge-dialog.tsx";
 import { archiveSession, feedbackLabel, mayArchive, mayMerge, sendFeedback } from "../pull-request/steps.ts";
 import { originOf } from "../session-origin.ts";
+import { lastChangeOf } from "../use-changes.ts";
 import { DeliveryDialog, OutcomeDialog } from "./delivery-dialog.tsx";
 import { type Run, readBranch, runOf } from "./delivery-run.ts";
 import { savePatch } from "./run-status.tsx";
@@ -28,6 +29,9 @@ export function DeliveryButton({ session, view }: { session: Session; view: Sess
   const running = runOf(sessionId);
   const run = running.value;
   const work = useWork(session, view, run?.outcome);
+  const action = useAction();
+  const once = (send: (id: string) => Promise<void>) => () =>
+    action.run(() => send(sessionId).catch(({ message }: Error) => showProblem(message)));
   const close = () => {
     setDialog(null);
     if (running.value?.outcome !== undefined) running.value = null;
@@ -47,9 +51,9 @@ export function DeliveryButton({ session, view }: { session: Session; view: Sess
   const actionOf = (step: Step): [label: string, action: () => void] | undefined => {
     if (!mayChange(session)) return undefined;
     if (step === "resolve") return ["Resolve conflicts", () => showBranch(sessionId, usualWay(situation) === "merge" ? "folder" : "base")];
-    if (step === "feedback") return pullRequest && [feedbackLabel(pullRequest), () => attempt(sendFeedback(sessionId))];
+    if (step === "feedback") return pullRequest && [feedbackLabel(pullRequest), once(sendFeedback)];
     if (step === "mergePullRequest") return mayMerge(session) ? ["Merge", () => setDialog(step)] : undefined;
-    if (step === "archive") return mayArchive(session) ? ["Archive", () => attempt(archiveSession(sessionId))] : undefined;
+    if (step === "archive") return mayArchive(session) ? ["Archive", once(archiveSession)] : undefined;
     return [wayName(step, session), () => setDialog(step)];
   };
   const next = nextStep(situation);
@@ -71,7 +75,7 @@ export function DeliveryButton({ session, view }: { session: Session; view: Sess
   const sent = run?.outcome?.sent;
   return (
     <>
-      <span class="split-button">
+      <span class="split-button" data-step={next}>
         {isRunning ? (
           <Button onClick={() => setDialog(run.plan.way)}>
             <Dot state="working" />
@@ -81,7 +85,7 @@ export function DeliveryButton({ session, view }: { session: Session; view: Sess
           main && (
             <Button
               variant="primary"
-              disabled={isWorking || work.isBehind}
+              disabled={isWorking || work.isBehind || action.isBusy || branchOf(sessionId).update.value !== null}
               title={isWorking ? "Available when the turn has ended" : main[0]}
               onClick={main[1]}
             >
@@ -90,13 +94,13 @@ export function DeliveryButton({ session, view }: { session: Session; view: Sess
           )
         )}
         {!isRunning && items.length > 0 && (
-          <Menu label={main ? "Other ways" : "Deliver"} icon="open" isLabelled={!main} class={main ? "button primary" : ""}>
+          <Menu label="Other ways" icon="open" isLabelled={!main} class={main ? "button primary" : ""}>
             {items}
           </Menu>
         )}
       </span>
       {dialog === null ? null : dialog === "mergePullRequest" ? (
-        <MergeDialog session={session} hasUndelivered={next === usualWay(situation)} onClose={close} />
+        <MergeDialog session={session} hasUndelivered={hasWork(changes) || next === usualWay(situation)} onClose={close} />
       ) : run !== null && sent !== undefined ? (
         !isFinished(run) && <OutcomeDialog session={session} way={run.plan.way} sent={sent} onClose={close} />
       ) : (
@@ -127,7 +131,7 @@ function useWork(session: Session, view: SessionView, outcome: object | undefine
   const loading = useRef<object | null>(null);
   const isIdle = view.activeTurn === null;
   const isCloned = (originOf(session)?.state ?? "ready") === "ready";
-  const moment = `${view.turns.length} ${view.workspaceEvents.findLast(({ type }) => type !== "process.output" && type !== "checkpoint.failed")?.seq}`;
+  const moment = `${view.turns.length} ${lastChangeOf(view)}`;
   useEffect(() => {
     if (!isCloned || (!isIdle && work !== null)) return;
     const request = {};

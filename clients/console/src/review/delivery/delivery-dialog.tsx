@@ -15,14 +15,15 @@ import { Field } from "../../ui/form.tsx";
 import { Link } from "../../ui/link.tsx";
 import { useLoaded } from "../../ui/use-loaded.ts";
 import { originOf, shortHash } from "../session-origin.ts";
+import { Progress } from "../step-status.tsx";
 import { readChanges } from "../use-changes.ts";
 import { AlsoPublished } from "./also-published.tsx";
 import { readBranch, runOf, startRun } from "./delivery-run.ts";
 import { chosenPaths, FileChoice } from "./file-choice.tsx";
-import { HookChanges, Progress, Remedies } from "./run-status.tsx";
+import { HookChanges, Remedies } from "./run-status.tsx";
 import { DraftField, DraftNote, ProposalFields } from "./text-fields.tsx";
 import { type Texts, useTexts } from "./use-texts.ts";
-import { effectOf, switchCommand, wayName } from "./way-texts.ts";
+import { ACTIVITIES, effectOf, switchCommand, wayName } from "./way-texts.ts";
 
 /** Maximum number of files that are listed. With more, all but the personal ones are committed. */
 const MAX_LISTED = 1000;
@@ -172,7 +173,7 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
             />
           )}
           {isRunning ? (
-            <Progress run={run} />
+            <Progress activity={ACTIVITIES[run.step]} progress={run.progress} />
           ) : failure !== undefined ? (
             <Remedies
               session={session}

@@ -4,50 +4,20 @@ import { type ChangedFilePage, GatewayError, type Session } from "#sdk";
 import { type Outcome, type Plan, type Remedy, remediesFor, replacedCommit } from "../../../../shared/delivery.ts";
 import type { Way } from "../../../../shared/next-step.ts";
 import { CodeBlock } from "../../content/code-block.tsx";
-import { visibleText } from "../../content/visible-text.tsx";
 import { client, may } from "../../gateway/client.ts";
 import { rest } from "../../gateway/rest.ts";
 import { now } from "../../page/clock.ts";
-import { countdown, duration } from "../../page/format.ts";
+import { countdown } from "../../page/format.ts";
 import { open } from "../../page/router.ts";
 import { saveFile } from "../../page/save-file.ts";
 import { Button } from "../../ui/button.tsx";
 import { Failure } from "../../ui/failure.tsx";
 import { Problem, useAction } from "../../ui/form.tsx";
-import { Dot } from "../../ui/status.tsx";
 import { useLoaded } from "../../ui/use-loaded.ts";
 import { askAgent } from "../ask-agent.ts";
 import { showBranch } from "../branch/branch-state.ts";
 import { TakenBranch } from "../branch-name.tsx";
-import type { Run } from "./delivery-run.ts";
-import { ACTIVITIES } from "./way-texts.ts";
-
-/** Paths of the details that list files, or the output of a hook. */
-const LISTS = ["", "/body", "/body/how", "/body/commit"];
-
-/** The running step of a delivery, with the end of its output. */
-export function Progress({ run: { step, progress } }: { run: Run }): JSX.Element {
-  return (
-    <div class="delivery-status">
-      <p class="delivery-step">
-        <Dot state="working" />
-        <span role="status">{progress?.step ?? ACTIVITIES[step]}…</span>
-        {progress !== undefined && <span class="soft">{duration(Math.floor(progress.elapsedMs / 1000) * 1000)}</span>}
-      </p>
-      <Output lines={progress?.output ?? []} />
-    </div>
-  );
-}
-
-function Output({ lines }: { lines: readonly string[] }): JSX.Element | null {
-  if (lines.length === 0) return null;
-  return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls
-    <pre tabIndex={0} ref={(element) => element?.scrollTo(0, element.scrollHeight)}>
-      {visibleText(lines.join("\n"))}
-    </pre>
-  );
-}
+import { outputOf, Reason, SKIP_LABELS, tokenPage } from "../step-status.tsx";
 
 /** Shows how a hook has changed a commit. @param from tree that was reviewed @param to tree of the commit */
 export function HookChanges(range: { sessionId: string; from: string; to: string }): JSX.Element {
@@ -78,40 +48,37 @@ interface RemediesProps {
 
 /** The reason why a delivery has failed, and the buttons that solve it. */
 export function Remedies({ session, ways, changes, failure, onRetry, onSwitch, onStopped, onClose }: RemediesProps): JSX.Element {
-  const { id: sessionId, source } = session;
+  const { id: sessionId } = session;
   const { step, error } = failure;
   const { run, isBusy, problem } = useAction();
-  const { details = [], retryAfterMs = 0 } = error instanceof GatewayError ? error : {};
+  const { retryAfterMs = 0 } = error instanceof GatewayError ? error : {};
   const [retryAt] = useState(Date.now() + retryAfterMs);
   const wait = retryAfterMs > 0 ? retryAt - now.value : 0;
-  const lines = details.filter(({ path, message }) => LISTS.includes(path) && !error.message.endsWith(` ${message}`));
-  const output = lines.map(({ message }) => message);
+  const settings = tokenPage(session);
   const leaving = (action: () => void) => () => {
     onClose();
     action();
   };
   const ask = leaving(() => {
     open({ page: "conversation", sessionId });
-    const quoted = [error.message, ...output].map((line) => `> ${line}`).join("\n");
+    const quoted = [error.message, ...outputOf(error)].map((line) => `> ${line}`).join("\n");
     askAgent(sessionId, `Delivering your work has failed. Fix the cause, and do not skip or change the hooks.\n\n${quoted}`);
   });
   const isDiverged = replacedCommit(error) !== undefined;
   const actions: Record<Exclude<Remedy, "rename">, [label: string, action: () => unknown] | false> = {
     retry: [wait > 0 ? `Try again in ${countdown(wait)}` : "Try again", onRetry],
     askAgent: ["Ask the agent to fix it", ask],
-    skipHooks: ["Skip the hooks", () => onRetry({ skipHooks: true })],
-    skipSigning: ["Continue without a signature", () => onRetry({ skipSigning: true })],
+    skipHooks: [SKIP_LABELS.skipHooks, () => onRetry({ skipHooks: true })],
+    skipSigning: [SKIP_LABELS.skipSigning, () => onRetry({ skipSigning: true })],
     replace: ["Replace the branch", () => onRetry({ replaces: replacedCommit(error) })],
     update: step !== "branch" && [
-      isDiverged ? "Get those commits" : "Resolve the conflicts",
+      isDiverged ? "Get those commits" : "Resolve conflicts",
       leaving(() => showBranch(sessionId, isDiverged ? "pushed" : "folder")),
     ],
     review: ["Review the changes", leaving(() => open({ page: "changes", sessionId }))],
     stopTurn: ["Stop the turn", () => client.stopTurn({ sessionId }).then(onStopped)],
     unarchive: may("session:archive") && ["Unarchive", () => client.unarchiveSession({ sessionId }).then(() => onRetry())],
-    // A folder uses the person's own login, which only their terminal can renew.
-    token: source?.kind !== "folder" &&
-      may("integration:manage") && ["Set the token", leaving(() => open({ page: source === undefined ? "integrations" : "repositories" }))],
+    token: settings !== undefined && ["Set the token", leaving(() => open(settings))],
     patch: ["Download patch", () => savePatch(session, changes)],
     push: ["Only push", () => onSwitch("push")],
     merge: ["Merge into my folder", () => onSwitch("merge")],
@@ -124,8 +91,8 @@ export function Remedies({ session, ways, changes, failure, onRetry, onSwitch, o
   });
   return (
     <div class="delivery-status">
-      <Problem message={problem ?? error.message} />
-      <Output lines={output} />
+      <Reason error={error} />
+      <Problem message={problem} />
       {isDiverged && <p class="warning">Replacing the branch removes the commits that this session does not contain.</p>}
       <TakenBranch session={session} error={error} onRenamed={() => onRetry()} />
       <div class="dialog-actions" ref={focusFirst}>

@@ -1,15 +1,19 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
-import type { MergeMethod, Session, SessionPullRequest } from "#sdk";
+import { useEffect, useState } from "preact/hooks";
+import type { MergeMethod, RequestProgress, Session, SessionPullRequest } from "#sdk";
+import { remediesFor } from "../../../../shared/delivery.ts";
+import { visibleText } from "../../content/visible-text.tsx";
 import { rest } from "../../gateway/rest.ts";
 import { counted } from "../../page/format.ts";
 import { attempt } from "../../page/problems.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Form } from "../../ui/form.tsx";
+import { Link } from "../../ui/link.tsx";
 import { SelectField } from "../../ui/select-field.tsx";
 import { showBranch } from "../branch/branch-state.ts";
 import { shortHash } from "../session-origin.ts";
+import { Progress, Reason, tokenPage } from "../step-status.tsx";
 import { HostLink } from "./host-link.tsx";
 import { archiveSession, mayArchive } from "./steps.ts";
 
@@ -18,29 +22,47 @@ const METHODS = { merge: "Merge commit", squash: "Squash", rebase: "Rebase", fas
 interface MergeDialogProps {
   readonly session: Session;
   /** Whether the session has work that the pull request lacks. */
-  readonly hasUndelivered?: boolean;
+  readonly hasUndelivered: boolean;
   readonly onClose: () => void;
 }
 
 /** Merges the pull request of a session at its server, or shows what prevents that. */
-export function MergeDialog({ session, hasUndelivered = false, onClose }: MergeDialogProps): JSX.Element | null {
+export function MergeDialog({ session, hasUndelivered, onClose }: MergeDialogProps): JSX.Element | null {
   const { id: sessionId, pullRequest } = session;
   // A commit that arrives while the dialog is open is not merged unseen.
   const [commit, setCommit] = useState(pullRequest?.commit ?? "");
+  const [status, setStatus] = useState<{ isRunning?: boolean; progress?: RequestProgress; error?: Error }>({});
+  const isOver = pullRequest?.state !== "open" && !status.isRunning;
+  useEffect(() => {
+    // Somebody may merge or close it at its server.
+    if (isOver) onClose();
+  }, [isOver]);
   if (pullRequest === undefined) return null;
+  const { isRunning, progress, error } = status;
+  const settings = error && remediesFor({ step: "merge", error }, []).includes("token") ? tokenPage(session) : undefined;
   const { number, url, title, base, merge } = pullRequest;
   const { methods = [], usesQueue = false } = merge ?? {};
+  const accept = () => {
+    setCommit(pullRequest.commit);
+    setStatus({});
+  };
   const submit = async ({ method, archive }: Readonly<Record<string, string>>) => {
     const body = { commit, ...(method !== undefined && { method: method as MergeMethod }) };
-    const { state } = (await rest.sessionPullRequests.merge({ sessionId, body })).body;
-    if (state === "merged" && archive === "on") attempt(archiveSession(sessionId));
-    onClose();
+    const onProgress = (latest: RequestProgress) => setStatus({ isRunning: true, progress: latest });
+    setStatus({ isRunning: true });
+    try {
+      const { state } = (await rest.sessionPullRequests.merge({ sessionId, body }, { onProgress })).body;
+      if (state === "merged" && archive === "on") attempt(archiveSession(sessionId));
+      onClose();
+    } catch (failure) {
+      setStatus({ error: failure as Error });
+    }
   };
   return (
     <Dialog title={`Merge into ${base}`} class="review-dialog" onClose={onClose}>
       <p dir="auto">
         <HostLink url={url}>
-          {title} #{number}
+          {visibleText(title)} #{number}
         </HostLink>
       </p>
       {merge?.blocker !== undefined ? (
@@ -50,7 +72,7 @@ export function MergeDialog({ session, hasUndelivered = false, onClose }: MergeD
           <p class="warning" role="alert">
             The pull request has a new commit, {shortHash(pullRequest.commit)}. Review it first.
           </p>
-          <Button size="wide" onClick={() => setCommit(pullRequest.commit)}>
+          <Button size="wide" onClick={accept}>
             Continue with this commit
           </Button>
         </>
@@ -65,6 +87,9 @@ export function MergeDialog({ session, hasUndelivered = false, onClose }: MergeD
               <input type="checkbox" name="archive" defaultChecked={!hasUndelivered} /> Archive the session
             </label>
           )}
+          {isRunning && <Progress activity="Merging" progress={progress} />}
+          {error !== undefined && <Reason error={error} />}
+          {settings !== undefined && <Link to={settings}>Set the token</Link>}
         </Form>
       )}
     </Dialog>
