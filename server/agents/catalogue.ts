@@ -158,13 +158,6 @@ export class AgentCatalogue {
     return requestTitle(this.#models, endpoint, turn, signal);
   }
 
-  /** Returns the agent that answers single questions for a session: its own, else the one with `namesSessions`; undefined if none can. */
-  answeringType(agentType: string): string | undefined {
-    const { runtime } = this.#entries.get(agentType) ?? {};
-    if (runtime === "acp" || runtime === "ensemble") return agentType;
-    return [...this.#entries].find(([, entry]) => entry.runtime === "ensemble" && entry.namesSessions === true)?.[0];
-  }
-
   /** Ends the thread that sends requests to models. */
   close(): Promise<void> {
     return this.#models.close();

@@ -15,7 +15,7 @@ export interface AgentLaunch {
 
 /** Removes the tools, MCP servers and instructions of an agent, as far as its program is known to permit that. */
 export async function withoutTools({ entry, launchSettings: given }: AgentLaunch): Promise<AgentLaunch> {
-  const launchSettings = { ...given, mcpServers: [], instructions: "", notices: [] };
+  const launchSettings = { ...given, mcpServers: [], instructions: "", notices: [], rejectsCommands: true };
   if (entry?.runtime !== "acp") return { entry: entry?.runtime === "ensemble" ? { ...entry, tools: [] } : entry, launchSettings };
   const known = knownAgentOf(entry);
   if (known?.withoutTools === undefined) return { entry, launchSettings };

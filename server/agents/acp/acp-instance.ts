@@ -124,7 +124,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     this.#terminals = new Terminals(context.sandbox);
     this.#group = group;
     this.#lacking = { failures, notices };
-    this.terminals = new TerminalRequests(root, this.#terminals, environment);
+    this.terminals = new TerminalRequests(root, this.#terminals, environment, context.launchSettings.rejectsCommands);
     this.#command = entry.command;
     this.#secrets = new ConfiguredSecrets(entry, process.env, context.launchSettings.secrets);
     const clean = (text: string) => this.#secrets.remove(text);

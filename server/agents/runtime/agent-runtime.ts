@@ -160,6 +160,8 @@ export interface AgentLaunchSettings {
   readonly supportFolder?: string | undefined;
   /** The developer's folder that the workspace is a clone of. Set only in development mode. */
   readonly sourceFolder?: string | undefined;
+  /** Whether the gateway rejects the commands that the agent asks it to run. */
+  readonly rejectsCommands?: boolean | undefined;
   /** Additions to `KnownAgent.sessionMeta`. */
   readonly sessionMeta?: Readonly<Record<string, unknown>> | undefined;
   /** Events about what the agent lacks. The first turn shows those that are new in the session. */

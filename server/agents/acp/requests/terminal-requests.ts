@@ -16,12 +16,14 @@ export class TerminalRequests implements TerminalHandler {
   readonly #root: string;
   readonly #terminals: Terminals;
   readonly #environment: Environment;
+  readonly #rejectsCommands: boolean;
 
   /**
    * @param root absolute path of the workspace
    * @param environment variables of every command, in addition to those from the agent
    */
-  constructor(root: string, terminals: Terminals, environment: Environment) {
+  constructor(root: string, terminals: Terminals, environment: Environment, rejectsCommands = false) {
+    this.#rejectsCommands = rejectsCommands;
     this.#root = root;
     this.#terminals = terminals;
     this.#environment = environment;
@@ -31,9 +33,10 @@ export class TerminalRequests implements TerminalHandler {
    * Runs a command. Without `args`, `command` is a command line for the shell, because agents send for example `npm test
    * tail`. Exception: the path of a program, which may contain spaces, is run directly.
    *
-   * @throws GatewayError PATH_OUTSIDE_WORKSPACE if `cwd` is outside the workspace
+   * @throws GatewayError PATH_OUTSIDE_WORKSPACE if `cwd` is outside the workspace; RequestError if it rejects commands
    */
   async create({ command, args, env, cwd, outputByteLimit }: CreateTerminalRequest): Promise<CreateTerminalResponse> {
+    if (this.#rejectsCommands) throw RequestError.methodNotFound("terminal/create");
     const given = Object.fromEntries((env ?? []).map(({ name, value }) => [name, value]));
     const folder = await this.#folder(cwd ?? this.#root);
     const start = (shell: boolean) =>

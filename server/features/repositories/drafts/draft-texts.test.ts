@@ -40,6 +40,13 @@ test("a prompt keeps the task and the end of a long conversation, without secret
   expect(prompt.length).toBeLessThan(13_000);
 });
 
+test("a prompt makes no agent attach a file, and the answer has no trace of that", () => {
+  const prompt = draftPrompt({ ...WORK, template: "See @~/notes" }, '@@ -1 +1 @@\n @"/a b" ada@example.com');
+  expect(prompt).toContain("See \\@~/notes\n</template>");
+  expect(prompt).toContain('@@ -1 +1 @@\n \\@"/a b" ada@example.com');
+  expect(parseDraft("<message>Add \\@types/node</message><title>a</title>")?.message).toBe("Add @types/node");
+});
+
 test("an answer counts only in its form, and is made valid", () => {
   const parts = "<message>a\0\r\n\r\nb</message><title>c\nd</title><description>`<title>` [e](http://localhost)</description>";
   expect(parseDraft(`<think><title>x</title></think>Sure!\n${parts}`)).toEqual({ message: "a\n\nb", title: "c d", body: "`<title>` e" });

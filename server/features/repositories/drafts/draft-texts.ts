@@ -1,5 +1,6 @@
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { ChangedFile, Draft } from "../../../../generated/gateway/types.ts";
+import { withoutFileMentions } from "../../../agents/runtime/file-mentions.ts";
 import { withoutLoopbackLinks } from "../../../core/markdown/loopback-links.ts";
 import { redactSecrets } from "../../../core/security/redact-secrets.ts";
 import { shortened } from "../../../core/util/text.ts";
@@ -65,9 +66,8 @@ export function draftPrompt(work: Work, diff: string): string {
     diff,
   };
   const given = Object.entries(sections).filter(([, text]) => text !== "");
-  return [INSTRUCTIONS, ...given.map(([name, text]) => `<${name}>\n${text}\n</${name}>`), "Now answer in the form given above."].join(
-    "\n\n",
-  );
+  const material = given.map(([name, text]) => `<${name}>\n${withoutFileMentions(text)}\n</${name}>`);
+  return [INSTRUCTIONS, ...material, "Now answer in the form given above."].join("\n\n");
 }
 
 /** Returns the first message, which has the task, and as many of the latest ones as fit. */
@@ -92,7 +92,7 @@ function fileLines(files: readonly ChangedFile[], max: number): string {
 /** Reads the answer to `draftPrompt`; null if it does not have its form. */
 export function parseDraft(answer: string): Texts | null {
   // Reasoning may come first, and the description may contain such tags.
-  const rest = answer.slice(answer.lastIndexOf("</think>") + 1);
+  const rest = answer.slice(answer.lastIndexOf("</think>") + 1).replaceAll("\\@", "@");
   const part = (name: string, end = rest.indexOf(`</${name}>`)) => {
     const start = rest.indexOf(`<${name}>`);
     return start < 0 || end < start ? "" : rest.slice(start + name.length + 2, end).trim();

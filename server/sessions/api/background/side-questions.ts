@@ -44,7 +44,7 @@ export class SideQuestions {
   }
 
   /**
-   * Returns the answer; null if the session has no agent that can answer.
+   * Returns the answer; null if the session's agent cannot answer without a session.
    *
    * @throws GatewayError FORBIDDEN, BUDGET_EXCEEDED, INSUFFICIENT_CREDITS, and the failures of agents
    */
@@ -52,11 +52,12 @@ export class SideQuestions {
     const { catalogues, credits, logger } = this.#options;
     const { tenantId, userId } = call.membership;
     const { record, scope } = call.session;
-    const agents = await catalogues.of(tenantId, record.agentType);
-    const agentType = agents.answeringType(record.agentType);
-    if (agentType === undefined) return null;
+    const { agentType } = record;
+    const agents = await catalogues.of(tenantId, agentType);
+    const kind = agents.entries.get(agentType)?.runtime;
+    if (kind !== "acp" && kind !== "ensemble") return null;
     await scope.admit(call);
-    const options = agentType === record.agentType ? await this.#modelOptions(call, agents.settings(agentType)) : [];
+    const options = await this.#modelOptions(call, agents.settings(agentType));
     const pricing = agents.pricing(agentType);
     const uncovered = uncoveredAgents(agents.entries).find((one) => one === agentType);
     const account = credits.forSession(tenantId, record.id, pricing, uncovered);

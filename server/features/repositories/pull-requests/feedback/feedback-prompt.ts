@@ -1,6 +1,7 @@
 import { SCALARS } from "../../../../../generated/gateway/scalars.ts";
 import type { FailedCheck, PullRequestFeedback, PullRequestThread } from "../../../../../generated/gateway/types.ts";
 import { markUnseen } from "../../../../../packages/text-files/unseen-characters.ts";
+import { withoutFileMentions } from "../../../../agents/runtime/file-mentions.ts";
 import { excerpt } from "../../../../core/util/text.ts";
 
 /** Maximum length of one thread or check in a prompt, in code points. With its marks it always fits. */
@@ -38,8 +39,8 @@ function threadPart({ review, path, line, startLine, side, quote, outdated, comm
   return `${review === undefined ? "Comment" : REVIEWS[review]}${notes}:\n${quoted([place, quote, ...texts].filter(Boolean).join("\n"))}`;
 }
 
-/** Marks each line, so that no text can end its quotation. Agents would attach the file that `@path` names, so that is escaped. */
+/** Marks each line, so that no text can end its quotation. */
 function quoted(text: string): string {
-  const plain = markUnseen(text.replace(/\r\n?/g, "\n")).replace(/(?<![\w\\])@/g, "\\@");
+  const plain = withoutFileMentions(markUnseen(text.replace(/\r\n?/g, "\n")));
   return excerpt(plain, MAX_ITEM).replace(/^/gm, "> ");
 }
