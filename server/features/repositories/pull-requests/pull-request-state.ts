@@ -2,6 +2,7 @@ import type { MergeMethod, MergeStatus, SessionPullRequest } from "../../../../g
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { OBJECT_ID } from "../../../sessions/git/checkpoint.ts";
+import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { summarize, type Thread, visibleThreads } from "./feedback/feedback.ts";
 import { type CodeHost, type HostedCheck, type HostedPullRequest, orElse } from "./hosts/code-host.ts";
 
@@ -45,6 +46,17 @@ export async function readCurrentState(
   }
   const isCurrent = found.commit !== null && OBJECT_ID.test(found.commit) && (found.commit !== outdated || found.state !== "open");
   return { ...(await withChecks(host, found, isCurrent ? found.commit : known.commit, known)), revision: found.revision };
+}
+
+/** Returns the open pull request of a session's branch, or else a merged one that it has missed. Earlier work may have had the same name. */
+export async function newOfBranch(
+  host: CodeHost,
+  { createdAt, pullRequest }: SessionRecord,
+  branch: string,
+): Promise<HostedPullRequest | undefined> {
+  const [open] = await host.openFor(branch);
+  const isMissed = (merged: HostedPullRequest) => merged.number > (pullRequest?.number ?? 0) && Date.parse(merged.createdAt) >= createdAt;
+  return open ?? (await host.mergedFor(branch)).find(isMissed);
 }
 
 /** Reads the details of an open pull request. */

@@ -29,8 +29,8 @@ export interface WatchOptions extends Pick<ModuleContext, "now"> {
   readonly records: Pick<SessionRecords, "find">;
   /** Reads a pull request from its host, without loading the session. */
   readonly read: (tenantId: string, record: SessionRecord, known: SessionPullRequest) => Promise<SessionPullRequest>;
-  /** Whether the host has an open pull request for a session, without loading it. */
-  readonly hasOpen: (tenantId: string, record: SessionRecord, branch: string | undefined) => Promise<boolean>;
+  /** Whether the host has a new pull request for a session, without loading it. */
+  readonly isFound: (tenantId: string, record: SessionRecord, branch: string | undefined) => Promise<boolean>;
   /** Updates the pull request on the gateway that owns its session. */
   readonly refresh: (session: SessionKey & Searched, signal: AbortSignal) => Promise<unknown>;
 }
@@ -75,7 +75,7 @@ export function watchJob({ records, read, refresh, now }: WatchOptions): JobDefi
 }
 
 /** Returns the job that waits for a pull request which somebody opens elsewhere. It ends if the gateway has no access to the host. */
-export function searchJob({ records, hasOpen, refresh, now }: WatchOptions): JobDefinition<Searched> {
+export function searchJob({ records, isFound, refresh, now }: WatchOptions): JobDefinition<Searched> {
   return {
     type: SEARCH_JOB,
     timeLimit: TIME_LIMIT_MS,
@@ -87,7 +87,7 @@ export function searchJob({ records, hasOpen, refresh, now }: WatchOptions): Job
         const { record } = await records.find(tenantId, searched.sessionId);
         delay = watchDelay(now() - Math.max(record.updatedAt, job.plannedAt));
         if (delay === null || record.archived || record.pullRequest?.state === "open") return;
-        if (await hasOpen(tenantId, record, searched.branch)) return void (await refresh({ ...searched, tenantId }, signal));
+        if (await isFound(tenantId, record, searched.branch)) return void (await refresh({ ...searched, tenantId }, signal));
         if (searched.branch === undefined) return;
       } catch (error) {
         if (!(error instanceof GatewayError)) throw error;

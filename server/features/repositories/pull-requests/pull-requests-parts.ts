@@ -49,7 +49,7 @@ export function pullRequestParts(
     records,
     now,
     read: (...args) => pullRequests.read(...args),
-    hasOpen: async (...args) => (await pullRequests.findOpen(...args)) !== null,
+    isFound: async (...args) => (await pullRequests.find(...args)) !== null,
     refresh: owners.define<Searched, unknown>("session.pull_request", (session, { tenantId, branch }) =>
       pullRequests.refresh(tenantId, session, branch),
     ),

@@ -55,6 +55,7 @@ function prepared(fields: object = {}, open: HostedPullRequest[] = [], root = "/
   const host = {
     upstream: async () => null,
     openFor: async (head) => open.filter((each) => each.head === head),
+    mergedFor: vi.fn<CodeHost["mergedFor"]>(async () => []),
     read: async () => open[0] ?? hosted(),
     create: async (head, given) => hosted({ number: 9, head, ...given }),
     update: vi.fn<CodeHost["update"]>(async (current, given) => ({ ...current, ...given })),
@@ -355,9 +356,9 @@ test("a session gets the open pull request of its branch, or the one that it beg
   const began = prepared({ source: { pullRequest: 1 }, pullRequest: KNOWN });
   await began.service.push({ commit: NEW }, stub(began.call));
   expect(began.push.mock.lastCall?.[0].preferred).toBeNull();
-  const run = async (hasOpen: () => Promise<boolean>) => {
+  const run = async (isFound: () => Promise<boolean>) => {
     const refresh = vi.fn();
-    const job = searchJob(stub({ records: { find: async () => ({ record: { updatedAt: 0 } }) }, hasOpen, refresh, now: () => 0 }));
+    const job = searchJob(stub({ records: { find: async () => ({ record: { updatedAt: 0 } }) }, isFound, refresh, now: () => 0 }));
     const delay = await job.run({ sessionId: "id", branch: "own" }, stub({ job: { plannedAt: 0 } })).catch((error: LaterError) => error.at);
     return [delay, refresh.mock.calls.length];
   };
@@ -366,6 +367,16 @@ test("a session gets the open pull request of its branch, or the one that it beg
     [30_000, 0],
   ]);
   expect(await run(() => Promise.reject(new GatewayError("INTEGRATION_NOT_CONNECTED", "")))).toEqual([undefined, 0]);
+});
+
+test("a session gets a pull request that was opened and merged unnoticed, but no earlier one of a branch with that name", async () => {
+  const { service, session, host } = prepared({ source: { branch: "own" }, createdAt: Date.parse("2026-03-12") });
+  const merged = (createdAt: string) => [hosted({ state: "merged", createdAt })];
+  const find = () => service.find("acme", stub(session.record), "own");
+  host.mergedFor.mockResolvedValueOnce(merged("2026-03-11")).mockResolvedValue(merged("2026-03-13"));
+  expect([await find(), await find()]).toMatchObject([null, { state: "merged" }]);
+  Object.assign(session.record, { pullRequest: { ...KNOWN, state: "merged" } });
+  expect(await find()).toBeNull();
 });
 
 test("polls read comments again only after a change or two minutes, and keep what they cannot read", async () => {

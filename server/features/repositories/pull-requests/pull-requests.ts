@@ -37,7 +37,16 @@ import type { FeedbackReader } from "./feedback/feedback-reader.ts";
 import { blockedBy, type CodeHost, type HostedPullRequest, orElse, type PullRequestFields } from "./hosts/code-host.ts";
 import type { CodeHosts } from "./hosts/code-hosts.ts";
 import { agreementNeeded, webAddress } from "./hosts/own-login.ts";
-import { type Details, keptFor, permittedMethod, readCurrentState, readDetails, withChecks, withDetails } from "./pull-request-state.ts";
+import {
+  type Details,
+  keptFor,
+  newOfBranch,
+  permittedMethod,
+  readCurrentState,
+  readDetails,
+  withChecks,
+  withDetails,
+} from "./pull-request-state.ts";
 import { watch } from "./pull-request-watch.ts";
 import { folderRemoteUrl, upstreamOf } from "./push/folder-remote.ts";
 import type { Pusher, PushRequest } from "./push/pusher.ts";
@@ -162,7 +171,7 @@ export class PullRequests {
   /**
    * Reads the session's pull request from its host, and stores it. Without an open one, it first searches for one.
    *
-   * @param branch see `findOpen`
+   * @param branch see `find`
    * @throws GatewayError NOT_FOUND if it has none
    */
   async refresh(tenantId: string, session: SessionRuntime, branch?: string): Promise<SessionPullRequest> {
@@ -170,7 +179,7 @@ export class PullRequests {
     const pullRequest = await this.#alone(session, async () => {
       const isSearched = record.pullRequest?.state !== "open" && !record.archived;
       const found = isSearched
-        ? await this.findOpen(tenantId, record, branch ?? (await this.#searchedBranch(record))).catch(orElse(null))
+        ? await this.find(tenantId, record, branch ?? (await this.#searchedBranch(record))).catch(orElse(null))
         : null;
       this.#details.delete(record.id);
       const current = await this.read(tenantId, record, found ?? knownOf(record));
@@ -197,17 +206,18 @@ export class PullRequests {
   }
 
   /**
-   * Returns the open pull request of a branch, or else the one that the session began from; null if there is none. Works on any gateway.
+   * Returns the open pull request of a branch, else one that was merged before it was noticed, else the open one that the session began
+   * from; null if there is none. Works on any gateway.
    *
    * @param branch that the session has pushed
    */
-  async findOpen(tenantId: string, record: SessionRecord, branch: string | undefined): Promise<SessionPullRequest | null> {
+  async find(tenantId: string, record: SessionRecord, branch: string | undefined): Promise<SessionPullRequest | null> {
     const { host } = await this.#hostOf(await this.#remoteOf(tenantId, record), record);
     const began = record.pullRequest === null ? record.source?.pullRequest : undefined;
-    const [ofBranch] = branch === undefined ? [] : await host.openFor(branch);
+    const ofBranch = branch === undefined ? undefined : await newOfBranch(host, record, branch);
     const found = ofBranch ?? (began === undefined ? undefined : await host.read(began));
-    if (ofBranch === undefined && found !== undefined && !isOfSource(found.url, record.source)) return null;
-    if (found?.state !== "open" || found.commit === null || !OBJECT_ID.test(found.commit)) return null;
+    if (found?.commit == null || !OBJECT_ID.test(found.commit)) return null;
+    if (ofBranch === undefined && (found.state !== "open" || !isOfSource(found.url, record.source))) return null;
     return withChecks(host, found, found.commit, record.pullRequest);
   }
 

@@ -76,6 +76,8 @@ export interface CodeHost {
   upstream(path: string): Promise<CodeHost | null>;
   /** Lists the open pull requests of a branch of the repository itself, not those of forks. See `upstream` for the exception. */
   openFor(head: string): Promise<HostedPullRequest[]>;
+  /** Like `openFor`, for those that were merged recently. */
+  mergedFor(head: string): Promise<HostedPullRequest[]>;
   read(number: number): Promise<HostedPullRequest>;
   create(head: string, fields: PullRequestFields): Promise<HostedPullRequest>;
   update(current: HostedPullRequest, fields: PullRequestFields): Promise<HostedPullRequest>;

@@ -210,6 +210,8 @@ test("Gitea's pull requests are those of the repository's own branch, and the ne
     ["POST", pulls, { head: "own", title: "WIP: Title", body: "Why", base: "main" }],
     ["PATCH", `${pulls}/1`, { title: "Title", body: "Why", base: "main" }],
   ]);
+  answer = [true, false].map((merged) => ({ ...open, state: "closed", merged, head: { ...branch("own"), ref: "refs/pull/1/head" } }));
+  expect(await host.mergedFor("own")).toMatchObject([{ state: "merged" }]);
   const reports = ["success", "error", "failure", "warning", "skipped", "pending"];
   answer = [
     ...reports.map((status, id) => ({ id, context: status, status, target_url: "/page" })),
@@ -351,6 +353,7 @@ test("GitHub is sent the base and the state of a draft only if they change", asy
     return route.endsWith("/pulls") ? [pull, { ...pull, state: "closed" }, { ...pull, head: { ref: "other" } }] : pull;
   });
   expect(await host.openFor("own")).toMatchObject([{ head: "own", state: "open", commit: "tip" }]);
+  expect(await host.mergedFor("own")).toMatchObject([{ state: "merged" }]);
   const current = await host.read(1);
   await host.update(current, { ...FIELDS, draft: false });
   await host.update(current, { ...FIELDS, base: "next" });
@@ -360,11 +363,13 @@ test("GitHub is sent the base and the state of a draft only if they change", asy
 test("GitHub's methods obey the rules of the base, and its status names the blocker or uses the queue", async () => {
   const rules = [{ type: "required_linear_history" }, { type: "pull_request", parameters: { allowed_merge_methods: ["merge", "squash"] } }];
   const sent: string[] = [];
-  const hostWith = (state: string, pullRequest: object = {}) =>
+  const hostWith = (state: string, pullRequest: object = {}, permissions = { pull: false, push: false }) =>
     githubWith((route) => {
       sent.push(route);
       if (pullRequest instanceof Error && route.startsWith("query")) throw pullRequest;
-      return route.includes("/rules/") ? rules : { mergeable_state: state, base: { ref: "main" }, repository: { pullRequest } };
+      return route.includes("/rules/")
+        ? rules
+        : { mergeable_state: state, base: { ref: "main" }, repository: { pullRequest }, permissions };
     });
   const status = (host: GithubHost) => host.mergeStatus({ number: 1, checks: [{ name: "test", state: "pending" }] });
   expect(await status(hostWith("unstable"))).toEqual({ methods: ["squash"] });
@@ -372,9 +377,10 @@ test("GitHub's methods obey the rules of the base, and its status names the bloc
     ...["dirty", "behind", "unknown", "blocked"].map((state) => hostWith(state)),
     hostWith("blocked", { reviewDecision: "REVIEW_REQUIRED" }),
     hostWith("clean", { isMergeQueueEnabled: true, isInMergeQueue: true }),
+    hostWith("clean", {}, { pull: true, push: false }),
   ];
   const blockers = (await Promise.all(blocked.map(status))).map(({ blocker }) => blocker);
-  expect(blockers).toEqual(["conflict", "behind", "checking", "checks", "review", "queued"]);
+  expect(blockers).toEqual(["conflict", "behind", "checking", "checks", "review", "queued", "permission"]);
   await hostWith("clean").merge({ number: 1, commit: "tip", method: "squash", usesQueue: true });
   expect(sent.at(-1)).toMatch(/enqueuePullRequest.*expectedHeadOid/);
   const limited = hostWith("clean", Object.assign(new Error(""), { errors: [{ type: "RATE_LIMITED" }] }));

@@ -112,8 +112,20 @@ export class GiteaHost implements CodeHost {
   async openFor(head: string): Promise<HostedPullRequest[]> {
     // The list has no filter for the head. A push counts as an update.
     const open = await this.#api.list(z.array(PULL_REQUEST), `${this.#url}/pulls?state=open&sort=recentupdate&${PAGE}`);
-    return open
-      .filter((found) => found.head.ref === head && found.head.repo_id === (this.#fork?.id ?? found.base.repo_id))
+    return this.#ofBranch(open, head);
+  }
+
+  async mergedFor(head: string): Promise<HostedPullRequest[]> {
+    const closed = await this.#api.request(z.array(PULL_REQUEST), "GET", `${this.#url}/pulls?state=closed&sort=recentupdate&${PAGE}`);
+    return this.#ofBranch(
+      closed.filter(({ merged }) => merged),
+      head,
+    );
+  }
+
+  #ofBranch(listed: z.infer<typeof PULL_REQUEST>[], head: string): HostedPullRequest[] {
+    return listed
+      .filter((found) => found.head.label === head && found.head.repo_id === (this.#fork?.id ?? found.base.repo_id))
       .map(toHostedPullRequest);
   }
 

@@ -87,11 +87,24 @@ export class GithubHost implements CodeHost {
     return this.#isFork ? new GithubHost(this.#ask, this.#askQuietly, path, this.#networks, this) : null;
   }
 
-  async openFor(head: string): Promise<HostedPullRequest[]> {
+  openFor(head: string): Promise<HostedPullRequest[]> {
+    return this.#list(head, "open");
+  }
+
+  mergedFor(head: string): Promise<HostedPullRequest[]> {
+    return this.#list(head, "merged");
+  }
+
+  async #list(head: string, state: "open" | "merged"): Promise<HostedPullRequest[]> {
     const { owner } = this.#fork ?? this.#repository;
-    const query = { ...this.#repository, state: "open", head: `${owner}:${head}`, per_page: PER_PAGE } as const;
-    const open = await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/pulls", query));
-    return open.map(toHostedPullRequest).filter((found) => found.head === head && found.state === "open");
+    const query = {
+      ...this.#repository,
+      state: state === "open" ? state : "closed",
+      head: `${owner}:${head}`,
+      per_page: PER_PAGE,
+    } as const;
+    const listed = await this.#ask((octokit) => octokit.request("GET /repos/{owner}/{repo}/pulls", query));
+    return listed.map(toHostedPullRequest).filter((found) => found.head === head && found.state === state);
   }
 
   async read(number: number): Promise<HostedPullRequest> {
@@ -141,7 +154,14 @@ export class GithubHost implements CodeHost {
 
   async mergeStatus({ number, checks }: Pick<SessionPullRequest, "number" | "checks">): Promise<MergeStatus> {
     const { draft, mergeable_state: state, base } = await this.#read(number);
-    const methods = await this.#methods(base.ref);
+    const settings = await this.#askQuietly((octokit) => octokit.request("GET /repos/{owner}/{repo}", this.#repository));
+    const methods = await this.#methods(base.ref, {
+      merge: settings.allow_merge_commit,
+      squash: settings.allow_squash_merge,
+      rebase: settings.allow_rebase_merge,
+    });
+    // As for the author of a fork. For the token of an App, all permissions can be false.
+    if (settings.permissions?.pull && !settings.permissions.push) return { methods, ...blockedBy("permission") };
     const blocker = draft ? "draft" : BLOCKERS[state];
     if (blocker !== undefined && blocker !== "behind") return { methods, ...blockedBy(blocker) };
     // A server that is too old for merge queues rejects the query.
@@ -173,12 +193,10 @@ export class GithubHost implements CodeHost {
   }
 
   /** Returns the methods that both the repository and the rules of a branch permit. */
-  async #methods(branch: string): Promise<MergeMethod[]> {
-    const settings = await this.#askQuietly((octokit) => octokit.request("GET /repos/{owner}/{repo}", this.#repository));
+  async #methods(branch: string, allowed: Record<Exclude<MergeMethod, "fastForward">, boolean | undefined>): Promise<MergeMethod[]> {
     const rules = await this.#askQuietly((octokit) =>
       octokit.request("GET /repos/{owner}/{repo}/rules/branches/{branch}", { ...this.#repository, branch, per_page: PER_PAGE }),
     ).catch(orElse([], "NOT_FOUND", "INTEGRATION_REFUSED"));
-    const allowed = { merge: settings.allow_merge_commit, squash: settings.allow_squash_merge, rebase: settings.allow_rebase_merge };
     const isRuledOut = (method: keyof typeof allowed) =>
       rules.some((rule) => {
         if (rule.type === "required_linear_history") return method === "merge";

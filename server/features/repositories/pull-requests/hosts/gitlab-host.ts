@@ -142,10 +142,18 @@ export class GitlabHost implements CodeHost {
     return this.#self.forked_from_project ? new GitlabHost(this.#api, this.#root, project, this.#self.id) : null;
   }
 
-  async openFor(head: string): Promise<HostedPullRequest[]> {
-    const query = `state=opened&source_branch=${encodeURIComponent(head)}&${PAGE}`;
-    const open = await this.#api.list(z.array(MERGE_REQUEST), `${this.#url}/merge_requests?${query}`);
-    return open.filter((found) => found.source_project_id === (this.#fork ?? found.target_project_id)).map(toHostedPullRequest);
+  openFor(head: string): Promise<HostedPullRequest[]> {
+    return this.#list(head, "opened");
+  }
+
+  mergedFor(head: string): Promise<HostedPullRequest[]> {
+    return this.#list(head, "merged");
+  }
+
+  async #list(head: string, state: "opened" | "merged"): Promise<HostedPullRequest[]> {
+    const query = `state=${state}&source_branch=${encodeURIComponent(head)}&${PAGE}`;
+    const listed = await this.#api.list(z.array(MERGE_REQUEST), `${this.#url}/merge_requests?${query}`);
+    return listed.filter((found) => found.source_project_id === (this.#fork ?? found.target_project_id)).map(toHostedPullRequest);
   }
 
   async read(number: number): Promise<HostedPullRequest> {

@@ -182,8 +182,10 @@ export class MockHost implements TestHost {
       return [200, { data: {} }];
     }
     if (route === "GET /pulls") {
-      const open = this.#pulls.filter(({ isOpen, head }) => isOpen && `acme:${head}` === query.get("head"));
-      return [200, await Promise.all(open.map(view))];
+      const listed = this.#pulls.filter(
+        ({ isOpen, head }) => isOpen === (query.get("state") === "open") && `acme:${head}` === query.get("head"),
+      );
+      return [200, await Promise.all(listed.map(view))];
     }
     if (route === "POST /pulls") {
       if (!fits(fields, ["head", "base", "title"], ["body", "draft"])) return invalid("Invalid request.");
@@ -226,9 +228,8 @@ export class MockHost implements TestHost {
     if (route === "GET /pipelines/1/jobs") return [200, [{ id: 5, name: "test", status: this.jobStatus, allow_failure: false }]];
     if (route === "GET /pipelines/1/bridges") return [200, []];
     if (route === "GET /merge_requests") {
-      if (query.get("state") !== "opened") return [400, { error: "state does not have a valid value" }];
-      const open = await Promise.all(this.#pulls.filter(({ isOpen, head }) => isOpen && head === query.get("source_branch")).map(view));
-      return [200, open.map(({ head_pipeline: _omitted, ...basic }) => basic)];
+      const all = await Promise.all(this.#pulls.filter(({ head }) => head === query.get("source_branch")).map(view));
+      return [200, all.filter(({ state }) => state === query.get("state")).map(({ head_pipeline: _omitted, ...basic }) => basic)];
     }
     if (route === "POST /merge_requests") {
       if (!fits(fields, ["source_branch", "target_branch", "title"], ["description"])) return [400, { error: "a field is invalid" }];
