@@ -1,5 +1,6 @@
 import { ConfigClient, DiminuendoClient, RestClient } from "#sdk";
 import { webSocketUrl } from "#sdk/shared/url";
+import { printProgress } from "../format/progress.ts";
 import { connect } from "./connection.ts";
 import { clientOptions } from "./logins.ts";
 
@@ -26,7 +27,8 @@ export function clientsOf(gateway: Clients["gateway"]): Clients {
   return {
     gateway,
     get rest() {
-      return new RestClient({ ...clientOptions(gateway), url: webSocketUrl(gateway.url, "").replace(/^ws/, "http"), maxRetries: 1 });
+      const url = webSocketUrl(gateway.url, "").replace(/^ws/, "http");
+      return new RestClient({ ...clientOptions(gateway), url, maxRetries: 1, ...(process.stderr.isTTY && { onProgress: printProgress }) });
     },
     withSocket: (use) => connected(new DiminuendoClient(clientOptions(gateway)), use),
     withConfig: (use) => connected(new ConfigClient(clientOptions(gateway)), use),

@@ -1,10 +1,11 @@
 import { randomUUID } from "node:crypto";
-import type { ChangedFilePage, RequestProgress, RestClient } from "#sdk";
+import type { ChangedFilePage, RestClient } from "#sdk";
 import { deliver, type Outcome, type Plan, type Remedy, remediesFor } from "../../../shared/delivery.ts";
 import { hasWork, nextStep, ownPullRequest, readWays, rememberWay, type Step, updatedSource, type Way } from "../../../shared/next-step.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { formatPaths } from "../../format/changed-files.ts";
+import { printProgress } from "../../format/progress.ts";
 import { askForLogin, REPLACES_OPTION, SKIP_OPTIONS, skippedSteps } from "../../options/commit-options.ts";
 import { COMMON, SESSION } from "../../options/shared-options.ts";
 import type { Result } from "../../output.ts";
@@ -111,7 +112,7 @@ export const COMMANDS = [
         replaces,
         ...skippedSteps(options),
       };
-      const outcome = await deliver(rest, plan, progressPrinter());
+      const outcome = await deliver(rest, plan, (begun, progress) => printProgress(progress ?? { step: ACTIVITIES[begun] }));
       const { committed, sent, failure } = outcome;
       const { message: _used, ...ofProposal } = texts;
       file.write(sent !== undefined ? {} : committed !== undefined ? ofProposal : texts);
@@ -151,7 +152,7 @@ async function completeTexts(
   if (names.some((name) => given[name] === undefined && kept[name] !== undefined)) report("Using the texts of the last attempt.");
   let draft: Texts = {};
   if (names.some((name) => (given[name] ?? kept[name]) === undefined)) {
-    report("Drafting…");
+    printProgress({ step: "Drafting" });
     const { body } = await rest.sessionDrafts.create({ sessionId, body: {} });
     if (body.problem !== undefined) report(`Not drafted: ${body.problem.message}`);
     draft = body;
@@ -165,16 +166,6 @@ async function completeTexts(
 
 function report(line: string): void {
   process.stderr.write(`${harmless(line)}\n`);
-}
-
-/** Returns a function that prints each step once, and the last line of its output whenever that changes. */
-function progressPrinter(): (step: Way, progress?: RequestProgress) => void {
-  let last = "";
-  return (step, progress) => {
-    const line = progress?.output.length ? `  ${progress.output.at(-1)}` : `${progress?.step ?? ACTIVITIES[step]}…`;
-    if (line !== last) report(line);
-    last = line;
-  };
 }
 
 function commandLine(line: string | undefined, sessionId: string): string {

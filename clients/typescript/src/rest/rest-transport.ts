@@ -38,6 +38,8 @@ export interface RestOptions {
   readonly fetch?: typeof globalThis.fetch;
   /** Called before a request is repeated or a stream is opened again. Without it, a stream that stays lost writes a warning. */
   readonly onRetry?: (retry: Retry) => void;
+  /** Called about every two seconds while a slow request, such as a commit, has not ended. That of a call takes its place. */
+  readonly onProgress?: RequestOptions["onProgress"];
 }
 
 /** A failed attempt after which another one follows. */
@@ -73,6 +75,7 @@ export class RestTransport implements RestCaller {
   readonly onRetry: RestOptions["onRetry"];
   /** Callbacks of the open streams. */
   readonly streams = new Set<Expectation>();
+  readonly #onProgress: RestOptions["onProgress"];
   readonly #base: string;
   readonly #token: TokenSource | undefined;
   readonly #maxRetries: number;
@@ -83,6 +86,7 @@ export class RestTransport implements RestCaller {
     this.#base = httpUrl(options.url);
     this.#token = options.token;
     this.onRetry = options.onRetry;
+    this.#onProgress = options.onProgress;
     this.timeoutMs = timeLimit("requestTimeoutMs", options.requestTimeoutMs ?? 30_000);
     this.probeAfterMs = options.probeAfterMs ?? 5000;
     this.#maxRetries = options.maxRetries ?? 3;
@@ -103,14 +107,15 @@ export class RestTransport implements RestCaller {
 
   /** Repeats a request with `Prefer: wait` until its work has ended. */
   async #waited<Body>(route: Route, keyed: object, options: RequestOptions): Promise<Answer<Body>> {
-    const waiting = { ...keyed, [PREFER]: waitPreference(this.timeoutMs, options.onProgress !== undefined) };
+    const onProgress = route.isSlow ? (options.onProgress ?? this.#onProgress) : undefined;
+    const waiting = { ...keyed, [PREFER]: waitPreference(this.timeoutMs, onProgress !== undefined) };
     let isReplayed: boolean | undefined;
     for (;;) {
       let nextAt = performance.now() + MIN_WAIT_MS;
       try {
         const { isProgress, ...answer } = await this.#retried<Body>(route, waiting, options, "keyed");
         isReplayed ??= answer.isReplayed;
-        if (isProgress) options.onProgress?.(answer.body as RequestProgress);
+        if (isProgress) onProgress?.(answer.body as RequestProgress);
         else if (route.isSlow || answer.status !== 202) return { ...answer, isReplayed };
       } catch (error) {
         // A rate limit does not stop work that has begun.

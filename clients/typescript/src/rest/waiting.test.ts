@@ -42,8 +42,8 @@ test("a slow request reports its progress, outlasts a rate limit, and ends with 
   const clock = stopClock();
   const next = () => clock.advanceUntil(gateway.next());
   const steps: string[] = [];
-  const rest = new RestClient({ url: gateway.url, maxRetries: 0 });
-  const result = rest.sessions.rewind({ sessionId: "s", body: { turnId: "t" } }, { onProgress: ({ step }) => void steps.push(step) });
+  const rest = new RestClient({ url: gateway.url, maxRetries: 0, onProgress: ({ step }) => void steps.push(step) });
+  const result = rest.sessions.rewind({ sessionId: "s", body: { turnId: "t" } });
   const first = await gateway.next();
   first.answer(202, { step: "Working" }, { "content-type": "application/vnd.diminuendo.progress+json" });
   (await next()).refuse("RATE_LIMITED");
