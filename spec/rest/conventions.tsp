@@ -1,4 +1,5 @@
 using TypeSpec.Http;
+using Protocol;
 
 namespace Diminuendo;
 
@@ -166,4 +167,14 @@ model Stream<MediaType extends string> {
   @header contentType: MediaType;
 
   @body body: bytes;
+}
+
+/** Rules for slow requests. */
+@requirements("rest-v3")
+enum SlowRequestRules {
+  /**
+   * Repeating a slow request with its `Idempotency-Key` and `Prefer: wait` leads to its result. Without the key, the response is never its
+   * progress.
+   */
+  `REST-SLOW-1`,
 }

@@ -43,6 +43,12 @@ export const CHANGE_MUTANTS: readonly Mutant[] = [
     answer: (request, answer) =>
       request.path.endsWith("/drafts") ? { ...answer, body: { ...(answer.body as object), message: "" } } : answer,
   })),
+  onHttp({ name: "progress-without-key", rule: "REST-SLOW-1", about: "Reports progress to a client that cannot ask again." }, () => ({
+    request: (request) =>
+      request.path.endsWith("/drafts") && "prefer" in request.headers
+        ? { ...request, headers: { "idempotency-key": "added", ...request.headers } }
+        : request,
+  })),
   onHttp({ name: "feedback-of-nothing", rule: "REST-PULL-2", about: "Returns feedback for a session without a pull request." }, () => ({
     answer: (request, answer) =>
       request.method === "GET" && request.path.endsWith("/pull-request/feedback")
