@@ -11,6 +11,8 @@ const committed = oncePerTest(async (tenant) => {
 async function proposed(tenant: FixtureTenant) {
   const { path, body } = await committed(tenant);
   await tenant.call("SessionPullRequests.propose", { path, body });
+  // Reading stores what has changed at the server, so that later reads leave the session as it is.
+  await tenant.call("SessionPullRequests.read", { path });
   return { path, body };
 }
 
@@ -26,6 +28,7 @@ export default {
       // The gateway would delay its own write by a second.
       const comment = { method: "POST", headers: { authorization: `token ${GITHUB_TOKEN}` }, body: JSON.stringify({ body: "Why?" }) };
       await (await fetch(new URL("/api/v3/repos/acme/website/issues/1/comments", url), comment)).text();
+      await tenant.call("SessionPullRequests.read", { path });
       const { threads } = await tenant.call("SessionPullRequests.feedback", { path });
       return { path, body: { ids: [threads[0].id] } };
     },
