@@ -24,7 +24,7 @@ test("a read-only session fetches, but cannot push, even if it undoes git's sett
   const { gateway } = await startClones(env);
   const { id: repositoryId } = await registerRepository(gateway, { kind: "git", location });
   const { id: projectId } = await post<Project>(gateway, "projects", { name: "Shop", source: { repositoryId } });
-  const push = `git push origin HEAD; url=\${GIT_CONFIG_KEY_0#url.}; GIT_CONFIG_COUNT=0 git push "\${url%.insteadOf}" HEAD; true`;
+  const push = `git push origin HEAD; url=\${GIT_CONFIG_KEY_1#url.}; GIT_CONFIG_COUNT=1 git push "\${url%.insteadOf}" HEAD; true`;
   const prompt = `git fetch origin && echo fetched; git commit -q --allow-empty -m Work; ${push}`;
   const fields = { projectId, prompt, triggers: [{ type: "webhook", scheme: "none" }] };
   const branches = () => git(server.pathOf("acme/shop"), "for-each-ref", "--format=%(subject)");

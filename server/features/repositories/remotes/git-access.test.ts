@@ -64,7 +64,7 @@ async function prepared(kind: Remote["kind"], location: string, maxBytes = 2 ** 
   return { remote, gitAccess, mirrors, shell };
 }
 
-test("a session pushes its own branch only, and its merges name the real remote", async () => {
+test("a session pushes its own branch only, and its merges do not name the key", async () => {
   const server = await GitServer.start({ password: TOKEN });
   const { remote, gitAccess, shell } = await prepared("gitea", await server.add("acme/shop"));
   const refs = () => git(server.pathOf("acme/shop"), "for-each-ref", "--format=%(refname) %(subject)");
@@ -84,7 +84,8 @@ test("a session pushes its own branch only, and its merges name the real remote"
   await commitOn("own");
   const pull = "git commit -q --allow-empty -m More; git pull -q --no-rebase --no-edit origin own; git push -q origin HEAD:own";
   await shell(access, `cd work; ${pull}`);
-  expect(await refs()).toContain(`own Merge branch 'own' of ${server.url}/acme/shop`);
+  expect(await refs()).toContain(`own Merge branch 'own' of http://127.0.0.1:${access.gitProxy?.port}/git/-/acme/shop`);
+  expect(await shell(access, "git -C work fetch")).toBe("");
   // The branch was deleted, and somebody else has used its name.
   await commitOn("main");
   expect(await shell(access, "git -C work push -f origin HEAD:own")).toContain("can push only its own branch");

@@ -89,7 +89,7 @@ export class GitAccess {
     const former = servers.flatMap(({ name }) => moved.find((each) => each.name === name) ?? []);
     const others = [...servers, ...former].map((server) => [server.url, `${serversPath}${server.name}.git`] as const);
     const project = kind === "github" ? url : projectServer(servers)?.url;
-    const environment = { ...gitEnvironment(access.url, url, formerLocations, others), ...githubVariables(project) };
+    const environment = { ...gitEnvironment(access, url, formerLocations, others), ...githubVariables(project) };
     return { url, environment, secrets: [access.key], gitProxy: access.listener, servers: servers.map(({ name, url }) => ({ name, url })) };
   }
 
@@ -110,9 +110,9 @@ export class GitAccess {
     const answer = async (git: GitRequest) => this.#relay.answer(git, await targetOf(server + git.repository));
     const access = await proxy.open(holder, { isValid: () => true, answer });
     try {
-      return await work({ url, environment: gitEnvironment(access.url, server), secrets: [access.key], gitProxy: access.listener });
+      return await work({ url, environment: gitEnvironment(access, server), secrets: [access.key], gitProxy: access.listener });
     } catch (error) {
-      throw error instanceof GitError ? new GitError(error.message.replaceAll(access.url, server)) : error;
+      throw error instanceof GitError ? new GitError(error.message.replaceAll(access.key, "-").replaceAll(access.url, server)) : error;
     } finally {
       proxy.end(holder);
     }

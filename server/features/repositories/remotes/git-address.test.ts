@@ -10,15 +10,14 @@ import {
   gitHostOf,
   githubVariables,
   isSameRepository,
-  proxiedPath,
   repositoryAt,
   serverLocation,
   urlAtServer,
 } from "./git-address.ts";
 import { readOnlyGit } from "./proxy/push-guard.ts";
 
-const PROXY = "http://127.0.0.1:4000/git/key";
-const plain = (text: string) => text.replace(/(?<=:4000)\?\S+/g, (query) => proxiedPath(`/${query}`));
+const PROXY = "http://127.0.0.1:4000/git/-";
+const ACCESS = { url: PROXY, header: "key: secret" };
 
 test.each([
   ["https://api.github.com", "https://github.com"],
@@ -38,9 +37,9 @@ test.each([
   ["https://github.com/acme/website_old", "https://github.com/acme/website_old"],
   ["https://example.com/acme/website", "https://example.com/acme/website"],
 ])("git finds %s at %s", async (url, expected) => {
-  const environment = gitEnvironment(PROXY, "https://github.com/acme/website.git");
+  const environment = gitEnvironment(ACCESS, "https://github.com/acme/website.git");
   const { stdout } = await promisify(execFile)("git", ["ls-remote", "--get-url", url], { env: { ...process.env, ...environment } });
-  expect(plain(stdout.trim())).toBe(expected);
+  expect(stdout.trim()).toBe(expected);
 });
 
 test("a submodule is at the server of its repository in any form of URL, and no other server is", () => {
@@ -98,7 +97,7 @@ test("the kind of a server decides on the case of names and on the user of a tok
 });
 
 test("in a read-only session, pushes to the origin reach the proxy, and all others lead nowhere", async () => {
-  const environment = gitEnvironment(PROXY, "https://git.example/acme/shop.git");
+  const environment = gitEnvironment(ACCESS, "https://git.example/acme/shop.git");
   const provided = (restrictions: object | null) => readOnlyGit(stub({ session: { restrictions } }), stub({ environment }));
   expect([await provided(null), await provided({ hosts: [] })]).toEqual([{}, {}]);
   const others = ["https://git.example/acme/other", "http://a.example/b", "ssh://a.example/b", "git://a.example/b", "git@a.example:b"];
@@ -108,7 +107,7 @@ test("in a read-only session, pushes to the origin reach the proxy, and all othe
   const env = { ...process.env, ...(await provided({ git: "read" })).environment };
   const script = 'git init -q --template=; echo "$1" >> .git/config; git remote -v';
   const { stdout } = await promisify(execFile)("sh", ["-ec", script, "sh", gitAccess], { cwd: await temporaryFolder(), env });
-  expect(plain(stdout)).toContain(`r0\t${PROXY}/acme/shop.git (fetch)\nr0\t${PROXY}/acme/shop.git (push)\n`);
+  expect(stdout).toContain(`r0\t${PROXY}/acme/shop.git (fetch)\nr0\t${PROXY}/acme/shop.git (push)\n`);
   expect(stdout).toContain(`r1\t${PROXY}/acme/shop-docs (push)\n`);
   expect(stdout.match(/\tthis-session-is-read-only::\S+ \(push\)/g)).toHaveLength(others.length);
 });

@@ -2,6 +2,7 @@ import type { NewRepository } from "../../../../generated/gateway/types.ts";
 import { invalidField } from "../../../core/request/gateway-error.ts";
 import { configVariables } from "../../../sessions/git/git.ts";
 import type { Repository } from "../../integrations/github/github-login.ts";
+import type { ProxyAccess } from "./proxy/git-proxy.ts";
 
 const SSH = /^(?:(?:git\+)?ssh:\/\/(?:[^@/]+@)?([\w.-]+)(?::\d+)?\/|[\w.-]+@([\w.-]+):\/?)([\w./~-]+)$/;
 /** Numbers of the parts of a repository's path. GitLab has sub-groups, and servers other than GitHub may be below a path. */
@@ -77,13 +78,12 @@ export function basicAuthorization(kind: NewRepository["kind"], token: string): 
  * Returns environment variables by which git sends requests to the gateway's proxy, whatever form their URL has. Other repositories are
  * reached as usual. Pure.
  *
- * @param proxyUrl URL of the proxy with a key
  * @param location URL of a repository, or of a server for all of its repositories
  * @param formerLocations further URLs that lead to the repository
  * @param others URLs in any form of further repositories, with their paths at the proxy
  */
 export function gitEnvironment(
-  proxyUrl: string,
+  { url: proxyUrl, header }: Pick<ProxyAccess, "url" | "header">,
   location: string,
   formerLocations: readonly string[] = [],
   others: readonly (readonly [url: string, path: string])[] = [],
@@ -94,45 +94,23 @@ export function gitEnvironment(
     return [`${url.origin}/`, `git@${url.hostname}:`, `ssh://git@${url.hostname}/`].map((start) => start + url.pathname.slice(1));
   });
   const neighboursOf = (url: string) => (url.endsWith(".git") ? [] : [`${url}-`, `${url}_`]);
-  const rulesFor = (url: string, path: string, remote: string) => [
-    [`url.${path === "/" ? `${proxyUrl}/` : namedUrl(proxyUrl + path, remote)}.insteadOf`, url],
-    // A `pushInsteadOf` of the user would take precedence over `insteadOf`.
-    [`url.${proxyUrl}${path}.pushInsteadOf`, url],
-  ];
+  // A `pushInsteadOf` of the user would take precedence over `insteadOf`.
+  const rulesFor = (url: string, target: string) => ["insteadOf", "pushInsteadOf"].map((rule) => [`url.${target}.${rule}`, url]);
+  const { origin } = new URL(proxyUrl);
   const neighbours = [...(pathname === "/" ? [] : aliases), ...others.map(([url]) => url)].flatMap(neighboursOf);
   const settings = [
-    ...aliases.flatMap((alias) => rulesFor(alias, pathname, withoutEnding(location))),
-    ...others.flatMap(([url, path]) => rulesFor(url, path, url)),
+    [`http.${origin}/.extraHeader`, header],
+    ...aliases.flatMap((alias) => rulesFor(alias, proxyUrl + pathname)),
+    ...others.flatMap(([url, path]) => rulesFor(url, proxyUrl + path)),
     // Git matches prefixes, and takes the longest one: `acme/site-docs` is not `acme/site`.
-    ...neighbours.flatMap((other) => ["insteadOf", "pushInsteadOf"].map((rule) => [`url.${other}.${rule}`, other])),
+    ...neighbours.flatMap((other) => rulesFor(other, other)),
     // The proxy is on this machine, whatever proxy the environment names for others.
-    [`http.${new URL(proxyUrl).origin}/.proxy`, ""],
-    // Git LFS would find out that the proxy has no locks, and store that in the repository together with the key.
+    [`http.${origin}/.proxy`, ""],
+    // Git LFS would find out that the proxy has no locks, and store that in the repository.
     ["lfs.locksverify", "false"],
   ] as const;
   // Fail instead of asking for a password that nobody can enter.
   return { ...configVariables(settings), GIT_TERMINAL_PROMPT: "0" };
-}
-
-/**
- * Returns a form of a URL at the proxy that git shows as the remote's own. Git writes the URL into the message of a merge, without what
- * precedes an `@` that comes before any slash. So the path with the key becomes a query, which ends in `@` and the remote. Git
- * reports the slash that curl adds before the query as a redirect, so use this form only to fetch. Pure.
- */
-function namedUrl(proxied: string, remote: string): string {
-  const { origin, pathname } = new URL(proxied);
-  const address = addressOf(remote);
-  const name = address === null ? remote.replace(/^file:\/\//, "") : `${address.host}/${address.path}`;
-  // Git LFS cannot read a setting with `=` in its key.
-  const shown = name.replace(/[^\w.:/~%-]/gu, (character) => Buffer.from(character).toString("hex").replace(/../g, "%$&"));
-  return `${origin}?git-proxy,${encodeURIComponent(pathname)},${shown.length}@${shown}`;
-}
-
-/** Returns the path and the query that a request to a `namedUrl` stands for; those of any other request unchanged. Pure. */
-export function proxiedPath(requested: string): string {
-  const [start, path = "", length] = /^\/\?git-proxy,([^,]+),(\d+)@/.exec(requested) ?? [];
-  if (start === undefined) return requested;
-  return decodeURIComponent(path) + requested.slice(start.length + Number(length)).replace("&", "?");
 }
 
 /** Returns the host and the path of a repository's URL in any form, without `.git`; null for a folder. Pure. */

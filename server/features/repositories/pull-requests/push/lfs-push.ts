@@ -74,6 +74,6 @@ export async function pushLfsContent(remote: PushRemote, push: LfsPush): Promise
 function lfsFailure(lines: readonly string[], scratch: string): string {
   if (lines.some((line) => line.includes("'lfs' is not a git command"))) return `${FAILED}: install git-lfs on the gateway's machine.`;
   const reasons = new Set(lines.map((line) => line.trim()).filter((line) => !/^(Uploading LFS|hint: |$)/.test(line)));
-  // A URL would name the proxy, with its key.
+  // A URL would name the proxy, and may have its key.
   return safeMessage(`${FAILED}: ${[...reasons].join(" ")}`.replaceAll(scratch, "").replace(/https?:\/\/\S+/g, "the server"));
 }

@@ -82,8 +82,7 @@ async function serveFetch(options: FolderRelayOptions, git: GitRequest, { remote
   const failure = action === "fetch-refs" && !repository.includes(OUTDATED) ? await failureOf() : undefined;
   if (failure !== undefined) {
     const reason = failure.match(/\w+/g)?.join("-");
-    // Git requires the end of the URL to stay the same.
-    const location = `http://${request.headers.host}${request.url?.replace(/\/(?=info\/refs[?&]service=)/, `${OUTDATED}${reason}/`)}`;
+    const location = `http://${request.headers.host}${request.url?.replace("/info/refs?", `${OUTDATED}${reason}$&`)}`;
     return void response.writeHead(302, { location }).end();
   }
   const body = Number(request.headers["content-length"]) <= MAX_SEARCHED_BYTES ? await buffer(request) : null;

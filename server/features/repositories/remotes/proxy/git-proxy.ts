@@ -11,7 +11,6 @@ import { replaceFile } from "../../../../core/util/durable-files.ts";
 import { readIfExists } from "../../../../core/util/files.ts";
 import { parsedJson } from "../../../../core/util/json.ts";
 import { GitError } from "../../../../sessions/git/git.ts";
-import { proxiedPath } from "../git-address.ts";
 import { classifyRequest, type GitRequest, Rejection } from "./git-request.ts";
 
 /** Access to the proxy for one holder. */
@@ -24,8 +23,10 @@ export interface Grant {
 
 /** A holder's way to the proxy. */
 export interface ProxyAccess {
-  /** URL of the proxy, with the key. */
+  /** URL of the proxy. It lacks the key, because git writes it into the messages of merges. */
   readonly url: string;
+  /** Header with the key, which each request needs. */
+  readonly header: string;
   readonly key: string;
   /** The port in the URL, and the file of the proxy. */
   readonly listener: { readonly port: number; readonly file: string };
@@ -37,7 +38,9 @@ interface Listening {
   readonly secret: string;
 }
 
+/** The transfers of Git LFS, and agents of earlier gateways, have the key in the path. Others have `-` there. */
 const PATH = /^\/git\/([\w-]+)(\/.*)$/;
+const KEY_HEADER = "git-proxy-key";
 
 /** A server on loopback by which git reaches remotes without having their tokens. Each holder, such as a session, has its own key. */
 export class GitProxy {
@@ -49,7 +52,7 @@ export class GitProxy {
 
   /**
    * @param file has the port and the secret of the proxy, so that agents which outlive the gateway still reach their remote
-   * @param ownerOnly whether other users of the machine are rejected. They can read a key in the arguments of git
+   * @param ownerOnly whether other users of the machine are rejected. They may be able to read a key
    */
   constructor(file: string, ownerOnly = false) {
     this.#ownerOnly = ownerOnly;
@@ -62,7 +65,7 @@ export class GitProxy {
     const { port, secret } = await this.#server;
     const key = createHmac("sha256", secret).update(holder).digest("base64url");
     this.#grants.set(holder, { key, grant });
-    return { url: `http://127.0.0.1:${port}/git/${key}`, key, listener: { port, file: this.#file } };
+    return { url: `http://127.0.0.1:${port}/git/-`, header: `${KEY_HEADER}: ${key}`, key, listener: { port, file: this.#file } };
   }
 
   /** Ends the access of a holder. */
@@ -94,8 +97,9 @@ export class GitProxy {
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     try {
       if (this.#ownerOnly && (await peerOf(request.socket)) !== "own") throw new Rejection(403, "The proxy accepts only its own user.");
-      const { pathname, searchParams } = new URL(proxiedPath(request.url ?? "/"), "http://127.0.0.1");
-      const [, key, path = ""] = PATH.exec(pathname) ?? [];
+      const { pathname, searchParams } = new URL(request.url ?? "/", "http://127.0.0.1");
+      const [, inPath, path = ""] = PATH.exec(pathname) ?? [];
+      const key = inPath === "-" ? request.headers[KEY_HEADER] : inPath;
       for (const [holder, { grant }] of this.#grants) if (!grant.isValid()) this.end(holder);
       const found = [...this.#grants.values()].find((each) => each.key === key);
       if (found === undefined) throw new Rejection(403, "The session of this key has ended.");
