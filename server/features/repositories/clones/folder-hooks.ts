@@ -5,6 +5,7 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { excludeFiles } from "../../../files/workspace/git-exclusions.ts";
 import { PERMISSIONS, removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { isWithin, nullIfOutside, readInside, withEntry } from "../../../files/workspace/workspace-path.ts";
+import { isBelow } from "../../../sessions/git/work-tree.ts";
 import { folderGit } from "../folders/folder-git.ts";
 import { userGit, workingPath } from "../folders/user-git.ts";
 import { CONVENTIONS } from "./clone-config.ts";
@@ -24,6 +25,8 @@ export interface ConventionsTarget {
 const MANAGER_FILES = [".pre-commit-config.yaml", ...["", "."].flatMap((dot) => [`${dot}lefthook.*`, `${dot}lefthook-local*`])];
 /** Maximum depth of folders among hooks. A link can lead to a folder above it. */
 const MAX_DEPTH = 3;
+/** File of a clone with the paths of the hooks that its folder had when they were last copied. */
+const COPIED = `${CONVENTIONS}/copied-hooks`;
 
 /**
  * Gives a clone the hooks that the user's git runs in a folder.
@@ -48,7 +51,19 @@ export async function copyHooks(folder: string, target: ConventionsTarget): Prom
     hooksPath = target.isIsolated ? join(target.workspace, CONVENTIONS, "hooks") : source;
     if (target.isIsolated && configured !== "") await copy.add(source, `${CONVENTIONS}/hooks`);
   }
+  await removeFormerHooks(target.root, copy.found);
   return { hooksPath, notes: await copy.finish() };
+}
+
+/** Removes the hooks from a clone that its folder no longer has. @param found the paths of those that it has */
+async function removeFormerHooks(root: string, found: ReadonlySet<string>): Promise<void> {
+  const former = splitRecords((await readInside(root, COPIED, LIMITS.fileBytes).catch(nullIfOutside)) ?? Buffer.alloc(0));
+  if (String(former) === String([...found])) return;
+  // Below a link are working files.
+  for (const path of former.filter((each) => each.startsWith(".git/") && !found.has(each) && !isBelow(found, each))) {
+    await removeTreeInside(root, path).catch(nullIfFailed);
+  }
+  await writeWorkspaceFile(root, COPIED, [...found].map((path) => `${path}\0`).join(""));
 }
 
 /**
@@ -75,6 +90,8 @@ export async function lendHooks(target: ConventionsTarget): Promise<{ hooksPath:
 /** Copies hooks. Links among working files are never followed out of them, because an agent may have written those. */
 class HooksCopy {
   readonly omitted: string[] = [];
+  /** Paths of the files and links that `add` has found. */
+  readonly found = new Set<string>();
   readonly #target: ConventionsTarget;
   /** For each folder with working files, the paths in it that hooks need. */
   readonly #needed: Map<string, string[]>;
@@ -103,6 +120,7 @@ class HooksCopy {
     const working = link === null ? null : this.inClone(link);
     const facts = await (working === null ? stat(source) : lstat(source)).catch(nullIfFailed);
     if (facts === null) return;
+    if (!facts.isDirectory()) this.found.add(path);
     if (working !== null)
       return this.#link(path, this.#needed.has(workspace) ? join(workspace, working) : relative(dirname(path), working), facts);
     if (facts.isDirectory()) return this.#addFolder(source, path, depth);

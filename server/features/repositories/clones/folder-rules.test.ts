@@ -121,8 +121,10 @@ test("a clone gets untracked, linked and global hooks, but no file that a workin
     "echo 'echo changed' > tools/check; sh .git/hooks/pre-push; .git/hooks/pre-commit; echo 'echo set-up' > .git/hooks/pre-commit";
   expect(await run(true, first)).toBe("changed\nown");
   expect(await run(true, `${hook}; ls *.yml`)).toBe("set-up\nlefthook-local.yml");
-  await sh(folder, "git config core.hooksPath ../hooks");
-  expect(await run(true, `${hook}; git config core.hooksPath`)).toMatch(/^global\n.*clone\/.git\/conventions\/hooks$/);
+  await sh(folder, "git config core.hooksPath ../hooks; rm .git/hooks/pre-push; touch ../clone/.git/hooks/post-merge");
+  expect(await run(true, `${hook}; echo $(ls .git/hooks); git config core.hooksPath`)).toMatch(
+    /^global\npost-merge pre-commit\n.*clone\/.git\/conventions\/hooks$/,
+  );
   await sh(folder, "git config core.hooksPath .husky/_");
   expect(await run(true, `${hook}; git status -s`)).toMatch(/unreadable: .husky\/_\/key.\nhusky\n M tools\/check$/);
 });
