@@ -57,6 +57,7 @@ async function attributesOf(git: Git, tree: string, paths: readonly string[]): P
     const indexed = git.with({ GIT_INDEX_FILE: join(scratch, "index"), ...configVariables([["core.attributesFile", "/dev/null"]]) });
     // A review does not fail for rules that git rejects.
     await indexed.run(["update-index", "-z", "--index-info"], { input: entries.join("") });
+    await removeByteOrderMarks(indexed);
     const args = ["check-attr", "--cached", "--stdin", "-z", "linguist-generated", "gitlab-generated", "diff"];
     const fields = (await indexed.run(args, { input: `${paths.join("\0")}\0` })).output.toString().split("\0");
     for (let at = 0; at + 3 < fields.length; at += 3) {
@@ -66,5 +67,15 @@ async function attributesOf(git: Git, tree: string, paths: readonly string[]): P
     return found;
   } finally {
     await rm(scratch, { recursive: true, force: true });
+  }
+}
+
+/** Git skips the mark in a working file with rules, but not in an index. */
+async function removeByteOrderMarks(indexed: Git): Promise<void> {
+  const { output } = await indexed.run(["grep", "--cached", "-lz", "-F", "\ufeff"]);
+  for (const name of output.toString().split("\0").slice(0, -1)) {
+    const input = (await indexed.text(["cat-file", "blob", `:0:${name}`])).replace(/^\ufeff/, "");
+    const id = await indexed.text(["hash-object", "-w", "--no-filters", "--stdin"], { input });
+    await indexed.run(["update-index", "-z", "--index-info"], { input: `100644 ${id}\t${name}\0` });
   }
 }
