@@ -7,6 +7,7 @@ import { changedPaths, SUBMODULE, type TreeChange } from "../../../sessions/chan
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import { pointersAmong } from "../../../sessions/git/lfs-content.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
+import { abbreviatedPaths } from "../clones/git-data.ts";
 import type { SessionConventions } from "../deliveries/git-conventions.ts";
 import { tryMerge } from "../deliveries/trees.ts";
 import { type Author, authorVariables } from "../folders/user-git.ts";
@@ -22,6 +23,7 @@ import {
   planFiles,
   planReplay,
   planUpdate,
+  revertChanges,
   stateAfter,
   storeState,
 } from "./update-plan.ts";
@@ -197,11 +199,22 @@ export class BranchUpdate {
     await workspace.replace(checkpoint, await storeState(store, { ...state, index, head }), await workspace.unrecorded(checkpoint));
   }
 
-  /** Restores the files that an update has written. Later changes of other files stay. */
-  async #abort({ before, after }: NonNullable<Unfinished["own"]>): Promise<void> {
+  /** Undoes what an update has written. Later edits stay, except in the files that had conflicts. */
+  async #abort({ before, after, conflicts }: NonNullable<Unfinished["own"]>): Promise<void> {
     const { store, workspace, checkpoint } = this.#situation;
-    const written = await changedPaths(store.git, after.tree, before.tree);
-    const [tree, unrecorded] = await Promise.all([overlay(store, checkpoint.tree, written), workspace.unrecorded(checkpoint)]);
+    const [written, edits, unrecorded] = await Promise.all([
+      changedPaths(store.git, after.tree, before.tree),
+      changedPaths(store.git, checkpoint.tree, after.tree),
+      workspace.unrecorded(checkpoint),
+    ]);
+    const resolutions = edits.filter(({ path }) => conflicts.has(path));
+    const reverted = await revertChanges(store, await overlay(store, checkpoint.tree, resolutions), before.tree, after.tree);
+    if (!reverted?.isClean) {
+      throw actionError(
+        safeMessage(`Aborting would lose later edits. Continue, or undo them: ${abbreviatedPaths(reverted?.conflicts ?? [])}`),
+      );
+    }
+    const { tree } = reverted;
     const restored = new Set(written.map(({ path }) => path));
     const kept = unrecorded.filter((path) => !restored.has(path));
     await workspace.replace(checkpoint, await storeState(store, { ...before, tree, skipped: checkpoint.skipped }), kept);

@@ -3,7 +3,8 @@ import { MAX_NAMED_PATHS } from "../../../sessions/changes/store-queries.ts";
 
 /* Texts of the turns that hand an update to the agent. They quote names, which other people choose. All functions are pure. */
 
-const KEEP_BOTH = "Keep the intent of both sides, and check that the result works. Do not push.";
+const KEEP_BOTH =
+  "Keep the intent of both sides, and check that the result works. Do not push. Do not abort, which can lose uncommitted changes.";
 
 /** Asks the agent to complete an operation. */
 export function resolvePrompt(kind: UnfinishedOperation["kind"], conflicts: readonly string[], message?: string): string {

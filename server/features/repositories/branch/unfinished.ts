@@ -4,7 +4,8 @@ import { replaceFile } from "../../../core/util/durable-files.ts";
 import { readIfExists } from "../../../core/util/files.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { MAX_NAMED_PATHS } from "../../../sessions/changes/store-queries.ts";
-import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
+import { changedPaths } from "../../../sessions/changes/tree-diff.ts";
+import { type Checkpoint, EMPTY_TREE } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import { splitRecords } from "../clones/git-data.ts";
 import { resolvePrompt } from "./prompts.ts";
@@ -18,13 +19,22 @@ interface StoppedUpdate {
   readonly message: string;
 }
 
+/** A `StoppedUpdate` that is still unfinished. */
+interface OwnUpdate {
+  readonly before: Checkpoint;
+  readonly after: Checkpoint;
+  readonly message: string;
+  /** The files that it has left unmerged. */
+  readonly conflicts: ReadonlySet<string>;
+}
+
 /** An operation that has stopped in a workspace. */
 export interface Unfinished {
   readonly view: UnfinishedOperation;
   /** All unmerged files. */
   readonly conflicts: readonly string[];
   /** Set if the gateway has begun it. */
-  readonly own: { readonly before: Checkpoint; readonly after: Checkpoint; readonly message: string } | null;
+  readonly own: OwnUpdate | null;
 }
 
 /** Entries of `.git` that show an operation which no checkpoint holds. */
@@ -43,7 +53,7 @@ export async function findUnfinished(store: CheckpointStore, workspace: string, 
   const kind = await kindOf(workspace, checkpoint);
   if (kind === null) return null;
   const conflicts = await unmergedPaths(store, checkpoint);
-  const own = kind === "merge" || kind === "uncommitted" ? await ownUpdate(store, checkpoint, conflicts) : null;
+  const own = kind === "merge" || kind === "uncommitted" ? await ownUpdate(store, checkpoint) : null;
   const view = {
     kind,
     conflicts: conflicts.slice(0, MAX_NAMED_PATHS),
@@ -73,16 +83,14 @@ async function hasMarkers({ git }: CheckpointStore, tree: string, paths: readonl
   return false;
 }
 
-async function ownUpdate(
-  store: CheckpointStore,
-  { head, branch, merging }: Checkpoint,
-  conflicts: readonly string[],
-): Promise<Unfinished["own"]> {
+async function ownUpdate(store: CheckpointStore, { head, branch, merging, conflicts = EMPTY_TREE }: Checkpoint): Promise<OwnUpdate | null> {
   const text = await readIfExists(join(store.path, RECORD));
   if (text === null) return null;
   const stopped = JSON.parse(text) as StoppedUpdate;
   const [before, after] = await Promise.all([store.read(stopped.before), store.read(stopped.after)]);
   if (before === null || after?.head !== head || after.branch !== branch || String(after.merging) !== String(merging)) return null;
-  const left = new Set(await unmergedPaths(store, after));
-  return conflicts.every((path) => left.has(path)) ? { before, after, message: stopped.message } : null;
+  // A later operation, such as `git stash pop`, can leave other conflicts in the same files.
+  const stages = await changedPaths(store.git, after.conflicts ?? EMPTY_TREE, conflicts);
+  if (stages.some((stage) => stage.after !== null)) return null;
+  return { before, after, message: stopped.message, conflicts: new Set(await unmergedPaths(store, after)) };
 }

@@ -99,6 +99,12 @@ export async function stateAfter(store: CheckpointStore, before: Committed, plan
   return { ...state, index, conflicts, ...(plan.kind === "merge" && !plan.merged.isClean && { merging: [plan.onto] }) };
 }
 
+/** Returns a tree without the changes that lead from `before` to `after`; null if git cannot merge it. */
+export async function revertChanges(store: CheckpointStore, tree: string, before: string, after: string): Promise<MergedTree | null> {
+  const from = await writeObject(store, encodeCommit(after, [], "Update"));
+  return carry(store, { from, to: await writeObject(store, encodeCommit(before, [from], "Abort")) }, tree);
+}
+
 /** Adds the checkpoint of a state to a store, and returns its ID. */
 export async function storeState(store: CheckpointStore, state: Omit<Checkpoint, "id">): Promise<string> {
   const { checkpoint, objects } = encodeCheckpoint(state);

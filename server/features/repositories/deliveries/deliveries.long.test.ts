@@ -1,8 +1,9 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { CommitReceipt, DeliveryReceipt, DiscardReceipt, FileDiff } from "../../../../generated/gateway/types.ts";
+import type { BranchUpdateReceipt, CommitReceipt, DeliveryReceipt, DiscardReceipt, FileDiff } from "../../../../generated/gateway/types.ts";
 import { testWith } from "../../../../scripts/test/needs.ts";
 import { createRepository } from "../../../test/fixtures/git-repository.ts";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { fingerprint } from "../clones/testing/test-clones.ts";
 import { sh, startReview } from "./testing/test-review.ts";
 
@@ -162,4 +163,25 @@ test("a discard and its undo keep later edits, and destroy nothing that no check
   expect(await undo({ overwrite: true })).toEqual({ discardId });
   expect(await work("grep '[a-z]' a")).toBe("two\nlater\nlast");
   expect(await call("GET", "/folder")).toEqual({ path: await sh(session.workspace, "pwd -P") });
+});
+
+test("a push after a rebase replaces the session's old commits, but not a colleague's", async () => {
+  const folder = await createRepository({ a: "1\n" });
+  const server = join(await temporaryFolder(), "server");
+  await sh(folder, `git clone -q --bare . '${server}'; git remote add origin '${server}'; git config pull.rebase true`);
+  const { call, work } = await startReview(folder);
+  const head = await work("echo b > b; git add b; git commit -qm B; git rev-parse HEAD");
+  const { branch } = await call<{ branch: string }>("POST", "/push", { commit: head });
+  const addTo = (name: string, file: string) => `git checkout -q ${name}; echo > ${file}; git add ${file}; git commit -qm ${file}`;
+  await sh(server, `git clone -q . ../other; cd ../other; ${addTo("main", "base")}; ${addTo(branch, "suggestion")}; git push -q --all`);
+  const rebased = await call<BranchUpdateReceipt>("POST", "/branch/updates", {});
+  expect(await call("GET", "/branch")).toMatchObject({
+    base: { remote: "origin", ahead: 1, behind: 0 },
+    pushed: { behind: 1 },
+    isPushed: false,
+  });
+  expect(await call("POST", "/push", { commit: rebased.head })).toMatchObject({ code: "CONFLICT" });
+  const { head: commit } = await call<BranchUpdateReceipt>("POST", "/branch/updates", { from: "pushed" });
+  expect(await call("POST", "/push", { commit })).toEqual({ commit, branch });
+  expect(await sh(server, `git log -3 --format=%s ${branch}`)).toBe("suggestion\nB\nbase");
 });

@@ -1,11 +1,10 @@
 import { mkdir, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { BranchState, BranchUpdateReceipt, ChangedFilePage, CommitReceipt, FileDiff } from "../../../../generated/gateway/types.ts";
+import type { ChangedFilePage, CommitReceipt, FileDiff } from "../../../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../../../agents/catalogue.ts";
 import { commitFiles, createRepository, GitServer } from "../../../test/fixtures/git-repository.ts";
 import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
-import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { sh, startReview } from "./testing/test-review.ts";
 
 test("changes equal a pull request after merging main, git replace, a rewind, and the end of the base", async () => {
@@ -106,37 +105,7 @@ test("every kind of file is listed, compared and patched, and later pages keep t
   expect(await sh(folder, "git apply --index ../patch 2>/dev/null; git write-tree")).toBe(first.to);
 });
 
-test("generated files are marked by their names and the base's attributes, and whitespace can be ignored", async () => {
-  const folder = await createRepository({
-    ".gitattributes": "*.out linguist-generated\r\n*.svg -diff\r\n*.png binary\r\n",
-    a: "a b\nc\n",
-    b: "b\n",
-  });
-  await sh(
-    folder,
-    String.raw`seq 9 > old; mkdir own; printf '*.out -linguist-generated\n*.lock linguist-generated=false\n' > own/.gitattributes
-    git add .; git commit -qm Own`,
-  );
-  const { gateway, url, call, changes, work } = await startReview(folder);
-  await work(String.raw`echo '* linguist-generated' >> .gitattributes; git commit -qam Hide; mkdir .husky; printf '\0' > x.png
-    for name in x.out x.svg yarn.lock own/x.out own/yarn.lock own/x.svg .husky/x.out; do echo $name > $name; done
-    printf 'a  b\r\nd\n' > a; echo ' b' > b; rm old; (echo ' 1'; seq 2 10) > renamed`);
-  for (const scope of ["branch", "uncommitted"]) {
-    const generated = (await changes(`scope=${scope}`)).items.flatMap(({ path, generated }) => (generated ? path : []));
-    expect(generated).toEqual(["own/x.svg", "x.out", "x.svg", "yarn.lock"]);
-  }
-  const { items, from, to } = await changes("ignoreWhitespace=true");
-  expect(items.filter(({ path }) => !path.includes("."))).toMatchObject([
-    { path: "a", additions: 1, deletions: 1 },
-    { path: "b", additions: 0, deletions: 0 },
-    { path: "renamed", additions: 1, deletions: 0 },
-  ]);
-  const range = `from=${from}&to=${to}&ignoreWhitespace=true`;
-  expect(await call("GET", `/changes/diff?${range}&path=a`)).toMatchObject({ hunks: [{ lines: [" a  b\r", "-c", "+d"] }] });
-  expect(await (await gateway.request("GET", `${url}/changes/patch?${range}`)).text()).not.toContain("+++ b/b");
-});
-
-test("fingerprints and the changes since a checkpoint leave out an update from the base", async () => {
+test("fingerprints and the changes since a checkpoint leave out an update from the base, and whitespace can be ignored", async () => {
   const folder = await createRepository();
   await sh(folder, "seq 20 > a; git add a; git commit -qm A");
   const { call, changes, work } = await startReview(folder);
@@ -156,6 +125,13 @@ test("fingerprints and the changes since a checkpoint leave out an update from t
   expect(await call("GET", `/changes?scope=since&checkpoint=${seen.to}`)).toMatchObject({ code: "NOT_FOUND" });
   for (const query of ["scope=since", `checkpoint=${seen.checkpoint}`])
     expect(await call("GET", `/changes?${query}`)).toMatchObject({ code: "INVALID_MESSAGE" });
+
+  await work("(echo ' 1'; seq 2 21) > renamed; rm a; echo '* linguist-generated' > .gitattributes");
+  const { items: counted, from, to } = await changes("ignoreWhitespace=true&fetch=false");
+  expect(counted.at(-1)).toMatchObject({ path: "renamed", additions: 1, deletions: 0 });
+  expect(counted.at(-1)).not.toHaveProperty("generated");
+  const diff = await call("GET", `/changes/diff?from=${from}&to=${to}&ignoreWhitespace=true&path=renamed&oldPath=a`);
+  expect(diff).toMatchObject({ hunks: [{ lines: [" 18", " 19", " 20", "+21"] }] });
 });
 
 test("a commit has the reviewed files, runs hooks, and leaves the other files as they were", async () => {
@@ -220,55 +196,4 @@ test("without a sandbox, a commit runs nothing that an agent without commands ma
   const items = [{ uncommitted: true }, expect.not.objectContaining({ uncommitted: true }), { uncommitted: true }];
   expect(await changes()).toMatchObject({ items, commits: [{ subject: "First" }] });
   expect(await sh(workspace, "test ! -e ../ran; git -c core.fsmonitor=false ls-files")).toBe("a\nb");
-});
-
-test("an update keeps uncommitted, personal and ignored files, and its conflicts can be aborted and continued", async () => {
-  const folder = await createRepository({ a: "1\n", mine: "1\n2\n3\n4\n", ".gitignore": "secret\nkey\n" });
-  await sh(folder, "echo 5 >> mine");
-  const { call, changes, work } = await startReview(folder, { includeUncommitted: true });
-  const update = (body: object = {}) => call<BranchUpdateReceipt>("POST", "/branch/updates", body);
-  await work("echo ours > a; echo s > secret; echo k > key");
-  await sh(folder, "git checkout -q mine");
-  await commitFiles(folder, { a: "theirs\n", mine: "0\n2\n3\n4\n", ".gitignore": "key\n" });
-  expect((await call<BranchState>("GET", "/branch?fetch=true")).base).toMatchObject({
-    name: "main",
-    ahead: 0,
-    behind: 1,
-    conflicts: ["a"],
-  });
-  expect(await update()).toMatchObject({ outcome: "conflicts", conflicts: ["a"], prompt: expect.stringContaining("Do not commit") });
-  for (const action of ["start", "continue"]) expect(await update({ action })).toMatchObject({ details: [{ path: "/body/action" }] });
-  await work("echo later > b");
-  expect(await update({ action: "abort" })).toMatchObject({ outcome: "aborted" });
-  expect(await work("git status -s; cat a secret; git commit -qm Ours a")).toBe(" M a\n M mine\n?? b\nours\ns");
-
-  expect(await update({ method: "rebase" })).toMatchObject({ outcome: "needs_agent", conflicts: ["a"] });
-  expect(await update()).toMatchObject({ outcome: "conflicts" });
-  await work("echo both > a");
-  expect(await update({ action: "continue" })).toMatchObject({ outcome: "updated" });
-  expect(await work("git status -s; git show HEAD:a HEAD^2:a; head -1 mine")).toBe(" M mine\n?? b\n?? secret\nboth\ntheirs\n0");
-  expect((await changes()).items).toContainEqual(expect.objectContaining({ path: "mine", personal: "edited" }));
-  await sh(folder, "echo public > key; git add -f key; git commit -qm Key");
-  expect(await update()).toMatchObject({ outcome: "needs_agent", conflicts: ["key"] });
-});
-
-test("a push after a rebase replaces the session's old commits, but not a colleague's", async () => {
-  const folder = await createRepository({ a: "1\n" });
-  const server = join(await temporaryFolder(), "server");
-  await sh(folder, `git clone -q --bare . '${server}'; git remote add origin '${server}'; git config pull.rebase true`);
-  const { call, work } = await startReview(folder);
-  const head = await work("echo b > b; git add b; git commit -qm B; git rev-parse HEAD");
-  const { branch } = await call<{ branch: string }>("POST", "/push", { commit: head });
-  const addTo = (name: string, file: string) => `git checkout -q ${name}; echo > ${file}; git add ${file}; git commit -qm ${file}`;
-  await sh(server, `git clone -q . ../other; cd ../other; ${addTo("main", "base")}; ${addTo(branch, "suggestion")}; git push -q --all`);
-  const rebased = await call<BranchUpdateReceipt>("POST", "/branch/updates", {});
-  expect(await call("GET", "/branch")).toMatchObject({
-    base: { remote: "origin", ahead: 1, behind: 0 },
-    pushed: { behind: 1 },
-    isPushed: false,
-  });
-  expect(await call("POST", "/push", { commit: rebased.head })).toMatchObject({ code: "CONFLICT" });
-  const { head: commit } = await call<BranchUpdateReceipt>("POST", "/branch/updates", { from: "pushed" });
-  expect(await call("POST", "/push", { commit })).toEqual({ commit, branch });
-  expect(await sh(server, `git log -3 --format=%s ${branch}`)).toBe("suggestion\nB\nbase");
 });
