@@ -24,10 +24,13 @@ const LISTS: Readonly<Record<string, readonly string[]>> = {
   CONFLICT: ["/body/how", "/body/commit"],
   INVALID_STATE: ["/body/how", "/body"],
 };
-/** Remedies, by the paths of details that name a field with which a request can be repeated. */
+/** Remedies, by the paths of details that name a cause, or a field with which a request can be repeated. */
 const REMEDIES: Readonly<Record<string, string>> = {
   "/body/skipHooks": "To continue without hooks, add --skip-hooks.",
   "/body/skipSigning": "To continue without a signature, add --skip-signing.",
+  "/body/connection": "Check the connection to the server, and try again.",
+  "/body/login": "Check that the repository's token, or your git login, may push.",
+  "/body/serverRules": "The server's rules reject this push.",
 };
 
 /** Returns the message and exit code for an error of a command. @param gateway the URL and token that the command has used */

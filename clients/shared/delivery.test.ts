@@ -55,6 +55,7 @@ test.each([
   ["commit", "CONFLICT", [], ["review", "retry"]],
   ["commit", "TURN_IN_PROGRESS", [], ["stopTurn", "retry"]],
   ["push", "CONFLICT", ["/body/replaces"], ["update", "replace"]],
+  ["push", "INVALID_STATE", ["/body/connection"], ["retry", "merge", "patch"]],
   ["push", "RATE_LIMITED", [], ["retry"]],
   ["pull_request", "INTEGRATION_NOT_CONNECTED", [], ["token", "retry"]],
   ["merge", "CONFLICT", ["/body/commit"], ["update", "branch"]],

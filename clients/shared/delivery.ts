@@ -95,6 +95,9 @@ const BY_DETAIL: Readonly<Record<string, readonly Remedy[]>> = {
   "/body/replaces": ["update", "replace"],
   "/body/freeBranch": ["rename"],
   "/body/ownLogin": ["retry", "push"],
+  "/body/connection": ["retry", "merge", "patch"],
+  "/body/login": ["token", "retry", "merge"],
+  "/body/serverRules": ["askAgent", "retry", "merge"],
   "/body/how": ["retry", "apply", "branch"],
 };
 

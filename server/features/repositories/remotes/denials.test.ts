@@ -187,6 +187,15 @@ test.each([{}, WITH_REPOSITORY])(
   },
 );
 
+test("an outdated record of a pull request gives no right to a branch whose name somebody has used again", async () => {
+  const { remote, branches } = await prepared(await answering());
+  await branches.set("session", { remote }, "own", OLD ?? "");
+  const refs = { branches: new Map([["own", NEW ?? ""]]), tags: [], head: "trunk" };
+  const session = (commit = "") => ({ id: "session", source: null, repository: null, pullRequest: { state: "open", head: "own", commit } });
+  const mayWrite = (commit?: string) => branches.mayWrite(stub(session(commit)), { remote }, refs, "own").catch(() => false);
+  expect([await mayWrite(NEW), await mayWrite(OLD)]).toEqual([true, false]);
+});
+
 test("a push that arrives makes up for a failed one, but not for a rejected tag", async () => {
   const { report, failure, forSession, send } = await reporting();
   const access = await forSession(WITH_REPOSITORY);

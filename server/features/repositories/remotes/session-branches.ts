@@ -36,8 +36,12 @@ type Entry = readonly [name: string, lastCommit?: string, place?: string];
 
 /** Lists the refs of a repository. @throws GitError */
 export async function listRefs({ git, url }: { readonly git: Git; readonly url: string }, signal: AbortSignal): Promise<PlaceRefs> {
-  const { output, ...exit } = await git.run(["ls-remote", "--symref", "--", url, "HEAD", "refs/heads/*", "refs/tags/*"], { signal });
-  expectSuccess(exit, "The repository's server cannot be read.");
+  const { output, exitCode, lines } = await git.run(["ls-remote", "--symref", "--", url, "HEAD", "refs/heads/*", "refs/tags/*"], {
+    signal,
+  });
+  // Ssh gives its reason without a prefix.
+  const reasons = lines.map((line) => line.replace(/^(?=ssh: |\S+: Permission denied|Host key verification)/, "error: "));
+  expectSuccess({ exitCode, lines: reasons }, "The repository's server cannot be read.");
   const listing = output.toString();
   const branches = [...listing.matchAll(/^([0-9a-f]{40})\trefs\/heads\/(.+)$/gm)];
   return {
@@ -90,8 +94,8 @@ export class SessionBranches {
     const entry = (await this.#read(id)).find((each) => isEntryOf(each, place, name));
     if (entry === undefined) return false;
     const [, last = tip] = entry;
-    // A server closes the pull request of a branch that is deleted.
-    if (last === tip || (pullRequest?.state === "open" && pullRequest.head === name)) return true;
+    // A server closes the pull request of a branch that is deleted. The commit shows that its recorded state is not outdated.
+    if (last === tip || (pullRequest?.state === "open" && pullRequest.head === name && pullRequest.commit === tip)) return true;
     return this.#continues(place, refs, last, tip);
   }
 

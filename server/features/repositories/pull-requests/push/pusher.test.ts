@@ -12,7 +12,7 @@ import { BranchNames } from "../../remotes/branch-names.ts";
 import { listRefs, SessionBranches } from "../../remotes/session-branches.ts";
 import { folderRemoteUrl, upstreamOf } from "./folder-remote.ts";
 import { Pusher, type PusherOptions } from "./pusher.ts";
-import { divergedBranch, type PushRemote, pushBranch } from "./remote-branches.ts";
+import { divergedBranch, type PushRemote, pushBranch, pushFailure } from "./remote-branches.ts";
 
 const ID = "0123abcd-session";
 const OWN = "diminuendo/0123abcd";
@@ -116,6 +116,18 @@ test("the preferred branch is created and updated, unless it is the base or the 
   ]);
 });
 
+test("a rebase replaces the branch of the session without a confirmation, but not that of somebody else's pull request", async () => {
+  const { first, url, workspace, push } = await prepared();
+  const script = `git switch -qc work main~2; echo > a; git add a; git commit -qm A; git push -q ${url} work:theirs work:${OWN}
+    git -C ${url} update-ref refs/heads/main $(git -C ${url} commit-tree -m Base -p main main^{tree}); git pull -q --rebase ${url} main
+    git update-ref refs/checkpoints/new $(git commit-tree -m c -p ${first} -p HEAD HEAD^{tree})
+    git clone -q --bare --single-branch --template= ${url} ../mirror; echo $PWD/../mirror/objects > .git/objects/info/alternates
+    git rev-parse HEAD`;
+  const commit = await sh(workspace, script);
+  await expect(push({ commit, to: { url, branch: "theirs" } })).rejects.toMatchObject({ data: { details: [{ path: "/replaces" }] } });
+  expect(await push({ commit })).toMatchObject({ commit, branch: OWN });
+});
+
 const SOURCE = { branch: "fix", ref: "main", state: "ready" };
 const offers = (message: string) => ({ code: "CONFLICT", data: { details: [{ path: "/freeBranch", message }] } });
 
@@ -165,6 +177,15 @@ test("the answer of a server tells lost commits from other failures, whose reaso
     message: "The branch own cannot be pushed: Protected. [remote rejected] (hook)",
   });
   await expect(answered("", "fatal: The requested URL returned error: 403")).rejects.toThrow("may lack write access");
+  for (const [summary, line, path] of [
+    ["[remote rejected] (hook)", "remote: Permission denied by a rule", "/serverRules"],
+    ["", "git@git.example: Permission denied (publickey).", "/login"],
+    ["", "fatal: unable to access: The requested URL returned error: 403", "/login"],
+    ["", "ssh: connect to host git.example port 22: Connection refused", "/connection"],
+    ["", "fatal: bad object", undefined],
+  ] as const) {
+    expect(await answered(summary, line).catch((error) => pushFailure(error).data.details?.[0]?.path), line).toBe(path);
+  }
   expect(divergedBranch("own", undefined)).toMatchObject({ code: "CONFLICT", message: expect.stringContaining("was deleted") });
 });
 

@@ -20,7 +20,7 @@ import { type BranchPlace, listRefs, type PlaceRefs, type SessionBranches } from
 import { folderRemote, folderRemoteUrl } from "./folder-remote.ts";
 import { pushLfsContent } from "./lfs-push.ts";
 import { isRebasedIn } from "./rebased-commits.ts";
-import { divergedBranch, type PushRemote, pushBranch } from "./remote-branches.ts";
+import { divergedBranch, type PushRemote, pushBranch, pushFailure } from "./remote-branches.ts";
 import { checkSubmodules } from "./submodule-check.ts";
 
 /** Maximum duration of a push, in ms. */
@@ -99,7 +99,7 @@ export class Pusher {
       return pushed;
     } catch (error) {
       if (limit.aborted) throw new GatewayError("INVALID_STATE", `Pushing took longer than ${PUSH_MS / 60_000} minutes.`);
-      throw error instanceof GitError ? new GatewayError("INVALID_STATE", error.message) : error;
+      throw error instanceof GitError ? pushFailure(error) : error;
     }
   }
 
@@ -144,7 +144,7 @@ export class Pusher {
     if (base === own) throw invalidField("/base", "must not be the branch of the session");
     if (base !== undefined) await checkBase(attempt, base);
     if (to !== undefined)
-      return attempt.isOfProgram ? ((await this.#write(attempt, to.branch)) ?? taken(to.branch)) : this.#update(attempt, to.branch);
+      return attempt.isOfProgram ? ((await this.#write(attempt, to.branch)) ?? taken(to.branch)) : this.#update(attempt, to.branch, false);
     const pushed = preferred === null || [own, base].includes(preferred) ? null : await this.#writePreferred(attempt, preferred);
     if (pushed !== null) return pushed;
     const writeOwn = async (current: Attempt) =>
@@ -167,7 +167,7 @@ export class Pusher {
     if (!(await branches.mayWrite(session.record, attempt, attempt, branch))) return null;
     const isNew = !attempt.branches.has(branch) && !isReservedFor(session.record.id, branch);
     if (isNew && !(await this.#create(attempt, branch))) return null;
-    const pushed = isNew ? { branch, previous: undefined } : await this.#update(attempt, branch);
+    const pushed = isNew ? { branch, previous: undefined } : await this.#update(attempt, branch, true);
     await branches.set(session.record.id, attempt, branch, commit);
     return pushed;
   }
@@ -182,12 +182,13 @@ export class Pusher {
     });
   }
 
-  async #update(attempt: Attempt, branch: string): Promise<Omit<Pushed, "commit">> {
+  /** @param isOwn whether the session has created the branch. The history of others is rewritten only with a confirmation */
+  async #update(attempt: Attempt, branch: string, isOwn: boolean): Promise<Omit<Pushed, "commit">> {
     const { access, commit, replaces, signal } = attempt;
     const previous = attempt.branches.get(branch);
     if (previous === commit) return { branch, previous };
     await this.#prepare(attempt, branch);
-    const mayReplace = previous !== undefined && (replaces === previous || (await isRebasedIn(attempt.store, previous, commit)));
+    const mayReplace = previous !== undefined && (replaces === previous || (isOwn && (await isRebasedIn(attempt.store, previous, commit))));
     const lease = mayReplace ? { lease: previous } : {};
     if (await pushBranch(access, { commit, branch, ...lease }, signal)) return { branch, previous };
     throw divergedBranch(branch, (await listRefs(access, signal)).branches.get(branch));
