@@ -86,7 +86,10 @@ model BranchState {
 
 /** Request body for updating a session's branch. */
 model NewBranchUpdate {
-  /** `continue` and `abort` end the unfinished operation. They fail with `INVALID_MESSAGE` together with `from` or `method`. */
+  /**
+   * `continue` and `abort` end the unfinished operation. They fail with `INVALID_MESSAGE` together with `from` or `method`. Aborting an
+   * update drops later edits only in the files that had conflicts, and fails if others are in the way.
+   */
   action?: "start" | "continue" | "abort" = "start";
 
   /** The comparison of the branch's state whose commits the session gets. By default `base`. */

@@ -3668,9 +3668,10 @@ export class SessionPullRequestsRest {
   /**
    * Pushes a commit to the session's branch at the repository's server. Fails with `CONFLICT` if the branch has commits that it does not
    * contain. The detail for `replaces` then names the commit by which the caller can confirm that they are replaced. Fails with
-   * `NOT_FOUND` if the commit is not one of the session, and with `INVALID_STATE` if the server rejects it.
+   * `NOT_FOUND` if the commit is not one of the session, and with `INVALID_STATE` if the push fails. A detail then has the path
+   * `/body/connection` if the server cannot be reached, `/body/login` if it denies access, or `/body/serverRules` if it rejects the push.
    *
-   * Commits that `commit` has rebased onto a newer base are replaced without confirmation.
+   * Commits that `commit` has rebased onto a newer base are replaced without confirmation, except with `pushBack`.
    *
    * For a folder whose user signs commits, the session's unsigned commits are first replaced by signed copies. Then the hook `pre-push` runs
    * in the session's sandbox. If either fails, so does the request, with `INVALID_STATE`.

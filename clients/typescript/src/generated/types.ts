@@ -4730,7 +4730,10 @@ export interface NewAutomation {
 
 /** Request body for updating a session's branch. */
 export interface NewBranchUpdate {
-  /** `continue` and `abort` end the unfinished operation. They fail with `INVALID_MESSAGE` together with `from` or `method`. */
+  /**
+   * `continue` and `abort` end the unfinished operation. They fail with `INVALID_MESSAGE` together with `from` or `method`. Aborting an
+   * update drops later edits only in the files that had conflicts, and fails if others are in the way.
+   */
   action?: "start" | "continue" | "abort";
   /** The comparison of the branch's state whose commits the session gets. By default `base`. */
   from?: "base" | "folder" | "pushed";

@@ -3723,7 +3723,8 @@ class SyncSessionBranchOperations:
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
           different request, or if the first request is still being processed.
-        - action: `continue` and `abort` end the unfinished operation. They fail with `INVALID_MESSAGE` together with `from` or `method`.
+        - action: `continue` and `abort` end the unfinished operation. They fail with `INVALID_MESSAGE` together with `from` or `method`. Aborting an
+          update drops later edits only in the files that had conflicts, and fails if others are in the way.
         - from_: The comparison of the branch's state whose commits the session gets. By default `base`.
         - method: By default that of the branch's state. For `pushed`, the gateway uses the other way if this one would duplicate commits.
         - skip_hooks: If true, no hook runs.
@@ -3912,9 +3913,10 @@ class SyncSessionPullRequestsOperations:
     ) -> PushReceipt:
         """Pushes a commit to the session's branch at the repository's server. Fails with `CONFLICT` if the branch has commits that it does not
         contain. The detail for `replaces` then names the commit by which the caller can confirm that they are replaced. Fails with
-        `NOT_FOUND` if the commit is not one of the session, and with `INVALID_STATE` if the server rejects it.
+        `NOT_FOUND` if the commit is not one of the session, and with `INVALID_STATE` if the push fails. A detail then has the path
+        `/body/connection` if the server cannot be reached, `/body/login` if it denies access, or `/body/serverRules` if it rejects the push.
 
-        Commits that `commit` has rebased onto a newer base are replaced without confirmation.
+        Commits that `commit` has rebased onto a newer base are replaced without confirmation, except with `pushBack`.
 
         For a folder whose user signs commits, the session's unsigned commits are first replaced by signed copies. Then the hook `pre-push` runs
         in the session's sandbox. If either fails, so does the request, with `INVALID_STATE`.
