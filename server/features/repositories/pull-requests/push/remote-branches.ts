@@ -11,9 +11,6 @@ export interface PushRemote {
   readonly gitIn: (folder: string) => Git;
 }
 
-/** The server has received a push, and declines it. */
-class RejectedPush extends GitError {}
-
 /** The words of git, curl, ssh and the proxy for a login that fails. Servers also hide a repository from it. */
 const NO_LOGIN =
   /returned error: 40[134]|Authentication failed|could not read (Username|Password)|Permission .*denied|Host key verification|repository .*not found/i;
@@ -44,15 +41,13 @@ export async function pushBranch(
   const reasons = lines.filter((line) => !/^(error: failed to push|hint: |To )/.test(line));
   const text = [...reasons.map((line) => line.replace(/^(remote|fatal|error):\s*/, "").trim()), summary].filter(Boolean).join(" ");
   const advice = text.includes("returned error: 403") ? "The token may lack write access. " : "";
-  const message = safeMessage(`The branch ${branch} cannot be pushed: ${advice}${text}`);
-  throw summary.startsWith("[remote rejected]") ? new RejectedPush(message) : new GitError(message);
+  throw new GitError(safeMessage(`The branch ${branch} cannot be pushed: ${advice}${text}`));
 }
 
 /** Returns the error for a push that has failed, with a detail for the kind of its cause if that is known. Pure. */
-export function pushFailure(error: GitError): GatewayError {
-  const { message } = error;
+export function pushFailure({ message }: GitError): GatewayError {
   const caused = (path: string, rule: string) => new GatewayError("INVALID_STATE", message, { details: [{ path, message: rule }] });
-  if (error instanceof RejectedPush) return caused("/serverRules", "must permit the push");
+  if (message.includes("[remote rejected]")) return caused("/serverRules", "must permit the push");
   if (NO_LOGIN.test(message)) return caused("/login", "must have write access");
   return NO_CONNECTION.test(message) ? caused("/connection", "must reach the server") : new GatewayError("INVALID_STATE", message);
 }
