@@ -171,4 +171,7 @@ interface SessionBranch {
 enum BranchRules {
   /** Reading or updating the branch of a session whose workspace is no git repository fails with `INVALID_STATE`. */
   `REST-BRANCH-1`,
+
+  /** Renaming the branch of a session without `source` fails with `INVALID_STATE`. */
+  `REST-BRANCH-2`,
 }

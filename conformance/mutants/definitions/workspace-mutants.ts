@@ -33,6 +33,10 @@ export const CHANGE_MUTANTS: readonly Mutant[] = [
         ? { status: 200, headers: JSON_TYPE, body: { head: null, isPushed: false, method: "merge" } }
         : answer,
   })),
+  onHttp({ name: "name-of-nothing", rule: "REST-BRANCH-2", about: "Renames the branch of a session without a repository." }, () => ({
+    answer: ({ path }, answer) =>
+      answer.status === 409 && path.endsWith("/branch/name") ? { status: 200, headers: JSON_TYPE, body: { name: "fix" } } : answer,
+  })),
   onHttp({ name: "unreviewed-commit", rule: "REST-CHANGES-2", about: "Reports a commit of files that were not reviewed." }, () => ({
     answer: ({ method, path }, answer) =>
       method === "POST" && /\/sessions\/[^/]+\/commits$/.test(path) && JSON.stringify(answer.body).includes('"CONFLICT"')
