@@ -1,4 +1,4 @@
-import { ClosedError, ConnectionLostError, GatewayError } from "#sdk/shared/errors";
+import { ClosedError, ConnectionLostError, GatewayError, UnexpectedAnswerError } from "#sdk/shared/errors";
 import { unsentOf } from "#sdk/shared/unsent";
 import { freeBranchOf } from "../shared/branch-name.ts";
 import { replacedCommit } from "../shared/delivery.ts";
@@ -67,7 +67,8 @@ export function failureOf(error: unknown, gateway: Gateway): { message: string; 
   if (error instanceof ConnectionLostError) {
     return { message: unsentOf(error) === null ? message : unreachable(gateway.url, error).message, exitCode: EXIT.unreachable };
   }
-  return { message, exitCode: EXIT.failed };
+  const isDown = error instanceof UnexpectedAnswerError && [502, 503].includes(error.status);
+  return { message: isDown ? `${message} The gateway may be restarting. Try again.` : message, exitCode: EXIT.failed };
 }
 
 /** Returns the error for a gateway that does not answer. @param url URL of the gateway; a password in it is not shown */

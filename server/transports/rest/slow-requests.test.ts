@@ -51,6 +51,7 @@ test("work outlasts its connection, but neither its caller's access nor the gate
   await left.wait({ ...FOR_EVER, closed: AbortSignal.abort() });
   expect(left.isStopped()).toBe(false);
   left.requests.close();
+  await expect(left.wait({ ...FOR_EVER, closed: AbortSignal.abort() })).rejects.toMatchObject({ code: "SHUTTING_DOWN" });
   await expect(removed.wait({ ...FOR_EVER, closed: AbortSignal.abort(new GatewayError("FORBIDDEN", "No.")) })).rejects.toThrow("No.");
   expect([left.isStopped(), removed.isStopped()]).toEqual([true, true]);
 });

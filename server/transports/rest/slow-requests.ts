@@ -72,8 +72,9 @@ export class SlowWork {
       if (reply !== undefined || this.#state === "rejected") return await this.reply;
     } catch (error) {
       if (closed.reason instanceof GatewayError) this.stop(closed.reason);
+      if (closed.aborted) this.stopped.throwIfAborted();
       // Another gateway does the work, or a request without the preference has started it.
-      if (!(error instanceof StillRunningError) && (!closed.aborted || this.stopped.aborted)) throw error;
+      if (!(error instanceof StillRunningError) && !closed.aborted) throw error;
     }
     this.#state = "accepted";
     return { status: 202, headers: PROGRESS_HEADERS, body: wellFormedJson(serializeRequestProgress(this.#progress.read())) };

@@ -110,16 +110,19 @@ export class RestTransport implements RestCaller {
     const onProgress = route.isSlow ? (options.onProgress ?? this.#onProgress) : undefined;
     const waiting = { ...keyed, [PREFER]: waitPreference(this.timeoutMs, onProgress !== undefined) };
     let isReplayed: boolean | undefined;
+    let retriesUntil = 0;
     for (;;) {
       let nextAt = performance.now() + MIN_WAIT_MS;
       try {
         const { isProgress, ...answer } = await this.#retried<Body>(route, waiting, options, "keyed");
         isReplayed ??= answer.isReplayed;
+        if (isProgress && this.#maxRetries > 0) retriesUntil = performance.now() + preferredWaitMs(waiting[PREFER]) + this.timeoutMs;
         if (isProgress) onProgress?.(answer.body as RequestProgress);
         else if (route.isSlow || answer.status !== 202) return { ...answer, isReplayed };
       } catch (error) {
-        // A rate limit does not stop work that has begun.
-        if (isReplayed === undefined || !(error instanceof RestError && error.code === "RATE_LIMITED" && route.isSlow)) throw error;
+        // A rate limit does not stop work that has begun, and after a restart the next gateway does it.
+        const isLimited = isReplayed !== undefined && error instanceof RestError && error.code === "RATE_LIMITED" && route.isSlow;
+        if (!isLimited && !(performance.now() + askedDelay(error) < retriesUntil && mayRetry(error, "keyed", false))) throw error;
         nextAt += askedDelay(error);
       }
       await pause(Math.max(nextAt - performance.now(), 0), options.signal);

@@ -52,3 +52,16 @@ test("a slow request reports its progress, outlasts a rate limit, and ends with 
   expect([(await result).body, steps]).toEqual([{ turnId: "t" }, ["Working"]]);
   expect(last.headers).toMatchObject({ prefer: "wait=2", "idempotency-key": first.headers["idempotency-key"] });
 });
+
+test("a slow request that has begun outlasts a restart, beyond its retries", async () => {
+  const gateway = await ScriptedHttpGateway.start();
+  const clock = stopClock();
+  const next = () => clock.advanceUntil(gateway.next());
+  const rest = new RestClient({ url: gateway.url, maxRetries: 1, retry: { minDelayMs: 1 } });
+  const result = rest.sessions.rewind({ sessionId: "s", body: { turnId: "t" } });
+  (await gateway.next()).answer(202, { step: "Working" }, { "content-type": "application/vnd.diminuendo.progress+json" });
+  (await next()).drop();
+  (await next()).answer(502, {});
+  (await next()).answer(202, { turnId: "t" });
+  expect((await result).body).toEqual({ turnId: "t" });
+});
