@@ -135,15 +135,24 @@ export class Checkpoints {
    * ignores nor skips, and ends a rebase. Appends no event. Nothing else may write the workspace meanwhile.
    *
    * @param kept further files that are not deleted
+   * @param branch replaces that of the checkpoint
    * @returns the folder of the workspace to which a damaged repository was moved; null if there was none
    * @throws GitError
    */
-  restore(tenantId: string, record: SessionRecord, id: string, stop?: AbortSignal, kept: readonly string[] = []): Promise<string | null> {
+  restore(
+    tenantId: string,
+    record: SessionRecord,
+    id: string,
+    stop?: AbortSignal,
+    kept: readonly string[] = [],
+    branch?: string,
+  ): Promise<string | null> {
     return this.#work.run(record.id, () =>
       limited("Restoring the checkpoint", [stop], async (signal) => {
         const store = await this.storeOf(tenantId, record);
-        const checkpoint = await store.read(id);
-        if (checkpoint === null) throw new GitError("The checkpoint is not stored.");
+        const stored = await store.read(id);
+        if (stored === null) throw new GitError("The checkpoint is not stored.");
+        const checkpoint = { ...stored, branch: branch ?? stored.branch };
         const isInPlace = record.inPlaceFolder !== null;
         const { sandboxes, storage } = this.#options;
         const work = (place: GitPlace) => restoreCheckpoint({ place, store, checkpoint, kept, isInPlace, signal });

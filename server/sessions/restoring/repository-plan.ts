@@ -53,7 +53,13 @@ export async function planRepository(options: RepositoryPlanOptions, query: Quer
   const id = checkpointBefore(marks, start.turnId);
   const before = id === null ? null : await store.read(id);
   const isNew = first.kind === "after_turn" && present !== null && (await isCreatedSince(layout, session.record, start));
-  return { store, present, failure, target: before ?? (isNew ? "remove" : "keep") };
+  return { store, present, failure, target: before === null ? (isNew ? "remove" : "keep") : withGivenName(before, session.record) };
+}
+
+/** Returns a checkpoint with the name that the session's branch was given since, if that branch was checked out. Pure. */
+export function withGivenName(checkpoint: Checkpoint, { source }: Pick<SessionRecord, "source">): Checkpoint {
+  if (!source?.isRenamed) return checkpoint;
+  return [null, source.ref, source.head].includes(checkpoint.branch) ? checkpoint : { ...checkpoint, branch: source.branch };
 }
 
 /** Returns the checkpoint before a turn. If it has none because its agent never ran, that of the next turn has the same state. */

@@ -17,6 +17,8 @@ export interface RepositoryStep {
   readonly afterSeq?: number;
   /** Checkpoint to restore. */
   readonly checkpoint?: string;
+  /** Branch to check out. By default that of the checkpoint. */
+  readonly branch?: string;
   /** Files that stay although the checkpoint lacks them. */
   readonly kept: readonly string[];
   /** Whether `.git` is deleted. */
@@ -76,7 +78,7 @@ export class RepositoryRewinder {
   }
 
   async #run(tenantId: string, session: SessionRuntime, step: RepositoryStep): Promise<string | null> {
-    const { afterSeq, checkpoint, kept, removes } = step;
+    const { afterSeq, checkpoint, branch, kept, removes } = step;
     const { storage, checkpoints } = this.#options;
     const { record } = session;
     const logger = this.#options.logger.child({ tenantId, sessionId: record.id });
@@ -93,7 +95,7 @@ export class RepositoryRewinder {
     };
     const rewound = "The conversation and the file versions were rewound, but the repository was not.";
     const failure = await attempt(afterSeq === undefined ? "Writing the files has failed." : rewound, async () => {
-      const damaged = checkpoint === undefined ? null : await checkpoints.restore(tenantId, record, checkpoint, undefined, kept);
+      const damaged = checkpoint === undefined ? null : await checkpoints.restore(tenantId, record, checkpoint, undefined, kept, branch);
       if (damaged !== null) {
         const message = `The repository was damaged, so the checkpoint was restored in a new one. Other branches and the stash are in ${damaged}.`;
         session.append([{ type: "checkpoint.failed", message }]);

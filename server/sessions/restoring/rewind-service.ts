@@ -130,7 +130,8 @@ export class RewindService {
       );
     const rewind = () => this.#options.copies.after(call, "rewound", restoreFiles);
     if (target === undefined) return rewind();
-    const step = { afterSeq, ...checkpoint, kept: [...(plan.scope?.kept ?? [])], removes: target === "remove" };
+    const branch = typeof target === "object" && target.branch !== null ? { branch: target.branch } : {};
+    const step = { afterSeq, ...checkpoint, ...branch, kept: [...(plan.scope?.kept ?? [])], removes: target === "remove" };
     const failure = await this.repositories.after(tenantId, session, step, rewind);
     if (failure !== null) throw new GatewayError("CONFLICT", failure);
   }
