@@ -43,3 +43,8 @@ export function closingError(reason: ClosingReason): GatewayError {
     ? new GatewayError("SHUTTING_DOWN", "The gateway is shutting down. Send the request again later.")
     : new GatewayError("INVALID_STATE", "The session is closing.");
 }
+
+/** Returns the error for a request that meets a change between two turns. */
+export function sessionChanging(code: "TURN_IN_PROGRESS" | "INVALID_STATE"): GatewayError {
+  return new GatewayError(code, "A commit or another change of the session is running. Try again when it has ended.");
+}

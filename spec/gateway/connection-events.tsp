@@ -105,7 +105,7 @@ model Ack {
   /** True if the `clientTurnId` was used before. No new turn starts; `turnId` names the earlier one. */
   duplicate?: boolean;
 
-  /** True if the turn waits for other turns to end. */
+  /** True if the turn waits for other turns to end, or for a change such as a commit. */
   queued?: boolean;
 
   /** Position in the turn queue, starting at 1. The running turn is not counted. */

@@ -115,7 +115,7 @@ model TurnReceipt {
   /** True if `clientTurnId` was used before. Nothing was started; `turnId` is the earlier turn. */
   duplicate?: boolean;
 
-  /** True if the turn is queued behind other turns. */
+  /** True if the turn is queued behind other turns, or behind a change such as a commit. */
   queued?: boolean;
 
   /** Position in the turn queue, starting at 1. The running turn is not counted. Absent if the turn is not queued. */

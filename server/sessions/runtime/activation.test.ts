@@ -143,3 +143,16 @@ test("a turn that a shutdown has overtaken fails with SHUTTING_DOWN, after which
   await session.close("shutdown");
   await expect(accept()).rejects.toMatchObject({ code: "SHUTTING_DOWN" });
 });
+
+test("a turn is queued at once during a change between turns, and starts after it", async () => {
+  const { session, agents, accept } = await openTestSessions();
+  const commit = Promise.withResolvers<void>();
+  const changing = session.betweenTurns(false, () => commit.promise);
+  await expect(session.betweenTurns(false, () => commit.promise)).rejects.toThrow("A commit or another change");
+  const { begin, ...reply } = await accept();
+  begin();
+  expect([reply, session.state.active]).toMatchObject([{ queued: true, position: 1 }, null]);
+  commit.resolve();
+  await changing;
+  (await agents.next()).complete();
+});

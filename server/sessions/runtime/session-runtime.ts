@@ -17,7 +17,7 @@ import type { SessionDriver } from "../agent/session-driver.ts";
 import { LastSettings } from "../agent/settings/last-settings.ts";
 import { TurnHosts } from "../agent/turn-hosts.ts";
 import { CredentialScopeGuard } from "../credential-scope.ts";
-import { sessionArchived, sessionNotFound } from "../errors.ts";
+import { sessionArchived, sessionChanging, sessionNotFound } from "../errors.ts";
 import type { FormerAgent } from "../hosting/agent-hosts.ts";
 import { type ContinuedTurn, continuedState, passOn } from "../hosting/continue-session.ts";
 import type { Subscriber } from "../log/broadcaster.ts";
@@ -145,7 +145,8 @@ export class SessionRuntime {
     for (const { turnId } of queued) hosts.open(turnId);
     this.turn = new TurnControl({ record, loop, log, hosts, approvers, hooks });
     this.queue = new TurnQueue({ loop, log, control: this.turn, broadcaster });
-    this.#intake = new TurnIntake({ services, loop, log, charges, hosts, logger, isNew, change: () => this.#change });
+    const change = () => (loop.state.isHeld ? null : this.#change);
+    this.#intake = new TurnIntake({ services, loop, log, charges, hosts, logger, isNew, change });
     const workspace = new SessionWorkspace({ services, session: this, loop, files: this.#files, lastSettings: this.lastSettings, logger });
     const mcpServers = () => this.#mcpServers;
     const startInBackground = (processId: string, command: string) => hooks.startInBackground(this, processId, command);
@@ -310,27 +311,29 @@ export class SessionRuntime {
    */
   async betweenTurns(withoutAgent: boolean, change: () => Promise<void>): Promise<void> {
     this.assertBetweenTurns();
-    await this.#runChange(withoutAgent, change);
+    await this.#runChange(withoutAgent ? "close" : "hold", change);
   }
 
   /** Like `betweenTurns`, but also while a turn runs. Waits for other changes. @throws GatewayError SESSION_NOT_FOUND, SESSION_ARCHIVED */
   async besideTurns(change: () => Promise<void>): Promise<void> {
     while (this.#change !== null) await this.#change;
     this.assertChangeable();
-    await this.#runChange(false, change);
+    await this.#runChange("beside", change);
   }
 
-  async #runChange(withoutAgent: boolean, change: () => Promise<void>): Promise<void> {
+  async #runChange(how: "close" | "hold" | "beside", change: () => Promise<void>): Promise<void> {
     this.log.assertNotStalled();
     const complete = Promise.withResolvers<void>();
     this.#change = complete.promise;
     try {
-      if (withoutAgent) await this.close("rewound");
+      if (how === "hold") this.#loop.dispatch({ kind: "hold", isHeld: true });
+      if (how === "close") await this.close("rewound");
       await change();
     } finally {
       this.#change = null;
       if (this.#loop.state.closing === "rewound") this.reopen();
       complete.resolve();
+      if (how === "hold") this.#loop.dispatch({ kind: "hold", isHeld: false });
     }
   }
 
@@ -344,6 +347,7 @@ export class SessionRuntime {
   /** Checks that the session can be changed now. @throws GatewayError SESSION_NOT_FOUND, SESSION_ARCHIVED, TURN_IN_PROGRESS */
   assertBetweenTurns(): void {
     this.assertChangeable();
+    if (this.#change !== null && this.#loop.state.active === null) throw sessionChanging("TURN_IN_PROGRESS");
     if (this.isBusy || this.#loop.state.active !== null) {
       throw new GatewayError("TURN_IN_PROGRESS", "A turn is running or queued. Wait for its end, or stop it.");
     }

@@ -57,7 +57,7 @@ export interface TurnIntakeOptions {
   readonly logger: Logger;
   /** Whether the session was created with an empty log, instead of being loaded. */
   readonly isNew: boolean;
-  /** Returns a promise that resolves when the current change between two turns is complete; null if there is none. */
+  /** Returns a promise that resolves when the change that a new turn must wait for is complete; null if there is none. */
   readonly change: () => Promise<void> | null;
 }
 
@@ -131,11 +131,11 @@ export class TurnIntake {
       throw new GatewayError(rejection, "A turn is already running. Wait for its end, stop it, or set whenBusy.");
     if (rejection !== null)
       throw new GatewayError(rejection, `The queue is full: it holds at most ${LIMITS.queuedTurns} turns. Wait until one has started.`);
-    const { isDraining, active, closing } = loop.state;
+    const { isDraining, isHeld, active, closing } = loop.state;
     // Behind a running turn it is queued, and the next gateway starts it.
     if (isDraining && active === null) throw new GatewayError("SHUTTING_DOWN", "The gateway is shutting down. Send the turn again later.");
     if (closing !== null) throw closingError(closing);
-    const before = turnsBefore(loop.state, this.#recording);
+    const before = turnsBefore(loop.state, this.#recording) + Number(isHeld && active === null);
     const queued = before > 0 && request.whenBusy !== "interrupt";
     let turn = this.#turnOf(request, userId);
     const reply: AcceptedReply = { turnId: turn.turnId, ...(queued ? { queued: true, position: before } : {}) };

@@ -85,6 +85,7 @@ export type Input =
   | { readonly kind: "outdated" }
   | { readonly kind: "close"; readonly reason: ClosingReason }
   | { readonly kind: "drain" }
+  | { readonly kind: "hold"; readonly isHeld: boolean }
   | { readonly kind: "reopen" };
 
 /** Settings or commands reported by the agent. */
@@ -193,6 +194,9 @@ function apply(builder: StepBuilder, input: Input, now: number): void {
     case "drain":
       builder.set({ isDraining: true });
       break;
+    case "hold":
+      builder.set({ isHeld: input.isHeld });
+      break;
     case "reopen":
       if (builder.state.closing !== "deleted") builder.set({ closing: null });
       break;
@@ -213,7 +217,7 @@ function startNext(builder: StepBuilder, now: number): void {
   for (;;) {
     const { state } = builder;
     const [turn, ...rest] = state.queue;
-    if (turn === undefined || state.active !== null || state.closing !== null || state.isDraining) return;
+    if (turn === undefined || state.active !== null || state.closing !== null || state.isDraining || state.isHeld) return;
     // A turn may start while the agent is already starting.
     if (!isDown(state) && state.status !== "activating" && state.status !== "ready") return;
     builder.set({ queue: rest });

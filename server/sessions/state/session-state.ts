@@ -69,6 +69,8 @@ export interface SessionState {
   readonly closing: ClosingReason | null;
   /** Whether the gateway is being drained: the running turn continues, but no queued one starts. */
   readonly isDraining: boolean;
+  /** Whether the workspace is being changed between two turns, for example by a commit. Turns are queued meanwhile. */
+  readonly isHeld: boolean;
   /** Number of times the agent was started. Identifies the latest start. */
   readonly activations: number;
   /** Whether the agent that is starting was requested independently of a turn. */
@@ -135,6 +137,7 @@ export function initialState(
     requests: new Map(),
     closing,
     isDraining: false,
+    isHeld: false,
     activations: 0,
     isAgentWanted: false,
     isAgentOutdated: false,
