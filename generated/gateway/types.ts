@@ -20,7 +20,7 @@ export interface Ack {
   turnId?: TurnId;
   /** True if the `clientTurnId` was used before. No new turn starts; `turnId` names the earlier one. */
   duplicate?: boolean;
-  /** True if the turn waits for other turns to end. */
+  /** True if the turn waits for other turns to end, or for a change such as a commit. */
   queued?: boolean;
   /** Position in the turn queue, starting at 1. The running turn is not counted. */
   position?: number;
@@ -9529,7 +9529,7 @@ export interface TurnReceipt {
   turnId: TurnId;
   /** True if `clientTurnId` was used before. Nothing was started; `turnId` is the earlier turn. */
   duplicate?: boolean;
-  /** True if the turn is queued behind other turns. */
+  /** True if the turn is queued behind other turns, or behind a change such as a commit. */
   queued?: boolean;
   /** Position in the turn queue, starting at 1. The running turn is not counted. Absent if the turn is not queued. */
   position?: number;

@@ -54,7 +54,7 @@ class Ack(TypedDict):
     duplicate: NotRequired[bool]
     """True if the `clientTurnId` was used before. No new turn starts; `turnId` names the earlier one."""
     queued: NotRequired[bool]
-    """True if the turn waits for other turns to end."""
+    """True if the turn waits for other turns to end, or for a change such as a commit."""
     position: NotRequired[int]
     """Position in the turn queue, starting at 1. The running turn is not counted."""
 
@@ -8944,7 +8944,7 @@ class TurnReceipt(TypedDict):
     duplicate: NotRequired[bool]
     """True if `clientTurnId` was used before. Nothing was started; `turnId` is the earlier turn."""
     queued: NotRequired[bool]
-    """True if the turn is queued behind other turns."""
+    """True if the turn is queued behind other turns, or behind a change such as a commit."""
     position: NotRequired[int]
     """Position in the turn queue, starting at 1. The running turn is not counted. Absent if the turn is not queued."""
 
