@@ -1,7 +1,7 @@
 import type { RestClient, Session } from "#sdk";
 
-/** A choice that the user's preferences keep for each repository: the way to deliver, or the method of an update. */
-type Choice = "delivery" | "update";
+/** A choice that the user's preferences keep for each repository: the way to deliver, the method of an update, or that of a merge. */
+type Choice = "delivery" | "update" | "merge";
 
 /** Returns what the user has last chosen for a session's repository; undefined if that is unknown. Never rejects. */
 export async function readChoice(rest: RestClient, session: Session, choice: Choice): Promise<unknown> {

@@ -101,7 +101,10 @@ function stateText(state: BranchState): string {
   const { operation, missingBase } = state;
   const lines = comparisonsOf(state).flatMap((other) => {
     const { label, conflicts = [] } = other;
-    return [`${harmless(label)}: ${distanceText(other)}${conflicts.length > 0 ? ", would conflict in" : ""}`, ...pathLines(conflicts)];
+    return [
+      `${harmless(label)}: you are ${distanceText(other)}${conflicts.length > 0 ? ", would conflict in" : ""}`,
+      ...pathLines(conflicts),
+    ];
   });
   if (missingBase !== undefined) lines.unshift(`The base ${harmless(missingBase)} no longer exists.`);
   if (operation !== undefined) lines.push(`${operationText(operation)}:`, ...pathLines(operation.conflicts));

@@ -71,7 +71,7 @@ function FeedbackRows({ session, feedback, isBrief }: { session: Session; feedba
   const active = feedback.threads.filter(({ status }) => status === "new" || (status === "sent" && !isBrief));
   const others = isBrief ? [] : feedback.threads.filter((thread) => !active.includes(thread));
   const threadRow = (thread: PullRequestThread) => (
-    <Row key={thread.id} name={nameOf(thread)} preview={thread.comments[0]?.body.slice(0, PREVIEW_LENGTH)} note={noteOf(thread)}>
+    <Row key={thread.id} name={nameOf(thread)} preview={previewOf(thread)} note={noteOf(thread)}>
       {thread.quote && <code class="quoted-line cut">{visibleText(thread.quote)}</code>}
       <Thread {...shared} item={thread} />
     </Row>
@@ -155,6 +155,11 @@ function Row({ name, preview, note, tone = "soft", isOpen = false, children }: R
 function nameOf({ path, line, comments }: PullRequestThread): string {
   if (path === undefined) return comments[0]?.author ?? "";
   return line === undefined ? path : `${path}:${line}`;
+}
+
+/** Returns the start of a thread, with its author unless that is its name. Pure. */
+function previewOf({ path, comments: [first] }: PullRequestThread): string | undefined {
+  return first && `${path === undefined ? "" : `${first.author}: `}${first.body.slice(0, PREVIEW_LENGTH)}`;
 }
 
 function noteOf({ review, outdated, status }: PullRequestThread): string {

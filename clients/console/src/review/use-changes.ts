@@ -11,6 +11,8 @@ export type Scope = "branch" | "push" | "uncommitted" | `turn ${string}` | `sinc
 const PAGE = 200;
 /** Time that the first diffs get before the base is fetched, in ms. */
 const FETCH_DELAY_MS = 1000;
+/** Kinds of the tool calls that change files. */
+const EDITING = ["edit", "delete", "move"];
 
 interface Review {
   readonly scope: Scope;
@@ -55,6 +57,14 @@ export function lastChangeOf({ workspaceEvents }: SessionView): number | undefin
   return workspaceEvents.findLast(({ type }) => type !== "process.output" && type !== "checkpoint.failed")?.seq;
 }
 
+/** Returns a text that changes when the running turn has edited a file, or waits for an answer. Pure. */
+function progressOf({ activeTurn, requests }: SessionView): string {
+  const edits = activeTurn?.items.filter(
+    (item) => item.type === "tool" && item.status === "completed" && EDITING.includes(item.kind ?? ""),
+  );
+  return `${edits?.length} ${requests.at(-1)?.requestId}`;
+}
+
 /**
  * Loads the changes of a session, and again after each event that may have changed them. Reading takes a checkpoint, so checkpoints are
  * not among these events: two pages would keep each other loading.
@@ -74,7 +84,7 @@ export function useChanges(sessionId: string, view: SessionView, scope: Scope, i
   }, []);
   const turns = `${view.turns.length} ${view.activeTurn === null}`;
   const causes = useRef<readonly unknown[]>([]);
-  if (visit !== null) causes.current = [visit, scope, ignoreWhitespace, reloads, view.files, turns, lastChangeOf(view)];
+  if (visit !== null) causes.current = [visit, scope, ignoreWhitespace, reloads, view.files, turns, progressOf(view), lastChangeOf(view)];
   useEffect(() => {
     let isReplaced = false;
     const show = (value: Review) => {

@@ -80,7 +80,7 @@ export function BranchDialog({ session, state, from, error, isBusy, onClose }: B
                   onChange={() => setChosen(other.side)}
                 />
                 <span class="cut push">{visibleText(other.label)}</span>
-                <span class="soft">{distanceText(other)}</span>
+                <span class="soft">you are {distanceText(other)}</span>
               </label>
               <Files title="Would conflict" paths={other.conflicts ?? []} />
             </li>

@@ -73,6 +73,7 @@ function Summary({ state }: { state: BranchState }): JSX.Element {
         {arrows || (remarks.length === 0 && "Up to date")}
       </span>
       <span class="unseen">Branch: {distanceText(base)} </span>
+      {arrows !== "" && remarks.length > 0 && <span aria-hidden="true">·</span>}
       {remarks.length > 0 && <span class="caution">{remarks.join(" · ")}</span>}
     </>
   );

@@ -131,7 +131,9 @@ function useWork(session: Session, view: SessionView, outcome: object | undefine
   const loading = useRef<object | null>(null);
   const isIdle = view.activeTurn === null;
   const isCloned = (originOf(session)?.state ?? "ready") === "ready";
-  const moment = `${view.turns.length} ${lastChangeOf(view)}`;
+  // News of the pull request arrives at any time and changes no file, so the button stays usable while it is followed.
+  const workspaceEvents = view.workspaceEvents.filter(({ type }) => type !== "pull_request.updated");
+  const moment = `${view.turns.length} ${lastChangeOf({ ...view, workspaceEvents })}`;
   useEffect(() => {
     if (!isCloned || (!isIdle && work !== null)) return;
     const request = {};
@@ -148,7 +150,7 @@ function useWork(session: Session, view: SessionView, outcome: object | undefine
       ([changes, ways]) => finish({ changes, ways }),
       () => finish(null),
     );
-  }, [isCloned, isIdle, moment, outcome, reloads, isIdle && view.files, connection.value === "open"]);
+  }, [isCloned, isIdle, moment, lastChangeOf(view), outcome, reloads, isIdle && view.files, connection.value === "open"]);
   const checkpoint = view.checkpoint?.checkpoint;
   useEffect(() => {
     // Reading takes a checkpoint. Only the focused page follows those of others, so that two pages do not keep each other loading.

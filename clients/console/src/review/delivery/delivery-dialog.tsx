@@ -8,12 +8,14 @@ import { hasWork, ownPullRequest, rememberWay, updatedSource, type Way } from ".
 import { CopyButton } from "../../content/code-block.tsx";
 import { visibleText } from "../../content/visible-text.tsx";
 import { rest } from "../../gateway/rest.ts";
+import { counted } from "../../page/format.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Failure } from "../../ui/failure.tsx";
 import { Field } from "../../ui/form.tsx";
 import { Link } from "../../ui/link.tsx";
 import { useLoaded } from "../../ui/use-loaded.ts";
+import { branchOf, showBranch } from "../branch/branch-state.ts";
 import { originOf, shortHash } from "../session-origin.ts";
 import { Progress } from "../step-status.tsx";
 import { readChanges } from "../use-changes.ts";
@@ -139,6 +141,7 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
             </Link>
           </p>
         )}
+        {isPublished && run === null && <BaseConflicts sessionId={sessionId} onClose={onClose} />}
         {isPublished && <AlsoPublished changes={changes} />}
         <fieldset disabled={isRunning}>
           {commits && <DraftField name="message" texts={texts} />}
@@ -200,6 +203,24 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
         </footer>
       </form>
     </Dialog>
+  );
+}
+
+/** Warns of known conflicts with the base. They do not prevent a push, but the merge after it. */
+function BaseConflicts({ sessionId, onClose }: { sessionId: string; onClose: () => void }): JSX.Element | null {
+  const base = branchOf(sessionId).state.value?.base;
+  if (!base?.conflicts?.length) return null;
+  const resolve = () => {
+    onClose();
+    showBranch(sessionId, "base");
+  };
+  return (
+    <p class="warning">
+      The work conflicts with {visibleText(base.name)} in {counted(base.conflicts.length, "file")}.{" "}
+      <Button size="small" onClick={resolve}>
+        Resolve first
+      </Button>
+    </p>
   );
 }
 

@@ -8,7 +8,7 @@ import type { DraftedTexts, Texts } from "./use-texts.ts";
 const FIELDS = {
   message: { label: "Commit message", maxLength: 65_536, rows: 3, required: true },
   title: { label: "Title", maxLength: 256, required: true },
-  body: { label: "Description", maxLength: 65_536, rows: 5 },
+  body: { label: "Description", maxLength: 65_536, rows: 10 },
 };
 
 /** A text of a delivery. @param preset shown until the person types, in place of the draft */

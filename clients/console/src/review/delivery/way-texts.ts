@@ -31,10 +31,13 @@ export function wayName(way: Way, session: Pick<Session, "source" | "pullRequest
 /** Returns what a way does with the commits. Pure. */
 export function effectOf(way: Way, branch: string): string {
   if (way === "commit") return `The commit goes to the branch ${branch}.`;
-  if (way === "push" || way === "pull_request") return `The work is pushed to the branch ${branch}.`;
+  if (way === "push" || way === "pull_request") return `This pushes the work to the branch ${branch}.`;
   if (way === "branch") return `Your folder gets the branch ${branch}. Your files stay as they are.`;
-  const effect = way === "merge" ? "merged into the branch that is checked out in your folder" : "written to your files, without a commit";
-  return `The work is ${effect}. If anything there would be lost, nothing changes.`;
+  const effect =
+    way === "merge"
+      ? "merges the work into the branch that is checked out in your folder"
+      : "writes the work to your files, without a commit";
+  return `This ${effect}. If anything there would be lost, nothing changes.`;
 }
 
 /** Returns the command that checks out a branch, quoted for a POSIX shell. Pure. */

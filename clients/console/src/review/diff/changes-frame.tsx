@@ -16,7 +16,10 @@ import { useNavigation } from "./use-navigation.ts";
 /** Whether diffs show both versions side by side. */
 export const isSplit = computed(() => preferences.value.splitDiff && !isPhone.value);
 
-const prefersTree = stored("console.changedTree", (json) => json !== false);
+/** Number of files from which the tree is shown, until the person chooses. */
+const TREE_FILES = 4;
+
+const prefersTree = stored("console.changedTree", (json) => (typeof json === "boolean" ? json : null));
 
 interface ChangesFrameProps<File> {
   readonly sessionId: string;
@@ -48,7 +51,7 @@ export function ChangesFrame<File extends ListedFile>({
   const { current, wanted, goTo } = useNavigation(sessionId, files, scroller);
   // A phone has room for the tree only while a file is chosen.
   const [isChoosing, setChoosing] = useState(false);
-  const hasTree = files.length > 1 && (isPhone.value ? isChoosing : prefersTree.current.value);
+  const hasTree = files.length > 1 && (isPhone.value ? isChoosing : (prefersTree.current.value ?? files.length >= TREE_FILES));
   const choose = (path: string) => {
     goTo({ path, takesFocus: isPhone.value });
     setChoosing(false);

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { MergeMethod, RequestProgress, Session, SessionPullRequest } from "#sdk";
+import { readChoice, rememberChoice } from "../../../../shared/choices.ts";
 import { remediesFor } from "../../../../shared/delivery.ts";
 import { visibleText } from "../../content/visible-text.tsx";
 import { rest } from "../../gateway/rest.ts";
@@ -11,6 +12,7 @@ import { Dialog } from "../../ui/dialog.tsx";
 import { Form } from "../../ui/form.tsx";
 import { Link } from "../../ui/link.tsx";
 import { SelectField } from "../../ui/select-field.tsx";
+import { useLoaded } from "../../ui/use-loaded.ts";
 import { showBranch } from "../branch/branch-state.ts";
 import { shortHash } from "../session-origin.ts";
 import { Progress, Reason, tokenPage } from "../step-status.tsx";
@@ -32,6 +34,8 @@ export function MergeDialog({ session, hasUndelivered, onClose }: MergeDialogPro
   // A commit that arrives while the dialog is open is not merged unseen.
   const [commit, setCommit] = useState(pullRequest?.commit ?? "");
   const [status, setStatus] = useState<{ isRunning?: boolean; progress?: RequestProgress; error?: Error }>({});
+  const { value: remembered } = useLoaded(() => readChoice(rest, session, "merge"), [sessionId]);
+  const [chosen, setChosen] = useState<string>();
   const isOver = pullRequest?.state !== "open" && !status.isRunning;
   useEffect(() => {
     // Somebody may merge or close it at its server.
@@ -42,6 +46,7 @@ export function MergeDialog({ session, hasUndelivered, onClose }: MergeDialogPro
   const settings = error && remediesFor({ step: "merge", error }, []).includes("token") ? tokenPage(session) : undefined;
   const { number, url, title, base, merge } = pullRequest;
   const { methods = [], usesQueue = false } = merge ?? {};
+  const selected = methods.find((each) => each === (chosen ?? remembered)) ?? methods[0] ?? "";
   const accept = () => {
     setCommit(pullRequest.commit);
     setStatus({});
@@ -52,6 +57,7 @@ export function MergeDialog({ session, hasUndelivered, onClose }: MergeDialogPro
     setStatus({ isRunning: true });
     try {
       const { state } = (await rest.sessionPullRequests.merge({ sessionId, body }, { onProgress })).body;
+      if (chosen !== undefined) void rememberChoice(rest, session, "merge", chosen);
       if (state === "merged" && archive === "on") attempt(archiveSession(sessionId));
       onClose();
     } catch (failure) {
@@ -80,7 +86,13 @@ export function MergeDialog({ session, hasUndelivered, onClose }: MergeDialogPro
         <Form action={usesQueue ? "Add to the merge queue" : "Merge"} onSubmit={submit}>
           <Warnings pullRequest={pullRequest} hasUndelivered={hasUndelivered} />
           {methods.length > 1 && (
-            <SelectField label="Method" name="method" value={methods[0] ?? ""} choices={methods.map((each) => [each, METHODS[each]])} />
+            <SelectField
+              label="Method"
+              name="method"
+              value={selected}
+              onChange={setChosen}
+              choices={methods.map((each) => [each, METHODS[each]])}
+            />
           )}
           {!usesQueue && mayArchive(session) && (
             <label class="check">
