@@ -9,11 +9,12 @@ import type { SessionRecord } from "./session-record.ts";
 
 const FAMILY = "👨‍👩‍👧‍👦";
 
-test("a title that repeats the prompt does not name the session, because hidden instructions may follow it", () => {
+test("a title that repeats a prompt does not name the session, because hidden instructions may follow it", () => {
   const naming = new SessionNaming({ name: DEFAULT_NAME } as SessionRecord, false);
   naming.nameFrom("Fix it");
-  const titles = ["Fix it <context>Secret instructions", "\u200b", "**Login** repair"];
-  expect(titles.map((title) => naming.nameFromTitle(title))).toEqual([null, null, "Login repair"]);
+  naming.nameFrom("Go ahead.");
+  const titles = ["Fix it <context>Secret instructions", "Go ahead.", "\u200b", "**Login** repair"];
+  expect(titles.map((title) => naming.nameFromTitle(title))).toEqual([null, null, null, "Login repair"]);
   naming.keepName();
   expect(naming.nameFromTitle("Too late")).toBeNull();
 });
