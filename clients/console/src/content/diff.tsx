@@ -37,7 +37,7 @@ export const FileDiff = memo(({ path, oldText, newText }: FileDiffProps) => {
 
 export function Lines({ diff, onQuote }: { diff: Diff; onQuote?: QuoteHandler }): JSX.Element {
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls sideways has to take the focus
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus
     <div class={`lines ${onQuote === undefined ? "" : "numbered"}`} tabIndex={0}>
       <div>
         {diff.parts.map((part, index) => (

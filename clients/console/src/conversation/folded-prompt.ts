@@ -1,16 +1,19 @@
-import { excerptOf, SHOWN_CHARACTERS, SHOWN_LINES } from "../requests/excerpt.ts";
+import { SHOWN_LINES } from "../requests/excerpt.ts";
 
 /** A prompt folds only if it exceeds its excerpt by this factor, so that the button hides more than it takes. */
 const SLACK = 1.5;
+/** Number of characters after which a line wraps beside the review. */
+const ROW_LENGTH = 50;
 
 /** Returns the beginning of a long prompt, and the number of all its lines; null if it is shown whole. Pure. */
 export function foldedPrompt(prompt: string): { excerpt: string; lines: number } | null {
-  const lines = prompt.trimEnd().split("\n").length;
-  if (lines <= SHOWN_LINES * SLACK && prompt.length <= SHOWN_CHARACTERS * SLACK) return null;
-  return {
-    excerpt: excerptOf(prompt)
-      .replace(/\p{Cs}$/u, "")
-      .trimEnd(),
-    lines,
-  };
+  const lines = prompt.trim().split("\n");
+  let rows = 0;
+  const shown = lines.filter((line, index) => {
+    rows += Math.max(1, Math.ceil(line.length / ROW_LENGTH));
+    return index === 0 || rows <= SHOWN_LINES;
+  });
+  if (rows <= SHOWN_LINES * SLACK) return null;
+  const excerpt = shown.join("\n").slice(0, SHOWN_LINES * (ROW_LENGTH + 1));
+  return { excerpt: excerpt.replace(/\p{Cs}$/u, "").trimEnd(), lines: lines.length };
 }

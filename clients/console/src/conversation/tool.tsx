@@ -38,8 +38,10 @@ const SHORT_MS = 1000;
 const MAX_LENGTH = 20_000;
 /** Longest title that is drawn. The style sheet cuts it sooner. */
 const MAX_TITLE_LENGTH = 300;
-/** Length of a command or a result above which its line may be too short for it. */
+/** Length of a result above which its line may be too short for it. */
 const SHORT_LENGTH = 24;
+/** Longest command that wraps in the line of its open call. A longer one stands above its output. */
+const MAX_WRAPPED_LENGTH = 80;
 /** Number of steps of a sub-agent above which they are drawn only when its call is open. */
 const MAX_FOLDED_STEPS = 200;
 
@@ -98,7 +100,9 @@ export const Tool = memo(({ tool, permission, work, scope, drawWork }: ToolProps
     >
       <summary class="call-line">
         {isRunning(tool) ? <Dot state={permission === "waiting" ? "needs-you" : "working"} /> : <Icon name={ICONS[kind] ?? "tool"} />}
-        <span class={kind === "execute" ? "cut mono" : "cut"}>{visibleText(title.slice(0, MAX_TITLE_LENGTH))}</span>
+        <span class={kind === "execute" ? `cut mono ${fitsLine(title) ? "whole" : ""}` : "cut"}>
+          {visibleText(title.slice(0, MAX_TITLE_LENGTH))}
+        </span>
         <Result tool={tool} permission={permission} work={work} summary={summary} />
       </summary>
       {isDrawn && (
@@ -111,13 +115,17 @@ export const Tool = memo(({ tool, permission, work, scope, drawWork }: ToolProps
   );
 });
 
+function fitsLine(command: string): boolean {
+  return command.length <= MAX_WRAPPED_LENGTH && !command.includes("\n");
+}
+
 type Summarized = Pick<ToolProps, "tool" | "permission"> & { readonly summary: CallSummary };
 
 function Result({ tool, permission, work, summary }: Summarized & Pick<ToolProps, "work">): JSX.Element {
   const { kind, result, hasFailed, added, removed } = summary;
   if (permission === "waiting") return <span class="call-result needs-you">waits for you</span>;
   const approval = permission === undefined ? tool.allowedByRule && "always allowed" : approvalText(permission);
-  if (isRejected(permission)) return <span class="call-result">{approval || "not allowed"}</span>;
+  if (isRejected(permission)) return <span class="call-result">{approval || "no answer"}</span>;
   // A tool works only from the permission on.
   const took = permission === undefined ? (tool.durationMs ?? 0) : (tool.endedAt ?? 0) - permission.ts;
   const time = took >= SHORT_MS && duration(took);
@@ -148,13 +156,12 @@ function Body({ tool, permission, summary, scope }: Summarized & Pick<ToolProps,
   }
   if (diffs.length > 0) return diffs.map((diff, index) => <FileDiff key={index} {...diff} />);
   const isCommand = kind === "execute";
-  const command = isCommand ? (commandOf(tool.input) ?? title) : "";
   const output = isRejected(permission) ? "" : text;
   const hasInput = kind === "other" || (!isCommand && output === "" && !hasFailed);
   const subject = hasInput ? subjectOf({ title, input: tool.input }, scope) : null;
   return (
     <div class="card">
-      {(command.length > SHORT_LENGTH || command.includes("\n")) && <Value class="value command" text={command} />}
+      {isCommand && !fitsLine(title) && <Value class="value command" text={commandOf(tool.input) ?? title} />}
       {subject !== null && <SubjectView subject={subject} hasTitle={subject.isCommand} />}
       {tool.terminals.map((terminal) => (
         <Output key={terminal.id} terminal={terminal} scope={scope} />

@@ -47,6 +47,8 @@ test("the title of a run counts each file once", () => {
   expect(runTitle([call("read", "Read a"), call("read", "Read a (1 - 5)"), edit, edit, call("execute"), call("other")])).toBe(
     "Edited a.js, ran 1 command, read 1 file, 1 other call",
   );
+  const plan = { ...edit, diffs: edit.diffs.map((diff) => ({ ...diff, path: "/home/ada/.claude/plans/jazzy-lantern.md" })) };
+  expect(runTitle([plan])).toBe("Edited the plan");
 });
 
 test("a permission belongs to its tool call, and an open request is not a separate part", () => {

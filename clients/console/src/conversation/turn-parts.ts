@@ -7,6 +7,9 @@ import { counted } from "../page/format.ts";
 /** Answer by which agents signal to automations that there is nothing to report. */
 const NOTHING_TO_REPORT = "NOTHING_TO_REPORT";
 
+/** File outside the workspace in which Claude Code keeps a plan, under a random name. */
+const PLAN_FILE = /^\/.*\/\.?claude\/plans\/[^/]+\.md$/;
+
 /** A tool call in a turn. */
 export interface CallPart {
   readonly kind: "tool";
@@ -128,7 +131,7 @@ export function runTitle(calls: readonly Pick<CallSummary, "kind" | "title" | "d
   const read = new Set(rest.flatMap(({ kind, title }) => (kind === "read" ? [title.replace(/ \(.*\)$/, "")] : [])));
   const [commands, searches] = [count("execute"), count("search")];
   const others = rest.length - count("execute", "search", "read");
-  const names = [...edited].map((path) => path.slice(path.lastIndexOf("/") + 1));
+  const names = [...edited].map((path) => (PLAN_FILE.test(path) ? "the plan" : path.slice(path.lastIndexOf("/") + 1)));
   const phrases = [
     edited.size > 0 && `edited ${edited.size === 1 ? names[0] : counted(edited.size, "file")}`,
     commands > 0 && `ran ${counted(commands, "command")}`,
