@@ -1,4 +1,4 @@
-import type { ChangedFilePage, NewPush, RestClient } from "#sdk";
+import type { ChangedFilePage, NewPush, RestClient, Session } from "#sdk";
 import { replacedCommit } from "../../shared/delivery.ts";
 import { askToConfirm, isYes } from "../confirmation.ts";
 import { CommandError, UsageError } from "../errors.ts";
@@ -106,4 +106,12 @@ function findCommit({ head, commits }: Commits, revision: string): string {
   if (found === undefined) throw new CommandError(`The changes of the session have no commit ${revision}. For others, give all 40 digits.`);
   if (other !== undefined) throw new CommandError(`Several commits begin with ${revision}. Give more digits.`);
   return found;
+}
+
+/** Reads a session. Its open pull request is read at the server if possible, because the last poll may be outdated. */
+export async function currentSession(rest: RestClient, sessionId: string): Promise<Session> {
+  const { body: session } = await rest.sessions.read({ sessionId });
+  if (session.pullRequest?.state !== "open") return session;
+  const current = await rest.sessionPullRequests.read({ sessionId }).catch(() => null);
+  return { ...session, pullRequest: current?.body ?? session.pullRequest };
 }

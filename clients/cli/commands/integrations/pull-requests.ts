@@ -1,13 +1,15 @@
-import type { NewPush, PullRequestFeedback, RestClient, SessionPullRequest } from "#sdk";
+import type { ChangedFilePage, NewPush, PullRequestFeedback, RestClient, SessionPullRequest } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
 import { keptBranchNote } from "../../../shared/branch-name.ts";
+import { hasWork } from "../../../shared/next-step.ts";
 import { requestedLogin } from "../../../shared/own-login.ts";
 import { command } from "../../command.ts";
-import { UsageError } from "../../errors.ts";
+import { CommandError, UsageError } from "../../errors.ts";
 import {
   askForLogin,
   changesReader,
   committedWork,
+  currentSession,
   REPLACES_OPTION,
   SKIP_OPTIONS,
   sendCommit,
@@ -130,15 +132,36 @@ export const COMMANDS = [
     async run({ args: [sessionId], options, rest }) {
       const method = MERGE_METHODS.find((each) => each === options.method);
       if (method !== options.method) throw new UsageError(`--method must be one of ${MERGE_METHODS.join(", ")}.`);
-      const commit = options.commit ?? (await changesReader(rest, sessionId)()).head ?? "";
+      const changes = await changesReader(rest, sessionId)();
+      const lacking = await commitBehind(rest, sessionId, changes);
+      if (lacking !== undefined && options.commit === undefined) {
+        const advice = `Push them first with: diminuendo sessions ship ${sessionId}\nOr merge without them with: --commit ${lacking}`;
+        throw new CommandError(`The session has commits that are not in the pull request. ${advice}`);
+      }
+      const commit = options.commit ?? changes.head ?? "";
       const body = { commit, ...(method && { method }) };
       const { body: merged } = await withLogin(rest, sessionId, () => rest.sessionPullRequests.merge({ sessionId, body }));
-      if (merged.state !== "merged") return { json: merged, note: `#${merged.number} is in the merge queue. The session is not archived.` };
+      const isLeft = hasWork(changes) || lacking !== undefined;
+      const result = {
+        json: merged,
+        ...(isLeft && { warning: "The session has changes that are not in the pull request. They stay in its workspace." }),
+      };
+      if (merged.state !== "merged") return { ...result, note: `#${merged.number} is in the merge queue. The session is not archived.` };
       if (options.archive) await rest.sessions.archive({ sessionId });
-      return { json: merged, note: `Merged #${merged.number} into ${harmless(merged.base)}.` };
+      const archived = options.archive ? ` Archived the session. Undo that with: diminuendo sessions archive ${sessionId} --undo` : "";
+      return { ...result, note: `Merged #${merged.number} into ${harmless(merged.base)}.${archived}` };
     },
   }),
 ];
+
+/** Returns the newest commit of the open pull request if it lacks commits of the session. */
+async function commitBehind(rest: RestClient, sessionId: string, { head, commits }: ChangedFilePage): Promise<string | undefined> {
+  const { pullRequest } = await currentSession(rest, sessionId);
+  if (pullRequest?.state !== "open" || pullRequest.commit === head) return undefined;
+  const { commit } = pullRequest;
+  if (commits.some((each) => each.commit === commit)) return commit;
+  return (await rest.sessionBranch.read({ sessionId })).body.pushed?.ahead ? commit : undefined;
+}
 
 /** Sends the commit of `--commit`, by default HEAD. */
 async function push<Body>(

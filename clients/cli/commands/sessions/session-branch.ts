@@ -4,7 +4,7 @@ import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
 import { formatPath } from "../../format/changed-files.ts";
-import { SKIP_OPTIONS, skippedSteps } from "../../options/commit-options.ts";
+import { currentSession, SKIP_OPTIONS, skippedSteps } from "../../options/commit-options.ts";
 import { COMMON, SESSION } from "../../options/shared-options.ts";
 import { harmless } from "../../style.ts";
 
@@ -25,7 +25,10 @@ export const COMMANDS = [
     options: COMMON,
     async run({ args: [sessionId], rest }) {
       const { body: state } = await rest.sessionBranch.read({ sessionId, fetch: true });
-      return { json: state, text: stateText(state), ...(state.warning !== undefined && { warning: harmless(state.warning) }) };
+      const { pullRequest } = await currentSession(rest, sessionId);
+      const merged =
+        pullRequest?.state === "merged" ? `Pull request #${pullRequest.number} is merged into ${harmless(pullRequest.base)}.\n` : "";
+      return { json: state, text: merged + stateText(state), ...(state.warning !== undefined && { warning: harmless(state.warning) }) };
     },
   }),
   command({

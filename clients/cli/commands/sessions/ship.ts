@@ -4,9 +4,10 @@ import { deliver, type Outcome, type Plan, type Remedy, remediesFor } from "../.
 import { hasWork, nextStep, ownPullRequest, readWays, rememberWay, type Step, updatedSource, type Way } from "../../../shared/next-step.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
+import { EXIT } from "../../exit-codes.ts";
 import { formatPaths } from "../../format/changed-files.ts";
 import { printProgress } from "../../format/progress.ts";
-import { askForLogin, REPLACES_OPTION, SKIP_OPTIONS, skippedSteps } from "../../options/commit-options.ts";
+import { askForLogin, currentSession, REPLACES_OPTION, SKIP_OPTIONS, skippedSteps } from "../../options/commit-options.ts";
 import { COMMON, SESSION } from "../../options/shared-options.ts";
 import type { Result } from "../../output.ts";
 import { harmless } from "../../style.ts";
@@ -66,7 +67,9 @@ export const COMMANDS = [
     },
     async run({ args: [sessionId], options, rest, gateway }) {
       const { message, title, body, base, draft, all, replaces } = options;
-      const { body: session } = await rest.sessions.read({ sessionId });
+      const session = await currentSession(rest, sessionId);
+      if (session.archived)
+        throw new CommandError(`The session is archived. Unarchive it with: ${commandLine(COMMAND_LINES.unarchive, sessionId)}`);
       const { body: changes } = await rest.sessionChanges.list({ sessionId, limit: 1 });
       const { ways, ownLogin } = await readWays(rest, session);
       const branch = ways.length === 0 ? null : (await rest.sessionBranch.read({ sessionId })).body;
@@ -77,10 +80,7 @@ export const COMMANDS = [
       const fields = { ...(base !== undefined && { base }), ...(draft && { draft }) };
       const editsProposal = (title ?? body ?? base) !== undefined || Boolean(draft);
       if (editsProposal && step !== "pull_request") throw new UsageError("--title, --body, --base and --draft need --how pull-request.");
-      if (step === undefined || !Object.hasOwn(ACTIVITIES, step)) {
-        const next = step === undefined ? "No step is left for now." : `The next step is: ${commandLine(COMMAND_LINES[step], sessionId)}`;
-        return { json: { next: step ?? null }, note: `Nothing was delivered. ${next}` };
-      }
+      if (step === undefined || !Object.hasOwn(ACTIVITIES, step)) return undelivered(step, sessionId);
       const way = step as Way;
       if (replaces !== undefined && (way === "merge" || way === "apply" || way === "commit" || !/^[0-9a-f]{40}$/.test(replaces)))
         throw new UsageError("--replaces takes the 40 digits that a rejected push or branch has named.");
@@ -124,6 +124,14 @@ export const COMMANDS = [
     },
   }),
 ];
+
+/** Returns the result for a next step that is no delivery. Conflicts are a failure. Pure. */
+function undelivered(step: Step | undefined, sessionId: string): Result {
+  const json = { next: step ?? null };
+  const next = step === undefined ? "No step is left for now." : `The next step is: ${commandLine(COMMAND_LINES[step], sessionId)}`;
+  if (step === "resolve") return { json, warning: `Nothing was delivered, because of conflicts. ${next}`, exitCode: EXIT.failed };
+  return { json, note: `Nothing was delivered. ${next}` };
+}
 
 /** Names the user's unpushed commits. @throws CommandError if a push would publish files that they have not chosen */
 function checkPublished({ committedPersonal, unpushed }: ChangedFilePage, isAgreed: boolean): void {

@@ -79,10 +79,11 @@ export class BranchUpdate {
   /** Continues or aborts an operation. */
   async end(unfinished: Unfinished, request: NewBranchUpdate): Promise<UpdateResult> {
     const { workspace, checkpoint, author, conventions } = this.#situation;
-    const { view, own } = unfinished;
+    const { view, marked, own } = unfinished;
     const how = request.action === "abort" ? "abort" : "continue";
     if (how === "abort" && !view.canAbort) throw actionError("The state before the conflicts is not known. Resolve them, or rewind.");
-    if (how === "continue" && view.hasMarkers) throw actionError("Some files still have conflict markers. Resolve them first.");
+    if (how === "continue" && view.hasMarkers)
+      throw actionError(safeMessage(`Resolve the conflict markers first, in: ${marked.join(", ")}`));
     let failure: GatewayError | null = null;
     if (how === "abort" && own !== null) await this.#abort(own);
     else if (own !== null || view.kind === "uncommitted") await this.#continue(unfinished);

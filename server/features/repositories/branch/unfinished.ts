@@ -33,6 +33,8 @@ export interface Unfinished {
   readonly view: UnfinishedOperation;
   /** All unmerged files. */
   readonly conflicts: readonly string[];
+  /** Those of them that have conflict markers. */
+  readonly marked: readonly string[];
   /** Set if the gateway has begun it. */
   readonly own: OwnUpdate | null;
 }
@@ -54,14 +56,15 @@ export async function findUnfinished(store: CheckpointStore, workspace: string, 
   if (kind === null) return null;
   const conflicts = await unmergedPaths(store, checkpoint);
   const own = kind === "merge" || kind === "uncommitted" ? await ownUpdate(store, checkpoint) : null;
+  const marked = await markedPaths(store, checkpoint.tree, conflicts);
   const view = {
     kind,
     conflicts: conflicts.slice(0, MAX_NAMED_PATHS),
-    hasMarkers: await hasMarkers(store, checkpoint.tree, conflicts),
+    hasMarkers: marked.length > 0,
     canAbort: own !== null || kind !== "uncommitted",
     prompt: resolvePrompt(kind, conflicts, own?.message),
   };
-  return { view, conflicts, own };
+  return { view, conflicts, marked, own };
 }
 
 async function kindOf(workspace: string, { merging, conflicts }: Checkpoint): Promise<UnfinishedOperation["kind"] | null> {
@@ -75,12 +78,14 @@ async function unmergedPaths({ git }: CheckpointStore, { conflicts }: Checkpoint
   return [...new Set(entries.map((entry) => entry.slice("1/".length)))].sort();
 }
 
-async function hasMarkers({ git }: CheckpointStore, tree: string, paths: readonly string[]): Promise<boolean> {
+async function markedPaths({ git }: CheckpointStore, tree: string, paths: readonly string[]): Promise<string[]> {
+  const marked: string[] = [];
   for (let at = 0; at < paths.length; at += MAX_NAMED_PATHS) {
     const some = paths.slice(at, at + MAX_NAMED_PATHS);
-    if ((await git.run(["--literal-pathspecs", "grep", "-q", "-E", MARKER, tree, "--", ...some])).exitCode === 0) return true;
+    const { output } = await git.run(["--literal-pathspecs", "grep", "-l", "-z", "-E", MARKER, tree, "--", ...some]);
+    marked.push(...splitRecords(output).map((entry) => entry.slice(`${tree}:`.length)));
   }
-  return false;
+  return marked;
 }
 
 async function ownUpdate(store: CheckpointStore, { head, branch, merging, conflicts = EMPTY_TREE }: Checkpoint): Promise<OwnUpdate | null> {
