@@ -14,7 +14,7 @@ import { DiminuendoClient, RestClient } from "#sdk";
 import { startBrowser } from "../bench/browser.ts";
 import { startGateway } from "../bench/gateway-process.ts";
 import { inTemporaryFolder } from "../bench/processes.ts";
-import { createShop, startShopModel } from "./shop.ts";
+import { advanceShop, createShop, startShopModel } from "./shop.ts";
 
 const IMAGES = fileURLToPath(new URL("../../docs/images", import.meta.url));
 const CLUSTER = fileURLToPath(new URL("../cluster/main.ts", import.meta.url));
@@ -41,7 +41,7 @@ async function sessionUntil(client: DiminuendoClient, prompt: string, until: str
   return sessionId;
 }
 
-/** Starts the application, runs its tests in a terminal, docks both below the changes, and comments on a line. */
+/** Starts the application, opens a terminal, docks both below the changes, and comments on a line. */
 async function review(page: Page): Promise<void> {
   const click = (role: "link" | "button", name: string) => page.locator(".pane").getByRole(role, { name }).first().click();
   await click("link", "Preview");
@@ -59,12 +59,15 @@ async function review(page: Page): Promise<void> {
   await screen.getByText(/\S/).first().waitFor();
   await page.keyboard.type("PS1='shop $ '; clear\n");
   await screen.getByText(/^shop \$/).waitFor();
-  await page.keyboard.type("node --test --test-reporter=spec | grep -e quantity -e pass; git status -s\n");
+  await page.keyboard.type("git status -s\n");
   await screen.getByText("test/").waitFor();
-  await page.getByRole("radio", { name: "Split" }).click();
-  await page.getByRole("button", { name: "Line 7: comment", exact: true }).first().click();
+  await page.getByRole("button", { name: "Line 8: comment", exact: true }).first().click();
   await page.getByPlaceholder("What should change here?").fill("Saved carts have no quantity. Default to 1.");
   await click("button", "Done");
+  await page
+    .getByText(/^Edited \d files/)
+    .first()
+    .click();
   await page.mouse.move(0, 0);
 }
 
@@ -94,11 +97,15 @@ async function afterTakeover(use: (url: string) => Promise<void>): Promise<void>
 
 await inTemporaryFolder(async (folder) => {
   const [shop, agents] = [join(folder, "shop"), join(folder, "agents.json")];
-  await createShop(shop);
+  const remote = await createShop(shop);
   const model = await startShopModel();
   const assistant = { runtime: "ensemble", api: "openai", url: model.url, model: "scripted", title: "Assistant" };
   await writeFile(agents, JSON.stringify({ assistant }));
-  const gateway = await startGateway(join(folder, "data"), 0, { AGENTS_FILE: agents, PATH: PROGRAMS + delimiter + process.env["PATH"] });
+  const gateway = await startGateway(join(folder, "data"), 0, {
+    AGENTS_FILE: agents,
+    HOME: folder,
+    PATH: PROGRAMS + delimiter + process.env["PATH"],
+  });
   const browser = await startBrowser();
   const url = `http://127.0.0.1:${gateway.port}`;
   const take = async (name: string, address: string, options: BrowserContextOptions, isReady: (page: Page) => Promise<void>) => {
@@ -126,8 +133,11 @@ await inTemporaryFolder(async (folder) => {
     });
     await sessionUntil(client, "Fix the cart total. It ignores quantities. Add a test.", "turn_complete", task.id);
     client.close();
+    await rest.sessionBranchNames.rename({ sessionId: task.id, body: { name: "fix-cart-total" } });
+    advanceShop(shop);
+    await rest.sessionBranch.read({ sessionId: task.id, fetch: true });
     const hasBoth = (page: Page) => page.locator(".waiting").nth(1).waitFor();
-    await take("console-home", url, DESK, hasBoth);
+    await take("console-home", url, DESK, (page) => hasBoth(page).then(() => page.locator(".source-bar select").first().waitFor()));
     await take("console-phone", url, PHONE, hasBoth);
     await take("console", `${url}/s/${task.id}`, WIDE, review);
     await afterTakeover((cluster) =>
@@ -139,5 +149,6 @@ await inTemporaryFolder(async (folder) => {
     await browser.close();
     await gateway.end();
     await model.close();
+    remote.close();
   }
 }, 10 * 60_000);

@@ -1,11 +1,15 @@
 /* The repository, and the scripted model that works on it, for the screenshot of the workspace pane. */
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
 import { mkdir, writeFile } from "node:fs/promises";
+import { createServer, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
 import { type ModelEndpointServer, type Step, startModelEndpoint } from "../../server/agents/model/testing/model-endpoint.ts";
 
 const FILES = {
   "package.json": '{ "type": "module", "scripts": { "dev": "vite", "test": "node --test" } }\n',
+  "README.md": "# Shop\n\nThe total is the sum of the prices.\n",
   ".gitignore": "node_modules\n",
   "index.html": `<!doctype html>
 <html lang="en">
@@ -21,7 +25,7 @@ const FILES = {
   "src/main.js": `import { euros, total } from "./cart.js";
 
 const items = [{ name: "Mug", price: 12, quantity: 2 }, { name: "Green tea", price: 4.5, quantity: 3 }];
-const rows = items.map((item) => [item.name + " × " + item.quantity, euros(total([item]))]);
+const rows = items.map((item) => [item.name, euros(total([item]))]);
 document.querySelector("main").innerHTML = [["Your cart", ""], ...rows, ["Total", euros(total(items))]]
   .map(([name, price]) => "<p><span>" + name + "</span>" + price)
   .join("");
@@ -47,29 +51,61 @@ test("multiplies by quantity", () => {
   assert.equal(total([{ price: 12, quantity: 2 }]), 24);
 });
 `;
+const EUROS_TEST = `import assert from "node:assert";
+import test from "node:test";
+import { euros } from "../src/cart.js";
 
-const call = (name: string, input: object): Step => ({ call: name, name, input: JSON.stringify(input) });
+test("shows cents", () => assert.equal(euros(4.5), "€4.50"));
+`;
+
+let calls = 0;
+const call = (name: string, input: object): Step => ({ call: `call-${++calls}`, name, input: JSON.stringify(input) });
+const edit = (path: string, before: string, after: string) => call("edit_file", { path, old_text: before, new_text: after });
 const ANSWERS: Step[][] = [
-  [call("read_file", { path: "src/cart.js" })],
   [
-    call("edit_file", {
-      path: "src/cart.js",
-      old_text: "price } of items) {\n    sum += price;",
-      new_text: "price, quantity } of items) {\n    sum += price * quantity;",
-    }),
+    { text: "I will look at how the total is computed." },
+    ...["src/cart.js", "src/main.js", "README.md"].map((path) => call("read_file", { path })),
   ],
+  [
+    { text: "`total` adds each price once, whatever the quantity. The rows do not show the quantity either." },
+    edit("src/cart.js", "price } of items) {\n    sum += price;", "price, quantity } of items) {\n    sum += price * quantity;"),
+  ],
+  [edit("src/main.js", "[item.name,", '[item.name + " × " + item.quantity,')],
   [call("write_file", { path: "test/cart.test.js", content: TEST })],
-  [{ text: "The total now multiplies each price by its quantity, see `src/cart.js:8`. A new test covers it." }],
+  [call("write_file", { path: "test/euros.test.js", content: EUROS_TEST })],
+  [call("run_command", { command: "node --test" })],
+  [
+    {
+      text: "The total is right now:\n\n- `src/cart.js:8` multiplies each price by its quantity.\n- Each row shows its quantity.\n- Two new tests pass.",
+    },
+  ],
 ];
 
-/** Creates the repository in a folder. */
-export async function createShop(folder: string): Promise<void> {
+/** Creates the repository in a folder. Returns the server of its remote, which serves the same folder for fetching. */
+export async function createShop(folder: string): Promise<Server> {
   for (const [path, content] of Object.entries(FILES)) {
     await mkdir(dirname(join(folder, path)), { recursive: true });
     await writeFile(join(folder, path), content);
   }
-  const commit = "git init -qb main && git add -A && git -c user.name=Ada -c user.email=ada@example.com commit -qm Shop";
-  execFileSync("sh", ["-c", commit], { cwd: folder });
+  const server = createServer((request, response) => {
+    const isListing = request.method === "GET";
+    response.setHeader("content-type", `application/x-git-upload-pack-${isListing ? "advertisement" : "result"}`);
+    if (isListing) response.write("001e# service=git-upload-pack\n0000");
+    const git = spawn("git", ["upload-pack", "--stateless-rpc", ...(isListing ? ["--advertise-refs"] : []), folder]);
+    if (!isListing) request.pipe(git.stdin);
+    git.stdout.pipe(response);
+  });
+  await once(server.listen(0, "127.0.0.1").unref(), "listening");
+  const remote = `http://127.0.0.1:${(server.address() as AddressInfo).port}/ada/shop.git`;
+  execFileSync("sh", ["-c", `git init -qb main && git remote add origin ${remote} && git add -A`], { cwd: folder });
+  advanceShop(folder);
+  return server;
+}
+
+/** Adds a commit to the main branch, in the folder and at its remote. */
+export function advanceShop(folder: string): void {
+  const commit = "git -c user.name=Ada -c user.email=ada@example.com commit -q --allow-empty -m Shop";
+  execFileSync("sh", ["-c", `${commit} && git update-ref refs/remotes/origin/main HEAD`], { cwd: folder });
 }
 
 /** Starts a model that fixes the total of the cart. */
