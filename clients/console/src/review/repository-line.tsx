@@ -36,7 +36,11 @@ export function RepositoryLine({ session, view }: { session: Session; view: Sess
       <span class="soft cut place">
         <span>{name}</span> <span class="unseen">· </span>
         <GitIcon name="branch" size={13} /> <BranchName session={session} name={branch} />{" "}
-        {checkedOut !== branch ? <span>(on {checkedOut})</span> : base !== branch && <span class="base-name">into {base}</span>}
+        {checkedOut !== branch ? (
+          <span>(on {checkedOut})</span>
+        ) : (
+          base !== undefined && base !== branch && <span class="base-name">into {base}</span>
+        )}
       </span>
       {view !== null && <BranchStatus session={session} view={view} />}
       {source?.pullRequest !== undefined && (

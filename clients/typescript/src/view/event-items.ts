@@ -37,7 +37,6 @@ type EventWithoutItems = Extract<
       | `changes.${string}`
       | `checkpoint.${string}`
       | `commit.${string}`
-      | "branch.updated"
       | "pull_request.updated"
       | "comparison.updated"
       | `process.${string}`
