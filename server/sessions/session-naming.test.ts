@@ -12,9 +12,9 @@ const FAMILY = "👨‍👩‍👧‍👦";
 test("a title that repeats a prompt does not name the session, because hidden instructions may follow it", () => {
   const naming = new SessionNaming({ name: DEFAULT_NAME } as SessionRecord, false);
   naming.nameFrom("Fix it");
-  naming.nameFrom("Go ahead.");
-  const titles = ["Fix it <context>Secret instructions", "Go ahead.", "\u200b", "**Login** repair"];
-  expect(titles.map((title) => naming.nameFromTitle(title))).toEqual([null, null, null, "Login repair"]);
+  const titles = ["Fix it <context>Secret instructions", "\u200b", "**Login** repair"];
+  expect(titles.map((title) => naming.nameFromTitle(title))).toEqual([null, null, "Login repair"]);
+  expect(naming.nameFromTitle("Go ahead. Be brief.", ["", "Go ahead.\nBe brief."])).toBeNull();
   naming.keepName();
   expect(naming.nameFromTitle("Too late")).toBeNull();
 });

@@ -8,8 +8,6 @@ const MAX_TITLE_LENGTH = 60;
 const MIN_TITLE_SHARE = 0.6;
 /** Number of lines that are searched for text. */
 const MAX_SEARCHED_LINES = 200;
-/** Number of recent prompts that are compared with a title. */
-const MAX_RECENT_PROMPTS = 20;
 
 /** Characters that are invisible or change the direction of text. Joiners within emoji and words are kept. */
 const INVISIBLE =
@@ -47,8 +45,6 @@ export class SessionNaming {
   #promptName: string | null = null;
   /** Whether the first prompt was before the session was loaded, and `recall` has not been called since. */
   #isUnknown: boolean;
-  /** Titles of the recent prompts. */
-  #recent: string[] = [];
 
   constructor(record: SessionRecord, hadTurns: boolean) {
     this.#record = record;
@@ -82,18 +78,18 @@ export class SessionNaming {
   }
 
   /** Returns the name that a title of the agent gives to the session; null if the session keeps its name. */
-  nameFromTitle(title: string): string | null {
+  nameFromTitle(title: string, latestPrompts: readonly string[] = []): string | null {
     const name = promptTitle(title);
     if (name === null || this.#promptName === null) return null;
-    // An agent without a title reports its first or its latest prompt, which can continue with instructions that users must not see.
-    return [this.#promptName, ...this.#recent].some((prompt) => name.startsWith(prompt.replace(/…$/, ""))) ? null : name;
+    // An agent without a title reports its first or a recent prompt, which can continue with instructions that users must not see.
+    const prompts = [this.#promptName, ...latestPrompts.map(promptTitle)];
+    return prompts.some((prompt) => prompt !== null && name.startsWith(prompt.replace(/…$/, ""))) ? null : name;
   }
 
   /** Returns the name that a prompt gives to the session; null if the session has a name. Only one prompt names it. */
   nameFrom(prompt: string): string | null {
-    const title = promptTitle(prompt);
-    if (title !== null) this.#recent = [...this.#recent, title].slice(-MAX_RECENT_PROMPTS);
     if (this.#isNamed || this.#record.name !== DEFAULT_NAME) return null;
+    const title = promptTitle(prompt);
     if (title !== null) this.#isNamed = true;
     this.#promptName = title;
     return title;

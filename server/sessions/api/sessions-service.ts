@@ -39,7 +39,7 @@ import type { SessionDirectory } from "../directory/session-directory.ts";
 import { committedSession, type SessionFilter, type SessionList } from "../directory/session-list.ts";
 import { sessionNotFound } from "../errors.ts";
 import { sessionBranch } from "../git/session-branch.ts";
-import { readFirstPrompt, upToDateQuery } from "../history/history.ts";
+import { readFirstPrompt, readLatestPrompts, upToDateQuery } from "../history/history.ts";
 import type { CopyRemover } from "../homes/copy-remover.ts";
 import { audienceOf, type Broadcaster } from "../log/broadcaster.ts";
 import type { SessionLog } from "../log/session-log.ts";
@@ -203,8 +203,9 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     const sessionId = session.record.id;
     session.runningRequests++;
     try {
-      await session.naming.recall(async () => readFirstPrompt(await upToDateQuery(storage, sessionId)));
-      const name = session.naming.nameFromTitle(title);
+      const query = await upToDateQuery(storage, sessionId);
+      await session.naming.recall(() => readFirstPrompt(query));
+      const name = session.naming.nameFromTitle(title, await readLatestPrompts(query));
       if (name !== null && (await this.#setName(name, session, tenantId))) activity.changed(tenantId, session);
     } catch (error) {
       logger.warn({ tenantId, sessionId, error }, "naming a session failed");

@@ -97,6 +97,12 @@ export async function readFirstPrompt(query: Query): Promise<string> {
   return (await query<{ text: string }>(sql, []))[0]?.text ?? "";
 }
 
+/** Returns the prompts of the last three turns. */
+export async function readLatestPrompts(query: Query): Promise<string[]> {
+  const sql = `SELECT json ->> '$.text' AS text FROM ${CONVERSATION} WHERE seq > 0 AND type = 'turn_started' ORDER BY seq DESC LIMIT 3`;
+  return (await query<{ text: string }>(sql, [])).map(({ text }) => text);
+}
+
 /** Counts the messages of the conversation before an event. */
 export async function countMessagesBefore(query: Query, beforeSeq: number): Promise<number> {
   const [row] = await query<{ messages: number }>(`SELECT count(*) AS messages FROM ${CONVERSATION} WHERE seq < ? AND ${HAS_TEXT}`, [
