@@ -30,7 +30,7 @@ export function Prompt({ start }: { start: TurnStarted }): JSX.Element {
       </span>
       <div>
         {!isOwn && <bdi class="author cut">{visibleText(name)}</bdi>}
-        {partsOfPrompt(folded === null || isOpen ? prompt : `${folded.excerpt} …`).map(({ about, text: words }, index) => (
+        {partsOfPrompt(folded === null || isOpen ? prompt : `${folded.excerpt}\u00a0…`).map(({ about, text: words }, index) => (
           <Fragment key={index}>
             {about !== undefined && (
               <blockquote class="commented-line">

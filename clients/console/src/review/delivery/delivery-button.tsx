@@ -50,7 +50,8 @@ export function DeliveryButton({ session, view }: { session: Session; view: Sess
   const situation = { session, ways: ways.ways, changes, branch, deliveries };
   const actionOf = (step: Step): [label: string, action: () => void] | undefined => {
     if (!mayChange(session)) return undefined;
-    if (step === "resolve") return ["Resolve conflicts", () => showBranch(sessionId, usualWay(situation) === "merge" ? "folder" : "base")];
+    const resolve = branch?.operation?.hasMarkers === false ? "Finish the update" : "Resolve conflicts";
+    if (step === "resolve") return [resolve, () => showBranch(sessionId, usualWay(situation) === "merge" ? "folder" : "base")];
     if (step === "feedback") return pullRequest && [feedbackLabel(pullRequest), once(sendFeedback)];
     if (step === "mergePullRequest") return mayMerge(session) ? ["Merge", () => setDialog(step)] : undefined;
     if (step === "archive") return mayArchive(session) ? ["Archive", once(archiveSession)] : undefined;
