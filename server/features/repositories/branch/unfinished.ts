@@ -33,7 +33,7 @@ export interface Unfinished {
   readonly view: UnfinishedOperation;
   /** All unmerged files. */
   readonly conflicts: readonly string[];
-  /** Those of them that have conflict markers. */
+  /** The conflicting files that still have conflict markers. */
   readonly marked: readonly string[];
   /** Set if the gateway has begun it. */
   readonly own: OwnUpdate | null;
