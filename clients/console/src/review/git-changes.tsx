@@ -55,7 +55,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
   const since: Scope = lastLook === undefined ? "branch" : `since ${lastLook.checkpoint}`;
   const scope: Scope = isOfTurn ? `turn ${turnId}` : wanted === "since" ? since : wanted;
   const { ignoreWhitespace } = preferences.value;
-  const { value, problem, isBehind, reload } = useChanges(sessionId, view, scope, ignoreWhitespace, isPaneOpen ? route : null);
+  const { value, problem, isBehind, reload } = useChanges(session, view, scope, ignoreWhitespace, isPaneOpen ? route : null);
   const shown = value?.scope === scope ? value.shown : null;
   const isIdle = view.activeTurn === null && view.queue.length === 0;
   const notes = useRef<HTMLDivElement>(null);

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { ChangedFilePage } from "#sdk";
+import type { ChangedFilePage, Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { rest } from "../gateway/rest.ts";
 import type { Loaded } from "../ui/use-loaded.ts";
@@ -71,7 +71,9 @@ function progressOf({ activeTurn, requests }: SessionView): string {
  *
  * @param visit changes when the person returns to them; null while nobody sees them, and they are not renewed
  */
-export function useChanges(sessionId: string, view: SessionView, scope: Scope, ignoreWhitespace: boolean, visit: object | null): Changes {
+export function useChanges(session: Session, view: SessionView, scope: Scope, ignoreWhitespace: boolean, visit: object | null): Changes {
+  // Archiving stops the checkpoint of a review that is being read.
+  const { id: sessionId, archived } = session;
   const [reloads, setReloads] = useState(0);
   const reload = () => setReloads((earlier) => earlier + 1);
   const [loaded, setLoaded] = useState<Loaded<Review>>({ value: null, problem: null });
@@ -84,7 +86,8 @@ export function useChanges(sessionId: string, view: SessionView, scope: Scope, i
   }, []);
   const turns = `${view.turns.length} ${view.activeTurn === null}`;
   const causes = useRef<readonly unknown[]>([]);
-  if (visit !== null) causes.current = [visit, scope, ignoreWhitespace, reloads, view.files, turns, progressOf(view), lastChangeOf(view)];
+  if (visit !== null)
+    causes.current = [visit, archived, scope, ignoreWhitespace, reloads, view.files, turns, progressOf(view), lastChangeOf(view)];
   useEffect(() => {
     let isReplaced = false;
     const show = (value: Review) => {
