@@ -49,6 +49,10 @@ export const SINGLE_KEYS: ReadonlySet<string> = new Set([
 
 export const SQLITE_EXCEPTIONS: readonly Exception[] = [
   {
+    reason: "Reads backwards, and stops at the third prompt.",
+    statements: ["server/sessions/history/history.ts: ORDER BY seq DESC LIMIT 3"],
+  },
+  {
     reason: "Stops at the first grant.",
     statements: ["server/billing/credit-ledger.ts: SELECT 1 WHERE EXISTS"],
   },

@@ -7,6 +7,7 @@ import { GATEWAY } from "../../spec/test/gateway-model.ts";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
 import { filesWith } from "../features/tenants/testing/test-tenants.ts";
 import { testVerifier } from "../identity/people/auth/testing/test-verifier.ts";
+import { endpointNamed, exampleRequest } from "./endpoints/endpoints.ts";
 import { diskState, settle } from "./fixtures/disk-state.ts";
 import { useGateway } from "./fixtures/shared-gateway.ts";
 import { SseClient } from "./fixtures/sse-client.ts";
@@ -54,24 +55,6 @@ test("every endpoint answers another tenant's session like one that does not exi
   const eve = await gateway.connect(EVE);
   const before = await settled(gateway, ada, eve);
   const hash = "0".repeat(40);
-  const bodies: Record<string, unknown> = {
-    Comparisons: { text: "go", attempts: [{ agentType: "echo" }, { agentType: "echo" }] },
-    update: { name: "Mine now" },
-    runTurn: { text: "go" },
-    steer: { content: "left" },
-    answer: { requestId: "request", dismissed: true },
-    fork: { seq: 1 },
-    rewind: { turnId: randomUUID() },
-    restoreFile: { path: "secret.txt", iteration: 1 },
-    write: { url: "https://tickets.example.com/mcp" },
-    createPullRequest: { title: "Mine now" },
-    create: { message: "Mine now", tree: hash },
-    deliver: { commit: hash },
-    push: { commit: hash },
-    run: { threadId: "t", runId: "r", messages: [{ id: "m", role: "user", content: "Mine now" }] },
-    connect: { threadId: "t", runId: "r" },
-    propose: { commit: hash, title: "Mine now" },
-  };
   const queries: Record<string, string[]> = {
     SessionFiles: ["?path=secret.txt"],
     SessionRewinds: [`?turnId=${randomUUID()}`],
@@ -84,17 +67,18 @@ test("every endpoint answers another tenant's session like one that does not exi
   const turnId = randomUUID();
   for (const { method, path, name, resource } of about) {
     const said = new Set<string>();
+    const { body: example = {} } = exampleRequest(endpointNamed(`${resource}.${name}`));
     for (const id of [sessionId, randomUUID()]) {
       const url = path
         .replace("{sessionId}", id)
-        .replace(/\{(turnId|processId)\}/, turnId)
+        .replace(/\{(turnId|processId|discardId)\}/, turnId)
         .replace("{iteration}", "1")
         .replace("{hash}", "0".repeat(64))
         .replace("{name}", "tickets");
       for (const query of queries[resource] ?? queries[name] ?? [""]) {
         const response = await gateway.request(method, url + query, {
           token: EVE,
-          ...(["POST", "PATCH", "PUT"].includes(method) ? { body: bodies[resource] ?? bodies[name] ?? {} } : {}),
+          ...(["POST", "PATCH", "PUT"].includes(method) ? { body: example } : {}),
           headers: { "x-request-id": "same", ...(query === "?afterSeq=0" ? { accept: "text/event-stream" } : {}) },
         });
         const body = await response.text();

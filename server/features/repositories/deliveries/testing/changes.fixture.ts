@@ -36,6 +36,8 @@ export default {
     "SessionDiscards.undo": async (tenant) => {
       const { path, from, to } = await changed(tenant);
       const { discardId } = await tenant.call("SessionDiscards.create", { path, body: { from, to, path: "b.txt" } });
+      // Otherwise the session's totals change later.
+      await tenant.call("SessionChanges.list", { path });
       return { path: { ...path, discardId } };
     },
     "SessionCommits.create": async (tenant) => {
