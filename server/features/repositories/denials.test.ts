@@ -1,6 +1,11 @@
 import { expect, test } from "vitest";
 import type { Member } from "../../core/request/membership.ts";
 import { expectNeeds, expectNeedsMember, memberWithout, outcomeOf, pass, stub } from "../../core/request/testing/access-checks.ts";
+import { SideQuestions } from "../../sessions/api/background/side-questions.ts";
+import { CredentialScopeGuard } from "../../sessions/credential-scope.ts";
+import { BranchOperations } from "./branch/branch-operations.ts";
+import { DiscardsOperations } from "./discards/discards-operations.ts";
+import { PullRequests } from "./pull-requests/pull-requests.ts";
 import { unattendedProposals } from "./pull-requests/unattended-proposals.ts";
 import { RepositoriesOperations } from "./repositories-operations.ts";
 
@@ -60,4 +65,17 @@ test("the login of the gateway's user needs development mode and credential:mana
   expect(await outcomeOf(() => send(true, memberWithout("credential:manage"), url))).toMatch(/^FORBIDDEN/);
   expect(await outcomeOf(() => send(true, memberWithout(), url))).toMatch(/^INVALID_MESSAGE/);
   expect(await outcomeOf(() => send(false, memberWithout("credential:manage"), null))).toBe("passed");
+});
+
+const catalogues = { of: async () => ({ entries: new Map([["claude", { runtime: "acp" }]]), settings: pass }) };
+
+test.each<[string, (call: never) => unknown]>([
+  ["update its branch", (call) => new BranchOperations(stub({})).update(stub({ body: {} }), call)],
+  ["undo a discard", (call) => new DiscardsOperations(stub({}), stub({})).undo(stub({ body: {} }), call)],
+  ["send feedback to its agent", (call) => new PullRequests(stub({})).sendFeedback(undefined, call)],
+  ["have its agent draft a text", (call) => new SideQuestions(stub({ catalogues, storage: {} })).ask("Draft", call)],
+])("only the creator of a session with a personal key can %s", async (_action, send) => {
+  const record = { id: "session", agentType: "claude", createdBy: "ada", credentialScope: "personal" };
+  const session = { record, scope: new CredentialScopeGuard(stub(record), pass) };
+  expect(await outcomeOf(() => send(stub({ session, membership: memberWithout() })))).toMatch(/^FORBIDDEN: .*personal key/);
 });
