@@ -22,7 +22,7 @@ const grant = (status = 200, isValid = () => true): Grant => ({
   answer: async ({ response }) => void response.writeHead(status, { connection: "close" }).end(),
 });
 const ask = ({ url, header }: Pick<ProxyAccess, "url" | "header">, accept = "*/*") =>
-  fetch(`${url}/acme/website.git/info/refs?service=git-upload-pack`, { headers: [header.split(": "), ["accept", accept]] });
+  fetch(`${url}/acme/website.git/info/refs?service=git-upload-pack`, { headers: { ...Object.fromEntries([header.split(": ")]), accept } });
 const statusOf = async (access: Pick<ProxyAccess, "url" | "header">) => (await ask(access)).status;
 
 test("an agent that has outlived the gateway reaches its repository by the same address and key", async () => {
