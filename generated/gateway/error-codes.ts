@@ -67,7 +67,10 @@ export const ERROR_CODES: Readonly<Record<ErrorCode, ErrorCodeFacts>> = {
   SESSION_ARCHIVED: { status: 409, rpcCode: -32020, retryable: false },
   /** The current state of the session, request or connection does not allow this. */
   INVALID_STATE: { status: 409, rpcCode: -32021, retryable: false },
-  /** Another turn is running or queued. Wait until it ends, stop it, or set `whenBusy`. */
+  /**
+   * Another turn is running or queued. Wait until it ends, stop it, or set `whenBusy`. With `retryAfterMs`, a change of the session runs
+   * instead, such as a commit, and there is no turn to stop.
+   */
   TURN_IN_PROGRESS: { status: 409, rpcCode: -32023, retryable: true },
   /** No turn is running in the session. */
   NO_ACTIVE_TURN: { status: 409, rpcCode: -32024, retryable: false },

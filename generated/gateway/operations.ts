@@ -3620,7 +3620,8 @@ export interface SessionFilesOperations<Call> {
    * `file_saved` reports it. The agent is not informed.
    *
    * Fails with `FILE_TOO_LARGE` above `iterationBytes`, with `CONFLICT` if no file can be written at the path, with `FORBIDDEN` below
-   * `.git` and in the personal session of another user, and with `INVALID_STATE` until the session's repository is cloned.
+   * `.git` and in the personal session of another user, and with `INVALID_STATE` until the session's repository is cloned, or while a
+   * slow change runs, such as a commit.
    */
   readonly save: (input: SessionFilesSaveInput, call: Call) => Promise<SessionFilesSaveResult>;
 
@@ -3858,7 +3859,7 @@ export interface SessionBranchNamesOperations<Call> {
   /**
    * Renames the session's branch, in its clone and in `source.branch`. What was pushed or delivered before keeps its name, and pushes go to
    * the branch of an open pull request until that is merged or closed. Fails with `INVALID_STATE` if the session has no `source`,
-   * and while a commit or an update runs.
+   * and while a slow change runs, such as a commit.
    *
    * A name is taken if it is that of the base, the default branch, a tag, or a branch that the session has not created, in any case of its
    * letters. This request then fails with `CONFLICT`, as do a push, a proposal and the delivery of a branch. The message of the detail for

@@ -44,7 +44,14 @@ export function closingError(reason: ClosingReason): GatewayError {
     : new GatewayError("INVALID_STATE", "The session is closing.");
 }
 
-/** Returns the error for a request that meets a change between two turns. */
+/** Returns the error for a change that meets a turn. */
+export function turnInProgress(): GatewayError {
+  return new GatewayError("TURN_IN_PROGRESS", "A turn is running or queued. Wait for its end, or stop it.");
+}
+
+/** Returns the error for a request that meets a change between two turns. `retryAfterMs` tells clients that there is no turn to stop. */
 export function sessionChanging(code: "TURN_IN_PROGRESS" | "INVALID_STATE"): GatewayError {
-  return new GatewayError(code, "A commit or another change of the session is running. Try again when it has ended.");
+  return new GatewayError(code, "A commit or another change of the session is running. Try again when it has ended.", {
+    retryAfterMs: 2000,
+  });
 }

@@ -79,7 +79,10 @@ enum ErrorCode {
   /** The current state of the session, request or connection does not allow this. */
   @httpStatus(409) @rpcCode(-32021) INVALID_STATE,
 
-  /** Another turn is running or queued. Wait until it ends, stop it, or set `whenBusy`. */
+  /**
+   * Another turn is running or queued. Wait until it ends, stop it, or set `whenBusy`. With `retryAfterMs`, a change of the session runs
+   * instead, such as a commit, and there is no turn to stop.
+   */
   @httpStatus(409) @rpcCode(-32023) @retryable TURN_IN_PROGRESS,
 
   /** No turn is running in the session. */

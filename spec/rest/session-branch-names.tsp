@@ -16,7 +16,7 @@ interface SessionBranchNames {
   /**
    * Renames the session's branch, in its clone and in `source.branch`. What was pushed or delivered before keeps its name, and pushes go to
    * the branch of an open pull request until that is merged or closed. Fails with `INVALID_STATE` if the session has no `source`,
-   * and while a commit or an update runs.
+   * and while a slow change runs, such as a commit.
    *
    * A name is taken if it is that of the base, the default branch, a tag, or a branch that the session has not created, in any case of its
    * letters. This request then fails with `CONFLICT`, as do a push, a proposal and the delivery of a branch. The message of the detail for

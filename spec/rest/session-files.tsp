@@ -132,7 +132,8 @@ interface SessionFiles {
    * `file_saved` reports it. The agent is not informed.
    *
    * Fails with `FILE_TOO_LARGE` above `iterationBytes`, with `CONFLICT` if no file can be written at the path, with `FORBIDDEN` below
-   * `.git` and in the personal session of another user, and with `INVALID_STATE` until the session's repository is cloned.
+   * `.git` and in the personal session of another user, and with `INVALID_STATE` until the session's repository is cloned, or while a
+   * slow change runs, such as a commit.
    */
   @summary("Saves a workspace file")
   @put

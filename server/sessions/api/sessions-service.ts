@@ -261,8 +261,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   async archiveSession(_message: ArchiveSessionReceived, call: SessionCall, also?: AlsoStore) {
     const { session } = call;
     if (session.record.archived) return { session: toSession(session.record) };
-    if (session.state.isHeld) session.assertBetweenTurns();
-    if (session.isBusy) throw new GatewayError("TURN_IN_PROGRESS", "A turn is running or queued. Stop it before archiving the session.");
+    session.assertNotBusy();
     await session.close("archived");
     await this.#options.repositories.end(session.record.id);
     try {

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { openTestSessions } from "../testing/test-sessions.ts";
 
 test("an agent can be started without a turn, and then runs the next turn", async () => {
@@ -148,11 +148,29 @@ test("a turn is queued at once during a change between turns, and starts after i
   const { session, agents, accept } = await openTestSessions();
   const commit = Promise.withResolvers<void>();
   const changing = session.betweenTurns(false, () => commit.promise);
-  await expect(session.betweenTurns(false, () => commit.promise)).rejects.toThrow("A commit or another change");
+  await expect(session.betweenTurns(false, () => commit.promise)).rejects.toMatchObject({
+    code: "TURN_IN_PROGRESS",
+    data: { retryAfterMs: 2000 },
+  });
   const { begin, ...reply } = await accept();
   begin();
   expect([reply, session.state.active]).toMatchObject([{ queued: true, position: 1 }, null]);
   commit.resolve();
   await changing;
   (await agents.next()).complete();
+});
+
+test("a change beside turns waits for another change, unless that takes long", async () => {
+  const { session } = await openTestSessions();
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const [commit, save] = [Promise.withResolvers<void>(), vi.fn(async () => undefined)];
+  const changing = session.betweenTurns(false, () => commit.promise);
+  const early = session.besideTurns(save).catch((error: unknown) => error);
+  vi.advanceTimersByTime(5000);
+  expect(await early).toMatchObject({ code: "INVALID_STATE" });
+  const late = session.besideTurns(save);
+  commit.resolve();
+  await Promise.all([changing, late]);
+  expect(save).toHaveBeenCalledOnce();
 });

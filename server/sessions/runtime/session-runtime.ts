@@ -2,13 +2,13 @@ import type { McpServer } from "@agentclientprotocol/sdk";
 import type { RunTurnReceived } from "../../../generated/gateway/handlers.ts";
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
 import type { AgentCommand, StateSnapshot, TurnUsage } from "../../../generated/gateway/types.ts";
+import { withTimeout } from "../../../packages/async/timeout.ts";
 import type { DrivenAgent } from "../../agents/driven-agent.ts";
 import type { BackgroundResult } from "../../agents/runtime/agent-runtime.ts";
 import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import { uncoveredAgents } from "../../billing/budget.ts";
 import { TurnCharges, type TurnCredits } from "../../billing/turn-charges.ts";
 import type { Logger } from "../../core/observability/logger.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { OpenTurns } from "../../core/storage/projections/session-database.ts";
 import { FileVersions } from "../../files/workspace/versions/file-versions.ts";
 import type { FileSave, SaveResult } from "../../files/workspace/versions/save-file.ts";
@@ -17,7 +17,7 @@ import type { SessionDriver } from "../agent/session-driver.ts";
 import { LastSettings } from "../agent/settings/last-settings.ts";
 import { TurnHosts } from "../agent/turn-hosts.ts";
 import { CredentialScopeGuard } from "../credential-scope.ts";
-import { sessionArchived, sessionChanging, sessionNotFound } from "../errors.ts";
+import { sessionArchived, sessionChanging, sessionNotFound, turnInProgress } from "../errors.ts";
 import type { FormerAgent } from "../hosting/agent-hosts.ts";
 import { type ContinuedTurn, continuedState, passOn } from "../hosting/continue-session.ts";
 import type { Subscriber } from "../log/broadcaster.ts";
@@ -44,6 +44,9 @@ import { SessionWorkspace } from "./session-workspace.ts";
 import { type ApprovalHooks, TurnControl } from "./turn-control.ts";
 import { type AcceptTerms, type TurnAcceptance, TurnIntake } from "./turn-intake.ts";
 import { TurnQueue } from "./turn-queue.ts";
+
+/** Time for which a request waits for another change of its session, in ms. The hooks of a commit may run longer than a proxy waits. */
+const CHANGE_WAIT_MS = 5000;
 
 /** The `SessionHooks` that a session calls. */
 export interface RuntimeHooks extends ApprovalHooks {
@@ -314,9 +317,13 @@ export class SessionRuntime {
     await this.#runChange(withoutAgent ? "close" : "hold", change);
   }
 
-  /** Like `betweenTurns`, but also while a turn runs. Waits for other changes. @throws GatewayError SESSION_NOT_FOUND, SESSION_ARCHIVED */
+  /**
+   * Like `betweenTurns`, but also while a turn runs. Waits for other changes, unless one takes long.
+   *
+   * @throws GatewayError SESSION_NOT_FOUND, SESSION_ARCHIVED, INVALID_STATE
+   */
   async besideTurns(change: () => Promise<void>): Promise<void> {
-    while (this.#change !== null) await this.#change;
+    while (this.#change !== null) await withTimeout(this.#change, CHANGE_WAIT_MS, () => sessionChanging("INVALID_STATE"));
     this.assertChangeable();
     await this.#runChange("beside", change);
   }
@@ -347,10 +354,14 @@ export class SessionRuntime {
   /** Checks that the session can be changed now. @throws GatewayError SESSION_NOT_FOUND, SESSION_ARCHIVED, TURN_IN_PROGRESS */
   assertBetweenTurns(): void {
     this.assertChangeable();
+    this.assertNotBusy();
+    if (this.#loop.state.active !== null) throw turnInProgress();
+  }
+
+  /** @throws GatewayError TURN_IN_PROGRESS if `isBusy` */
+  assertNotBusy(): void {
     if (this.#change !== null && this.#loop.state.active === null) throw sessionChanging("TURN_IN_PROGRESS");
-    if (this.isBusy || this.#loop.state.active !== null) {
-      throw new GatewayError("TURN_IN_PROGRESS", "A turn is running or queued. Wait for its end, or stop it.");
-    }
+    if (this.isBusy) throw turnInProgress();
   }
 
   /** Appends events that are not part of a turn. */

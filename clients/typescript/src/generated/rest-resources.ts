@@ -3221,7 +3221,8 @@ export class SessionFilesRest {
    * `file_saved` reports it. The agent is not informed.
    *
    * Fails with `FILE_TOO_LARGE` above `iterationBytes`, with `CONFLICT` if no file can be written at the path, with `FORBIDDEN` below
-   * `.git` and in the personal session of another user, and with `INVALID_STATE` until the session's repository is cloned.
+   * `.git` and in the personal session of another user, and with `INVALID_STATE` until the session's repository is cloned, or while a
+   * slow change runs, such as a commit.
    *
    * Requires `session:write`. `PUT /api/v1/sessions/{sessionId}/files/raw`.
    */
@@ -3747,7 +3748,7 @@ export class SessionBranchNamesRest {
   /**
    * Renames the session's branch, in its clone and in `source.branch`. What was pushed or delivered before keeps its name, and pushes go to
    * the branch of an open pull request until that is merged or closed. Fails with `INVALID_STATE` if the session has no `source`,
-   * and while a commit or an update runs.
+   * and while a slow change runs, such as a commit.
    *
    * A name is taken if it is that of the base, the default branch, a tag, or a branch that the session has not created, in any case of its
    * letters. This request then fails with `CONFLICT`, as do a push, a proposal and the delivery of a branch. The message of the detail for

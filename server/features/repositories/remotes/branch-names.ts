@@ -8,7 +8,6 @@ import { eventEntry } from "../../../core/storage/journal-entry.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
 import { readInside } from "../../../files/workspace/workspace-path.ts";
 import { expectCloned, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
-import { sessionChanging } from "../../../sessions/errors.ts";
 import type { CheckpointedSession } from "../../../sessions/git/checkpoints.ts";
 import { configVariables, expectSuccess, Git, GitError } from "../../../sessions/git/git.ts";
 import type { GitPlace } from "../../../sessions/git/git-sandboxes.ts";
@@ -52,8 +51,6 @@ export class BranchNames implements rest.SessionBranchNamesOperations<SessionCal
       throw invalidField("/name", "must be valid for a branch", `${name} is not valid for a branch, or is reserved. Choose another name.`);
     }
     expectCloned(session);
-    // Hooks may run longer than a proxy waits.
-    if (session.state.isHeld) throw sessionChanging("INVALID_STATE");
     await session.besideTurns(() =>
       reportingGitErrors(async () => {
         const former = await this.follow(tenantId, session);

@@ -39,14 +39,14 @@ export function useDiscarding({ sessionId, failure, prompt, send }: Request): Di
       .finally(() => setBusy(false));
   };
   const close = () => setError(null);
-  const { code, details = [] } = error instanceof GatewayError ? error : {};
+  const { code, details = [], retryAfterMs } = error instanceof GatewayError ? error : {};
   const ask = ["Ask the agent", () => askAgent(sessionId, prompt)] as const;
   const remedies = (): readonly (readonly [string, () => void])[] => {
     if (details.some(({ path }) => path === "/body/overwrite")) return [["Discard them and undo", () => start(true)]];
     if (code === "CONFLICT" || code === "FILE_NOT_FOUND")
       return [ask, ["Review it again", () => open({ page: "changes", sessionId }, true)]];
     if (code === "INVALID_STATE") return [["Try again", start], ask];
-    if (code === "TURN_IN_PROGRESS")
+    if (code === "TURN_IN_PROGRESS" && retryAfterMs === undefined)
       return [
         ["Stop the turn", () => attempt(client.stopTurn({ sessionId }))],
         ["Try again", start],

@@ -32,7 +32,7 @@ async function prepared(source: object | null = null) {
   const branches = new SessionBranches(layout, async () => undefined);
   const record = { id: ID, source, repository: source ? null : { owner: "acme", name: "shop", ref: "v1" } };
   const log = { whenPersisted: async () => undefined };
-  const session = { record, log, state: {}, deletion: null, besideTurns: (work: () => Promise<void>) => work() };
+  const session = { record, log, deletion: null, besideTurns: (work: () => Promise<void>) => work() };
   const remote = { tenantId: "acme", kind: "github" };
   const sandboxes: PusherOptions["sandboxes"] = { use: (_tenantId, _session, _given, work) => work(stub({ sandbox: OUTSIDE, workspace })) };
   const setFields = async (_tenantId: string, _id: string, fields: object) => Object.assign(record, fields);

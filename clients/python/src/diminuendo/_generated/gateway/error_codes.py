@@ -27,7 +27,8 @@
 - `SESSION_NOT_FOUND`: The session does not exist in the caller's tenant.
 - `SESSION_ARCHIVED`: The session is archived. Unarchive it first.
 - `INVALID_STATE`: The current state of the session, request or connection does not allow this.
-- `TURN_IN_PROGRESS`: Another turn is running or queued. Wait until it ends, stop it, or set `whenBusy`.
+- `TURN_IN_PROGRESS`: Another turn is running or queued. Wait until it ends, stop it, or set `whenBusy`. With `retryAfterMs`, a change of the session runs
+  instead, such as a commit, and there is no turn to stop.
 - `NO_ACTIVE_TURN`: No turn is running in the session.
 - `QUESTION_NOT_FOUND`: The question or permission request is not open. It may have been answered already.
 - `FILE_NOT_FOUND`: The file does not exist in the session or, if it was uploaded, in the caller's tenant.

@@ -2411,7 +2411,8 @@ class SyncSessionFilesOperations:
         `file_saved` reports it. The agent is not informed.
 
         Fails with `FILE_TOO_LARGE` above `iterationBytes`, with `CONFLICT` if no file can be written at the path, with `FORBIDDEN` below
-        `.git` and in the personal session of another user, and with `INVALID_STATE` until the session's repository is cloned.
+        `.git` and in the personal session of another user, and with `INVALID_STATE` until the session's repository is cloned, or while a
+        slow change runs, such as a commit.
 
         `PUT /api/v1/sessions/{sessionId}/files/raw`. Requires `session:write`.
 
@@ -4180,7 +4181,7 @@ class SyncSessionBranchNamesOperations:
     ) -> BranchName:
         """Renames the session's branch, in its clone and in `source.branch`. What was pushed or delivered before keeps its name, and pushes go to
         the branch of an open pull request until that is merged or closed. Fails with `INVALID_STATE` if the session has no `source`,
-        and while a commit or an update runs.
+        and while a slow change runs, such as a commit.
 
         A name is taken if it is that of the base, the default branch, a tag, or a branch that the session has not created, in any case of its
         letters. This request then fails with `CONFLICT`, as do a push, a proposal and the delivery of a branch. The message of the detail for
