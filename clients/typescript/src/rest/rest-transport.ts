@@ -110,26 +110,38 @@ export class RestTransport implements RestCaller {
     const onProgress = route.isSlow ? (options.onProgress ?? this.#onProgress) : undefined;
     const waiting = { ...keyed, [PREFER]: waitPreference(this.timeoutMs, onProgress !== undefined) };
     let isReplayed: boolean | undefined;
-    let retriesUntil = 0;
+    let retriesUntil: number | undefined;
+    const patience = () =>
+      route.isSlow && this.#maxRetries > 0 ? performance.now() + preferredWaitMs(waiting[PREFER]) + this.timeoutMs : 0;
+    // The work may have begun before any response, unless nothing was sent.
+    const onFailure = (error: unknown) => {
+      if (unsentOf(error) === null) retriesUntil ??= patience();
+    };
     for (;;) {
       let nextAt = performance.now() + MIN_WAIT_MS;
       try {
-        const { isProgress, ...answer } = await this.#retried<Body>(route, waiting, options, "keyed");
+        const { isProgress, ...answer } = await this.#retried<Body>(route, waiting, options, "keyed", onFailure);
         isReplayed ??= answer.isReplayed;
-        if (isProgress && this.#maxRetries > 0) retriesUntil = performance.now() + preferredWaitMs(waiting[PREFER]) + this.timeoutMs;
+        if (isProgress) retriesUntil = patience();
         if (isProgress) onProgress?.(answer.body as RequestProgress);
         else if (route.isSlow || answer.status !== 202) return { ...answer, isReplayed };
       } catch (error) {
         // A rate limit does not stop work that has begun, and after a restart the next gateway does it.
         const isLimited = isReplayed !== undefined && error instanceof RestError && error.code === "RATE_LIMITED" && route.isSlow;
-        if (!isLimited && !(performance.now() + askedDelay(error) < retriesUntil && mayRetry(error, "keyed", false))) throw error;
+        if (!isLimited && !(performance.now() + askedDelay(error) < (retriesUntil ?? 0) && mayRetry(error, "keyed", false))) throw error;
         nextAt += askedDelay(error);
       }
       await pause(Math.max(nextAt - performance.now(), 0), options.signal);
     }
   }
 
-  async #retried<Body>(route: Route, input: object, options: RequestOptions, retryPolicy: RetryPolicy): Promise<AttemptAnswer<Body>> {
+  async #retried<Body>(
+    route: Route,
+    input: object,
+    options: RequestOptions,
+    retryPolicy: RetryPolicy,
+    onFailure?: (error: unknown) => void,
+  ): Promise<AttemptAnswer<Body>> {
     const request = httpRequest(this.#base, route, input);
     /** The loss of an earlier attempt that may have taken effect. A later one that was not sent must not hide it. */
     let uncertain: ConnectionLostError | null = null;
@@ -142,6 +154,7 @@ export class RestTransport implements RestCaller {
         if (route.method === "POST" && sessionId !== undefined) for (const expect of this.streams) expect(sessionId, sentAt);
         return answer;
       } catch (error) {
+        onFailure?.(error);
         const asked = askedDelay(error);
         const isOver =
           !(attempt < this.#maxRetries) || asked > Math.min(this.delays.maxDelayMs, this.timeoutMs) || options.signal?.aborted === true;

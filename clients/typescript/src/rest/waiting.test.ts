@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { ScriptedHttpGateway } from "../../../testing/scripted-http-gateway.ts";
 import { rejection, stopClock } from "../testing/test-client.ts";
 import { RestClient } from "./rest-client.ts";
@@ -53,15 +53,24 @@ test("a slow request reports its progress, outlasts a rate limit, and ends with 
   expect(last.headers).toMatchObject({ prefer: "wait=2", "idempotency-key": first.headers["idempotency-key"] });
 });
 
-test("a slow request that has begun outlasts a restart, beyond its retries", async () => {
+test("a slow request outlasts a restart before and after its first progress, beyond its retries", async () => {
   const gateway = await ScriptedHttpGateway.start();
   const clock = stopClock();
   const next = () => clock.advanceUntil(gateway.next());
   const rest = new RestClient({ url: gateway.url, maxRetries: 1, retry: { minDelayMs: 1 } });
   const result = rest.sessions.rewind({ sessionId: "s", body: { turnId: "t" } });
-  (await gateway.next()).answer(202, { step: "Working" }, { "content-type": "application/vnd.diminuendo.progress+json" });
+  (await gateway.next()).answer(502, {});
+  (await next()).answer(502, {});
+  (await next()).answer(202, { step: "Working" }, { "content-type": "application/vnd.diminuendo.progress+json" });
   (await next()).drop();
   (await next()).answer(502, {});
   (await next()).answer(202, { turnId: "t" });
   expect((await result).body).toEqual({ turnId: "t" });
+});
+
+test("a slow request that was never sent has only its retries", async () => {
+  const fetch = vi.fn(() => Promise.reject(Object.assign(new Error("Refused."), { code: "ECONNREFUSED", syscall: "connect" })));
+  const rest = new RestClient({ url: "http://gateway.example", fetch, maxRetries: 1, retry: { minDelayMs: 1 } });
+  await expect(rest.sessions.rewind({ sessionId: "s", body: { turnId: "t" } })).rejects.toThrow("No connection was made");
+  expect(fetch).toHaveBeenCalledTimes(2);
 });
