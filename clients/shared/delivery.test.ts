@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { GatewayError, type RestClient } from "#sdk";
-import { deliver, type Plan, remediesFor } from "./delivery.ts";
+import { GatewayError, type RestClient, type Session } from "#sdk";
+import { deliver, type Plan, planOf, remediesFor } from "./delivery.ts";
 import { nextStep, type Situation } from "./next-step.ts";
 
 const changes = { head: "b", checkpoint: "c", hasUncommitted: false, commits: [{ commit: "b", subject: "Fix" }] };
@@ -36,6 +36,18 @@ test.each<[string, object, string | undefined]>([
   expect(nextStep({ ...usual, ...situation } as Situation)).toBe(step);
 });
 
+test.each<[string, object, object, object]>([
+  ["a commit without personal files", {}, { message: "Fix" }, { commit: { message: "Fix", tree: "t", omitPersonal: true }, head: "b" }],
+  ["all files", {}, { message: "Fix", files: "all" }, { commit: { omitPersonal: false } }],
+  ["chosen files", {}, { message: "Fix", files: ["a.js"] }, { commit: { paths: ["a.js"] } }],
+  ["the checkpoint to apply", {}, { way: "apply" }, { commit: undefined, head: "c", proposal: undefined }],
+  ["no unchanged proposal", open({ title: "Fix", base: "main" }).session, { title: "Fix", base: "main" }, { proposal: undefined }],
+  ["the title of the open pull request", open({ title: "Fix" }).session, { body: "" }, { proposal: { title: "Fix", body: "" } }],
+  ["a push back", { source: { remote: "origin", head: "login", pullRequest: 4 } }, { way: "push" }, { pushBack: true }],
+])("a plan has %s", (_, session, choices, plan) => {
+  expect(planOf(session as Session, { ...changes, to: "t" }, { way: "pull_request", ...choices })).toMatchObject(plan);
+});
+
 test("a delivery sends the new commit, with hooks, unless a hook has changed it; a failure names its step", async () => {
   const error = new Error("Offline.");
   const run = async (receipt: object) => {
@@ -64,4 +76,9 @@ test.each([
 ] as const)("%s with %s and %j has its remedies", (step, code, paths, remedies) => {
   const error = new GatewayError({ code, message: "Failed.", details: paths.map((path) => ({ path, message: "" })) });
   expect(remediesFor({ step, error }, ["merge", "branch", "apply"])).toEqual(remedies);
+});
+
+test("a commit that meets another one has no turn to stop", () => {
+  const error = new GatewayError({ code: "TURN_IN_PROGRESS", message: "Failed.", retryAfterMs: 2000 });
+  expect(remediesFor({ step: "commit", error }, [])).toEqual(["retry"]);
 });

@@ -1,5 +1,29 @@
-import type { CommitReceipt, NewCommit, PullRequestProposal, RequestProgress, RestClient, SessionPullRequest } from "#sdk";
-import type { Way } from "./next-step.ts";
+import type {
+  ChangedFilePage,
+  CommitReceipt,
+  Draft,
+  NewCommit,
+  PullRequestProposal,
+  RequestProgress,
+  RestClient,
+  Session,
+  SessionPullRequest,
+} from "#sdk";
+import { randomId } from "#sdk/shared/random-id";
+import { ownPullRequest, updatedSource, type Way } from "./next-step.ts";
+
+/** The commit message, and the title and description of the pull request. */
+export type Texts = Partial<Pick<Draft, "message" | "title" | "body">>;
+
+/** Names of the steps while they run. */
+export const ACTIVITIES: Readonly<Record<Way, string>> = {
+  commit: "Committing",
+  pull_request: "Pushing",
+  push: "Pushing",
+  merge: "Merging",
+  branch: "Creating the branch",
+  apply: "Applying",
+};
 
 /** The requests that deliver the work of a session. It is JSON, so that a page can continue it after a reload. */
 export interface Plan {
@@ -20,6 +44,53 @@ export interface Plan {
   /** Applies only to the first step, so that skipping `pre-commit` does not skip `pre-push`. */
   readonly skipHooks?: boolean | undefined;
   readonly skipSigning?: boolean | undefined;
+}
+
+/** What the user has chosen for a delivery. By default, a push goes back to the pull request that the session began from. */
+interface Choices extends Pick<Plan, "way" | "pushBack" | "replaces" | "skipHooks" | "skipSigning"> {
+  /** Without it, nothing is committed. */
+  readonly message?: string | undefined;
+  /** The files to commit; by default all but the personal ones. */
+  readonly files?: string[] | "all" | undefined;
+  readonly title?: string | undefined;
+  readonly body?: string | undefined;
+  readonly base?: string | undefined;
+  readonly draft?: boolean | undefined;
+  readonly ownLogin?: string | undefined;
+}
+
+/** Returns the plan of a new attempt. @param changes those that the user has reviewed */
+export function planOf(
+  session: Pick<Session, "id" | "source" | "pullRequest">,
+  { to: tree, head, checkpoint }: Pick<ChangedFilePage, "to" | "head" | "checkpoint">,
+  choices: Choices,
+): Plan {
+  const { way, message, files, ownLogin, replaces, skipHooks, skipSigning } = choices;
+  const selection = Array.isArray(files) ? { paths: files } : { omitPersonal: files !== "all" };
+  return {
+    sessionId: session.id,
+    key: randomId(),
+    way,
+    commit: message === undefined ? undefined : { message, tree, ...selection },
+    head: way === "apply" ? checkpoint : (head ?? ""),
+    proposal: way === "pull_request" ? proposalOf(choices, ownPullRequest(session)) : undefined,
+    login: ownLogin === undefined ? undefined : { repositoryId: session.source?.repositoryId ?? "", ownLogin },
+    pushBack: way === "push" && (choices.pushBack ?? updatedSource(session) !== undefined),
+    replaces,
+    skipHooks,
+    skipSigning,
+  };
+}
+
+/** Omits unchanged fields, as somebody may have edited them at the server. Returns undefined if that leaves none. Pure. */
+function proposalOf(choices: Choices, existing: SessionPullRequest | undefined): Plan["proposal"] {
+  const { title = existing?.title ?? "", body, base, draft } = choices;
+  const changed = {
+    ...(body !== undefined && { body }),
+    ...(base !== undefined && base !== existing?.base && { base }),
+    ...(draft !== undefined && draft !== existing?.draft && { draft }),
+  };
+  return title === existing?.title && Object.keys(changed).length === 0 ? undefined : { title, ...changed };
 }
 
 /** The results of the steps that have run. With `committed.expectedTree`, a hook has changed the commit, and it was not sent. */
@@ -112,7 +183,13 @@ const BY_CODE: Readonly<Record<string, readonly Remedy[]>> = {
 
 /** Returns the actions that solve a failure, the most useful one first. Pure. @param ways those that are possible */
 export function remediesFor({ step, error }: NonNullable<Outcome["failure"]>, ways: readonly Way[]): Remedy[] {
-  const { code = "", details = [] } = error as { code?: string; details?: readonly { path: string }[] };
+  const {
+    code = "",
+    details = [],
+    retryAfterMs,
+  } = error as { code?: string; details?: readonly { path: string }[]; retryAfterMs?: number };
+  // Another commit is running, which cannot be stopped.
+  if (code === "TURN_IN_PROGRESS" && retryAfterMs !== undefined) return ["retry"];
   const paths = details.map(({ path }) => path);
   const remedies = paths.map((path) => BY_DETAIL[path]).find(Boolean) ?? BY_CODE[code] ?? remediesOfStep(step, code, paths);
   const isWay = (remedy: Remedy): remedy is Remedy & Way => ["push", "merge", "branch", "apply"].includes(remedy);

@@ -2,12 +2,9 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
-import type { Draft } from "#sdk";
 import { readTextSync } from "../../../../packages/text-files/decode-text.ts";
+import type { Texts } from "../../../shared/delivery.ts";
 import { CommandError } from "../../errors.ts";
-
-/** The commit message, and the title and description of the pull request. */
-export type Texts = Partial<Pick<Draft, "message" | "title" | "body">>;
 
 const HEADINGS = { message: "=== Commit message ===", title: "=== Title ===", body: "=== Description ===" };
 const INTRODUCTION = "Edit the texts below their headings. An empty message or title cancels.";

@@ -1,7 +1,6 @@
-import { randomUUID } from "node:crypto";
 import type { ChangedFilePage, RestClient } from "#sdk";
-import { deliver, type Outcome, type Plan, type Remedy, remediesFor } from "../../../shared/delivery.ts";
-import { hasWork, nextStep, ownPullRequest, readWays, rememberWay, type Step, updatedSource, type Way } from "../../../shared/next-step.ts";
+import { ACTIVITIES, deliver, type Outcome, type Plan, planOf, type Remedy, remediesFor, type Texts } from "../../../shared/delivery.ts";
+import { hasWork, nextStep, ownPullRequest, readWays, rememberWay, type Step, type Way } from "../../../shared/next-step.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
@@ -11,16 +10,7 @@ import { askForLogin, currentSession, REPLACES_OPTION, SKIP_OPTIONS, skippedStep
 import { COMMON, SESSION } from "../../options/shared-options.ts";
 import type { Result } from "../../output.ts";
 import { harmless } from "../../style.ts";
-import { type Texts, TextsFile } from "./ship-texts.ts";
-
-const ACTIVITIES = {
-  commit: "Committing",
-  pull_request: "Pushing",
-  push: "Pushing",
-  merge: "Merging into your folder",
-  branch: "Bringing the branch to your folder",
-  apply: "Applying the work to your files",
-};
+import { TextsFile } from "./ship-texts.ts";
 
 /** Commands for the steps that follow a delivery, and for the remedies that the text of an error does not name. */
 const COMMAND_LINES: Readonly<Partial<Record<Step | Remedy, string>>> = {
@@ -77,7 +67,6 @@ export const COMMANDS = [
       if (chosen !== undefined && chosen !== "commit" && !ways.includes(chosen))
         throw new UsageError(`--how must be one of these for this session: ${[...ways, "commit"].join(", ").replace("_", "-")}.`);
       const step = chosen ?? nextStep({ session, ways, changes, branch, deliveries: [] });
-      const fields = { ...(base !== undefined && { base }), ...(draft && { draft }) };
       const editsProposal = (title ?? body ?? base) !== undefined || Boolean(draft);
       if (editsProposal && step !== "pull_request") throw new UsageError("--title, --body, --base and --draft need --how pull-request.");
       if (step === undefined || !Object.hasOwn(ACTIVITIES, step)) return undelivered(step, sessionId);
@@ -90,28 +79,19 @@ export const COMMANDS = [
       if (way === "push" || way === "pull_request") checkPublished(changes, Boolean(all));
       if (!commits && message !== undefined) report("There is nothing to commit, so --message is not used.");
 
-      const existing = ownPullRequest(session);
-      const proposes = way === "pull_request" && existing === undefined;
+      const proposes = way === "pull_request" && ownPullRequest(session) === undefined;
       const repositoryId = session.source?.repositoryId ?? "";
       if (proposes && ownLogin !== undefined) await askForLogin(rest, repositoryId, ownLogin);
       const file = new TextsFile(sessionId);
       const given = { ...(commits && { message }), ...(proposes && { title, body }) };
       const texts = await completeTexts(rest, sessionId, given, file, !options.yes && process.stdin.isTTY && process.stdout.isTTY);
-      const description = texts.body ?? body;
-      const plan: Plan = {
-        sessionId,
-        key: randomUUID(),
-        way,
-        commit: commits ? { message: texts.message ?? "", tree: changes.to, omitPersonal: !all } : undefined,
-        head: way === "apply" ? changes.checkpoint : (changes.head ?? ""),
-        proposal:
-          proposes || editsProposal
-            ? { title: texts.title ?? title ?? existing?.title ?? "", ...(description !== undefined && { body: description }), ...fields }
-            : undefined,
-        pushBack: way === "push" && updatedSource(session) !== undefined,
-        replaces,
+      const choices = { way, files: all ? ("all" as const) : undefined, title, body, base, draft: draft || undefined, replaces };
+      const plan = planOf(session, changes, {
+        ...choices,
+        ...texts,
+        message: commits ? texts.message : undefined,
         ...skippedSteps(options),
-      };
+      });
       const outcome = await deliver(rest, plan, (begun, progress) => printProgress(progress ?? { step: ACTIVITIES[begun] }));
       const { committed, sent, failure } = outcome;
       const { message: _used, ...ofProposal } = texts;

@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { ChangedFilePage, DeliveryWays, Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
+import { ACTIVITIES } from "../../../../shared/delivery.ts";
 import { hasWork, nextStep, possibleWays, readWays, type Step, usualWay, type Way } from "../../../../shared/next-step.ts";
 import { connection } from "../../gateway/client.ts";
 import { mayChange } from "../../gateway/may-change.ts";
@@ -20,7 +21,7 @@ import { lastChangeOf } from "../use-changes.ts";
 import { DeliveryDialog, OutcomeDialog } from "./delivery-dialog.tsx";
 import { type Run, readBranch, runOf } from "./delivery-run.ts";
 import { savePatch } from "./run-status.tsx";
-import { ACTIVITIES, wayName } from "./way-texts.ts";
+import { wayName } from "./way-texts.ts";
 
 /** The next step for the work of a session as a button, and the other ways in its menu. */
 export function DeliveryButton({ session, view }: { session: Session; view: SessionView }): JSX.Element | null {

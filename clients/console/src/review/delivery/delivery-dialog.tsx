@@ -1,9 +1,8 @@
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { ChangedFilePage, DeliveryWays, Session, SessionPullRequest } from "#sdk";
-import { randomId } from "#sdk/shared/random-id";
+import type { ChangedFilePage, DeliveryWays, Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
-import type { Outcome, Plan } from "../../../../shared/delivery.ts";
+import { ACTIVITIES, type Outcome, type Plan, planOf, type Texts } from "../../../../shared/delivery.ts";
 import { hasWork, ownPullRequest, rememberWay, updatedSource, type Way } from "../../../../shared/next-step.ts";
 import { CopyButton } from "../../content/code-block.tsx";
 import { visibleText } from "../../content/visible-text.tsx";
@@ -24,8 +23,8 @@ import { readBranch, runOf, startRun } from "./delivery-run.ts";
 import { chosenPaths, FileChoice } from "./file-choice.tsx";
 import { HookChanges, Remedies } from "./run-status.tsx";
 import { DraftField, DraftNote, ProposalFields } from "./text-fields.tsx";
-import { type Texts, useTexts } from "./use-texts.ts";
-import { ACTIVITIES, effectOf, switchCommand, wayName } from "./way-texts.ts";
+import { useTexts } from "./use-texts.ts";
+import { effectOf, switchCommand, wayName } from "./way-texts.ts";
 
 /** Maximum number of files that are listed. With more, all but the personal ones are committed. */
 const MAX_LISTED = 1000;
@@ -81,26 +80,27 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
   const submit = (fields: Partial<Plan> = {}) => {
     if (!isReady || form.current?.reportValidity() !== true) return;
     const values = Object.fromEntries(new FormData(form.current)) as Partial<Record<string, string>>;
-    const { message = "", ownLogin } = values;
-    const { to: tree, head, checkpoint } = loaded.uncommitted;
+    const { message, title, body, base, draft, ownLogin } = values;
     // A draft that arrives later must not replace what was confirmed.
     texts.keep(Object.fromEntries(needed.map((name) => [name, values[name]])));
     const isSameStep = failure?.step === (commits ? "commit" : way);
     // A way that only gets around a failure is not the person's choice.
     if (way === chosen && way !== ways.ways[0]) void rememberWay(rest, session, way);
-    void startRun({
-      sessionId,
-      key: randomId(),
+    const plan = planOf(session, loaded.uncommitted, {
       way,
-      commit: commits ? { message, tree, ...(paths === undefined ? { omitPersonal: true } : { paths }) } : undefined,
-      head: way === "apply" ? checkpoint : (head ?? ""),
-      proposal: way === "pull_request" ? proposalOf(values, existing) : undefined,
-      login: ownLogin === undefined ? undefined : { repositoryId: source?.repositoryId ?? "", ownLogin },
-      pushBack: isBack,
+      message,
+      files: paths,
+      title,
+      // The description of an open pull request is not shown, so an empty one keeps it.
+      body: body || undefined,
+      base,
+      draft: draft === "on",
+      ownLogin,
+      pushBack,
       ...(isSameStep && { skipHooks: run?.plan.skipHooks, replaces: run?.plan.replaces }),
       skipSigning: run?.plan.skipSigning,
-      ...fields,
     });
+    void startRun({ ...plan, ...fields });
   };
   // The person may confirm before the files are listed.
   const [waiting, setWaiting] = useState<Partial<Plan> | null>(null);
@@ -222,14 +222,6 @@ function BaseConflicts({ sessionId, onClose }: { sessionId: string; onClose: () 
       </Button>
     </p>
   );
-}
-
-/** Omits unchanged fields, as somebody may have edited them at the server. Returns undefined if that leaves none. Pure. */
-function proposalOf(values: Partial<Record<string, string>>, existing: SessionPullRequest | undefined): Plan["proposal"] {
-  const { title = "", body = "", base = "" } = values;
-  const draft = values["draft"] === "on";
-  const changed = { ...(body !== "" && { body }), ...(base !== existing?.base && { base }), ...(draft !== existing?.draft && { draft }) };
-  return title === existing?.title && Object.keys(changed).length === 0 ? undefined : { title, ...changed };
 }
 
 interface OutcomeDialogProps {

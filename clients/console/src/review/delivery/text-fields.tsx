@@ -1,9 +1,10 @@
 import type { JSX } from "preact";
 import type { SessionPullRequest } from "#sdk";
+import type { Texts } from "../../../../shared/delivery.ts";
 import { Button } from "../../ui/button.tsx";
 import { Field } from "../../ui/form.tsx";
 import { Dot } from "../../ui/status.tsx";
-import type { DraftedTexts, Texts } from "./use-texts.ts";
+import type { DraftedTexts } from "./use-texts.ts";
 
 const FIELDS = {
   message: { label: "Commit message", maxLength: 65_536, rows: 3, required: true },

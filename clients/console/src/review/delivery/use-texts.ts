@@ -1,20 +1,18 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Draft } from "#sdk";
+import type { Texts } from "../../../../shared/delivery.ts";
 import { rest } from "../../gateway/rest.ts";
 import { draftOf } from "../../page/drafts.ts";
 
-/** The commit message, and the title and description of the pull request. */
-export type Texts = Pick<Draft, "message" | "title" | "body">;
-
 /** The texts of a delivery. Those that the person has typed or confirmed survive a reload, and no draft replaces them. */
 export interface DraftedTexts {
-  readonly own: Partial<Texts>;
+  readonly own: Texts;
   /** Null until the plain texts have arrived. */
   readonly draft: Draft | null;
   readonly isDrafting: boolean;
   /** Reason why the agent has not drafted them. */
   readonly problem: string | undefined;
-  readonly keep: (texts: Partial<Texts>) => void;
+  readonly keep: (texts: Texts) => void;
   readonly retry: () => void;
 }
 
@@ -47,7 +45,7 @@ export function useTexts(sessionId: string, needed: readonly (keyof Texts)[], pa
       .then((problem) => stop.signal.aborted || setStatus({ isDrafting: false, problem: problem?.message }));
     return () => stop.abort();
   }, [isWanted, attempt]);
-  const keep = (texts: Partial<Texts>) => {
+  const keep = (texts: Texts) => {
     stored.value = JSON.stringify({ ...parsed(stored.value), ...texts });
   };
   const retry = () => {
@@ -64,6 +62,6 @@ export function forgetTexts(sessionId: string, names: readonly string[]): void {
   stored.value = kept.length === 0 ? "" : JSON.stringify(Object.fromEntries(kept));
 }
 
-function parsed(json: string): Partial<Texts> {
-  return JSON.parse(json || "{}") as Partial<Texts>;
+function parsed(json: string): Texts {
+  return JSON.parse(json || "{}") as Texts;
 }

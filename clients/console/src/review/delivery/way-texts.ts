@@ -10,16 +10,6 @@ const NAMES = {
   apply: "Apply to my working files",
 };
 
-/** Names of the steps while they run. */
-export const ACTIVITIES: Readonly<Record<Way, string>> = {
-  commit: "Committing",
-  pull_request: "Pushing",
-  push: "Pushing",
-  merge: "Merging",
-  branch: "Creating the branch",
-  apply: "Applying",
-};
-
 /** Returns the name of a way, for buttons and titles. Pure. */
 export function wayName(way: Way, session: Pick<Session, "source" | "pullRequest">): string {
   const began = updatedSource(session);
