@@ -46,7 +46,7 @@ export interface Plan {
   readonly skipSigning?: boolean | undefined;
 }
 
-/** What the user has chosen for a delivery. By default, a push goes back to the pull request that the session began from. */
+/** The choices of the user for a delivery. By default, a push goes back to the pull request that the session began from. */
 interface Choices extends Pick<Plan, "way" | "pushBack" | "replaces" | "skipHooks" | "skipSigning"> {
   /** Without it, nothing is committed. */
   readonly message?: string | undefined;

@@ -1,4 +1,6 @@
 import type { AddressInfo } from "node:net";
+import { LIMITS } from "../../generated/gateway/limits.ts";
+import { waitAtMost } from "../../packages/async/timeout.ts";
 import type { NamedModule } from "../core/modules/module.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import { Metrics } from "../core/observability/metrics.ts";
@@ -117,6 +119,11 @@ export async function startApp({ listener, metrics = new Metrics(), now = Date.n
         for (const session of sessions) session.drain();
       });
       if (core.cluster !== null) await unlessFenced(core.cluster.resumed);
+      if (isHandedOver) {
+        // The next gateway would start the turns behind a commit before its client repeats it.
+        const changes = (await parts.directory.all()).map((session) => session.drainChange());
+        await waitAtMost(Promise.all(changes), LIMITS.shutdownTime / 2);
+      }
       await Promise.all([jobs.journalReaders.close(), jobs.runner.close(), tenants.purges.close()]);
       await Promise.all(all.map((module) => module.stop?.()));
       await unlessFenced(Promise.all((await ending()).map((session) => session.close("shutdown"))));

@@ -49,7 +49,7 @@ export function turnInProgress(): GatewayError {
   return new GatewayError("TURN_IN_PROGRESS", "A turn is running or queued. Wait for its end, or stop it.");
 }
 
-/** Returns the error for a request that meets a change between two turns. `retryAfterMs` tells clients that there is no turn to stop. */
+/** Returns the error for a request that meets a change between two turns. `retryAfterMs` distinguishes it from a turn. */
 export function sessionChanging(code: "TURN_IN_PROGRESS" | "INVALID_STATE"): GatewayError {
   return new GatewayError(code, "A commit or another change of the session is running. Try again when it has ended.", {
     retryAfterMs: 2000,

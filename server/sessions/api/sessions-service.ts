@@ -24,7 +24,7 @@ import type { FirstTurn } from "../../agents/model/session-title.ts";
 import type { Podium } from "../../agents/podium/podium.ts";
 import type { CreditLedger } from "../../billing/credit-ledger.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
-import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { invalidField } from "../../core/request/gateway-error.ts";
 import { checkSettingFields } from "../../core/request/known-fields.ts";
 import { checkPreconditions, hasPreconditions, type Preconditions } from "../../core/request/resource.ts";
 import { readersOf } from "../../core/request/session-access.ts";

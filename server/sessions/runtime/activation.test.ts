@@ -174,3 +174,14 @@ test("a change beside turns waits for another change, unless that takes long", a
   await Promise.all([changing, late]);
   expect(save).toHaveBeenCalledOnce();
 });
+
+test("a restart lets a change end, and leaves the turns behind it queued", async () => {
+  const { session, accept } = await openTestSessions();
+  const commit = Promise.withResolvers<void>();
+  void session.betweenTurns(false, () => commit.promise);
+  (await accept()).begin();
+  const drained = session.drainChange();
+  commit.resolve();
+  await drained;
+  expect(session.state).toMatchObject({ isHeld: false, active: null, queue: [{}] });
+});

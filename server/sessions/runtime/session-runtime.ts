@@ -439,6 +439,12 @@ export class SessionRuntime {
     this.#loop.dispatch({ kind: "drain" });
   }
 
+  /** Resolves when the running change is complete. The turns behind it wait for the next gateway. */
+  async drainChange(): Promise<void> {
+    if (this.#change !== null) this.drain();
+    await this.#change;
+  }
+
   /** Resolves when no turn is running. */
   async whenNoTurnRuns(): Promise<void> {
     while (this.#loop.state.active !== null) await this.nextAnswer();
