@@ -1,6 +1,8 @@
 import { isAbsolute, join, relative } from "node:path";
+import { endpointOf, formatEndpoint, parseEndpoint } from "../../../packages/network/endpoint.ts";
+import { isLoopbackHost } from "../../../packages/network/public-address.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
-import type { HomeFile } from "../process/isolation.ts";
+import type { HomeFile, Isolation } from "../process/isolation.ts";
 import type { Environment } from "../process/process-environment.ts";
 import type { AgentEvent } from "../runtime/agent-runtime.ts";
 import { readHomeFile } from "./home-files.ts";
@@ -52,6 +54,9 @@ const VARIABLES = [
 const REFERENCE = /(?:\$\{?(?:env\.)?|getenv\(["'])([A-Z][A-Z\d_]*)/g;
 const SECRET_NAME = /TOKEN|PASS|SECRET|KEY|_PAT$|AUTH(_IDENT)?$/i;
 const CERTIFICATE = /(?<=^|[\s"'=>])\/[^\s"'<]+\.(?:pem|crt|cer)\b/gm;
+const COMMENT = /^[ \t]*[#;].*|<!--[\s\S]*?(?:-->|$)/gm;
+/** The scheme and the authority of a URL. */
+const SERVER = /https?:\/\/[^\s/?#"'<,;|]+/gi;
 
 /** The settings by which the user's package managers reach their mirrors. */
 export interface PackageMirrors {
@@ -61,7 +66,7 @@ export interface PackageMirrors {
   readonly secrets: readonly string[];
   /** Certificates that the settings name. */
   readonly readable: readonly string[];
-  /** Reports of logins that stay outside. */
+  /** Reports of logins and mirrors that stay outside. */
   readonly notices: readonly AgentEvent[];
 }
 
@@ -77,6 +82,7 @@ export async function findPackageMirrors(
   gatewayHome: string,
   gateway: Readonly<NodeJS.ProcessEnv>,
   given: Readonly<Environment>,
+  network: Pick<Isolation, "sharesNetwork" | "hosts">,
 ): Promise<PackageMirrors> {
   const sourceOf = (path: string) => {
     const [name = "", usual = ""] = LOCATIONS.find(([one, place]) => isAbsolute(gateway[one] ?? "") && isWithin(place, path)) ?? [];
@@ -102,7 +108,20 @@ export async function findPackageMirrors(
   }
   const logins = await existingFiles(Object.keys(LOGINS).map((path) => ({ path, source: sourceOf(path) })));
   const notices = (await Promise.all(logins.map((file) => missingLogins(file, settings)))).flat();
+  if (!network.sharesNetwork) notices.push(...localMirrors(settings, network.hosts));
   return { files, environment: Object.fromEntries(variables), secrets, readable, notices };
+}
+
+/** Reports the mirrors on the machine's loopback that `hosts` do not relay. No proxy sees them fail, and pip only says that it finds no version. */
+function localMirrors(settings: string, hosts: readonly string[]): AgentEvent[] {
+  const relayed = hosts.flatMap((entry) => parseEndpoint(entry) ?? []).filter(({ host }) => isLoopbackHost(host));
+  const urls = (settings.replace(COMMENT, "").match(SERVER) ?? []).flatMap((url) => URL.parse(url) ?? []);
+  const local = urls.flatMap((url) => endpointOf(url) ?? []).filter(({ host }) => isLoopbackHost(host));
+  const names = [...new Set(local.filter(({ port }) => !relayed.some((other) => other.port === port)).map(formatEndpoint))].join(",");
+  if (names === "") return [];
+  const title = `Your package managers use ${names}, but the sandbox has its own localhost.`;
+  const description = `To install packages from there, add ${names} to SANDBOX_HOSTS, as in public,${names}, or turn the sandbox off.`;
+  return [{ type: "agent.notice", severity: "warning", code: "NOT_IN_SANDBOX", title, description }];
 }
 
 /** Reports the mirrors in some settings whose login is in one of `LOGINS`. */

@@ -202,7 +202,12 @@ export class SessionHomes {
     if (earlier.isolation === undefined || !this.#isDeveloper(starting, earlier)) return NO_MIRRORS;
     const { env } = this.#options;
     const ofEntry = entry.runtime === "acp" ? entry.env : {};
-    return findPackageMirrors(this.#gatewayHome, env, { ...minimalEnvironment(env), ...ofEntry, ...earlier.environment });
+    return findPackageMirrors(
+      this.#gatewayHome,
+      env,
+      { ...minimalEnvironment(env), ...ofEntry, ...earlier.environment },
+      earlier.isolation,
+    );
   }
 
   #inherits(entry: AgentConfig, isRequired: boolean): boolean {
