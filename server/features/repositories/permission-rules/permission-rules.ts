@@ -132,6 +132,11 @@ export function deleteRulesOf(userId: string): Statement {
   return { sql: "DELETE FROM permission_rules WHERE user_id = ?", params: [userId] };
 }
 
+/** Returns the statement that deletes everybody's rules for a repository. */
+export function deleteRulesIn(repositoryId: string): Statement {
+  return { sql: "DELETE FROM permission_rules WHERE repository_id = ?", params: [repositoryId] };
+}
+
 /** Returns null for a session without a clone, and for one whose prompts can be text of strangers in a member's name. */
 function targetOf({ source, repository, agentType, metadata, restrictions, inPlaceFolder }: SessionRecord): RuleTarget | null {
   const isConversation = Object.values(metadata).some((value) => isRecord(value) && "thread" in value);

@@ -162,7 +162,13 @@ test("repositories are listed newest first, changed only in the version that was
   await store.update("acme", repository("a"), changed, BY_GATEWAY);
   await expect(store.update("acme", repository("a"), changed, BY_GATEWAY)).rejects.toThrow();
   await expect(store.delete("acme", repository("a"), BY_GATEWAY)).rejects.toThrow();
+  const rule = "INSERT INTO permission_rules VALUES (NULL, ?, 'ada', ?, '', 'claude', 'prefix', 'make', 1)";
+  await storage.transact(
+    REGISTRY,
+    ["a", "b"].map((id) => ({ sql: rule, params: [id, id] })),
+  );
   await store.delete("acme", repository("b"), BY_GATEWAY);
+  expect(await storage.query(REGISTRY, "SELECT id FROM permission_rules", [])).toEqual([{ id: "a" }]);
   expect(await store.all("acme")).toMatchObject([repository("c"), { ...changed, version: 2 }]);
   await expect(store.insert("acme", { ...repository("c"), id: "other" }, BY_GATEWAY, [])).rejects.toThrow();
   const sql = "INSERT INTO repositories (id, name, kind, location, created_by, created_at, version) VALUES (?, '', 'git', ?, 'ada', 1, 1)";

@@ -3,6 +3,7 @@ import { type Columns, fromRows, json, toSql } from "../../../core/storage/colum
 import { type Actor, type EntryDraft, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../../core/storage/requests.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
+import { deleteRulesIn } from "../permission-rules/permission-rules.ts";
 import type { OwnLogin, Remote } from "./remote.ts";
 
 /** Fields of a repository that people can change. */
@@ -116,7 +117,7 @@ export class RepositoryStore {
   /** @throws StorageError `condition` if the repository has changed since it was read */
   async delete(tenantId: string, repository: RepositoryFields, actor: Actor): Promise<void> {
     const statement = { sql: "DELETE FROM repositories WHERE id = ? AND version = ?", params: [repository.id, repository.version] };
-    await this.#change(tenantId, statement, actor, repositoryEntry("repository.deleted", repository, null));
+    await this.#change(tenantId, statement, actor, repositoryEntry("repository.deleted", repository, null), [deleteRulesIn(repository.id)]);
   }
 
   async #change(tenantId: string, statement: Statement, actor: Actor, entry: EntryDraft, then: readonly Statement[] = []) {
