@@ -150,16 +150,18 @@ async function serveLargeFile(git: GitRequest, { remote, server }: ServerTarget)
   if (oid === undefined) throw new Rejection(404, "This transfer is unknown. Run the command again.");
   const input = `version https://git-lfs.github.com/spec/v1\noid sha256:${oid}\nsize ${size}\n`;
   const signal = closeSignal(git);
-  const storage = await mkdtemp(join(tmpdir(), "diminuendo-lfs-"));
+  const scratch = await mkdtemp(join(tmpdir(), "diminuendo-lfs-"));
   try {
-    const settings = { "remote.origin.url": server.fetchUrl, "lfs.storage": storage, "lfs.fetchinclude": "", "lfs.fetchexclude": "" };
-    const user = await mirrorGitWithLogins(remote.location, remote.mirror, Object.entries(settings));
+    // Git LFS applies `lfs.storage` to a remote on this machine too, so only a repository of its own can keep the download apart.
+    await Git.outside(scratch).text(["init", "--quiet", "--template="]);
+    const settings = { "remote.origin.url": server.fetchUrl, "lfs.storage": "lfs", "lfs.fetchinclude": "", "lfs.fetchexclude": "" };
+    const user = await mirrorGitWithLogins(remote.location, join(scratch, ".git"), Object.entries(settings));
     const exit = await user.read(["lfs", "smudge"], { input, signal }, (output) => finished(output.resume()));
-    const content = await open(join(storage, "objects", oid.slice(0, 2), oid.slice(2, 4), oid)).catch(nullIfAbsent);
+    const content = await open(join(scratch, ".git/lfs/objects", oid.slice(0, 2), oid.slice(2, 4), oid)).catch(nullIfAbsent);
     if (content === null) throw new Rejection(404, gitFailure(`The remote ${server.name} has not sent a file of Git LFS.`, exit.lines));
     await pipeline(content.createReadStream(), git.response.writeHead(200, { "content-length": size }));
   } finally {
-    await removeTree(storage);
+    await removeTree(scratch);
   }
 }
 
