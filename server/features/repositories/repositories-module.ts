@@ -20,7 +20,7 @@ import { pullRequestParts } from "./pull-requests/pull-requests-parts.ts";
 import { unpushedCommits } from "./pull-requests/push/folder-remote.ts";
 import type { ProposalParts } from "./pull-requests/unattended-proposals.ts";
 import { Registration, type RepositoryRegistry } from "./registration.ts";
-import type { ProgramPush } from "./remotes/proxy/folder-relay.ts";
+import type { GitAccessOptions } from "./remotes/git-access.ts";
 import { createRemoteParts } from "./remotes/remote-parts.ts";
 import { RepositoriesOperations } from "./repositories-operations.ts";
 import { SetupOperations } from "./setup/setup-operations.ts";
@@ -36,14 +36,18 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const { parts, integrations } = needs;
   const credentials = needs.credentials.store;
   const { config, now } = context;
-  const push = async (request: ProgramPush): Promise<void> =>
-    pullRequests.service.pushForProgram(await parts.directory.find(request.remote.tenantId, request.sessionId), request);
+  const pushes: Pick<GitAccessOptions, "push" | "onMoved"> = {
+    push: async (request) =>
+      pullRequests.service.pushForProgram(await parts.directory.find(request.remote.tenantId, request.sessionId), request),
+    onMoved: async (tenantId, sessionId, move) =>
+      pullRequests.service.followPush(tenantId, await parts.directory.find(tenantId, sessionId), move),
+  };
   const { store, folders, remotes, branches, names, gitAccess, mirrors, removal } = createRemoteParts(
     context,
     parts,
     integrations,
     credentials,
-    push,
+    pushes,
   );
   const changes = createChanges(context, parts.git, baseRemotes(remotes, mirrors, config.devMode ? unpushedCommits : null));
   const conventions = new GitConventions({ ...context, ...parts, remotes, isDevelopment: config.devMode });

@@ -4,7 +4,7 @@ import { omitUndefined } from "../../../core/util/objects.ts";
 import { OBJECT_ID } from "../../../sessions/git/checkpoint.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { summarize, type Thread, visibleThreads } from "./feedback/feedback.ts";
-import { type CodeHost, type HostedCheck, type HostedPullRequest, orElse } from "./hosts/code-host.ts";
+import { blockedBy, type CodeHost, type HostedCheck, type HostedPullRequest, orElse } from "./hosts/code-host.ts";
 
 /** The parts of a pull request that take further requests. Each is undefined if it cannot be read. */
 export interface Details {
@@ -73,6 +73,14 @@ export function withDetails(
 ): SessionPullRequest {
   const { feedback: known, ...fields } = pullRequest;
   return { ...fields, ...omitUndefined({ merge, feedback: threads === undefined ? known : summarize(pullRequest, threads, sent) }) };
+}
+
+/** Holds the merge back while checks with these names are missing. A host allows it as long as it knows of none. Pure. */
+export function awaitingChecks(pullRequest: SessionPullRequest, names: readonly string[]): SessionPullRequest {
+  const { merge, checks } = pullRequest;
+  const isComplete = names.every((name) => checks.some((check) => check.name === name));
+  if (isComplete || merge === undefined || merge.blocker !== undefined) return pullRequest;
+  return { ...pullRequest, merge: { ...merge, ...blockedBy("checking", "Checks of the new commit have not started yet.") } };
 }
 
 /** Returns what stays true of a known pull request for a commit. Pure. */

@@ -100,8 +100,13 @@ async function lifeOfPullRequest(host: TestHost): Promise<void> {
   const mergeStatus = async () => (await call<SessionPullRequest>("GET", `${path}/pull-request`)).merge;
   await expect.poll(mergeStatus).toEqual({ methods: expect.arrayContaining(["squash"]) });
   const merge = (commit: string) => call("POST", `${path}/pull-request/merge`, { commit, method: "squash" });
+  const third = await commit(`${add("three")} && git push -q origin HEAD`);
+  expect(updates().at(-1)).toMatchObject({ commit: third, checks: [], feedback: { checks: 0 } });
+  await expect.poll(mergeStatus).toMatchObject({ message: expect.stringContaining("not started") });
   expect(await merge(first)).toMatchObject({ code: "CONFLICT", details: [{ path: "/body/commit" }] });
-  expect([await merge(second), await call("GET", `${path}/pull-request`)]).toMatchObject([{ state: "merged" }, { state: "merged" }]);
+  // Gitea begins to look for conflicts some time after the push.
+  await expect.poll(() => merge(third)).toMatchObject({ state: "merged" });
+  expect(await call("GET", `${path}/pull-request`)).toMatchObject({ state: "merged" });
   if (host instanceof MockHost) expect(host.answered.filter((line) => line.endsWith(" 304"))).not.toEqual([]);
 }
 

@@ -59,7 +59,7 @@ function prepared(fields: object = {}, open: HostedPullRequest[] = [], root = "/
     read: async () => open[0] ?? hosted(),
     create: async (head, given) => hosted({ number: 9, head, ...given }),
     update: vi.fn<CodeHost["update"]>(async (current, given) => ({ ...current, ...given })),
-    checks: async () => [],
+    checks: vi.fn<CodeHost["checks"]>(async () => []),
     threads: vi.fn<CodeHost["threads"]>(async () => []),
     mergeStatus: vi.fn<CodeHost["mergeStatus"]>(async () => ({ methods: ["squash"] })),
     merge: vi.fn<CodeHost["merge"]>(async () => undefined),
@@ -151,6 +151,18 @@ test("for a minute after a push, the replaced commit that a host reports does no
   expect((await service.refresh("acme", stub(session))).commit).toBe(OLD);
 });
 
+test.each(["session", "colleague"])("after a push of a %s, the merge waits a minute for the checks that there were", async (who) => {
+  const { service, session, host, world, call } = prepared({ pullRequest: KNOWN }, [hosted({ commit: NEW })]);
+  if (who === "session") await service.propose({ commit: NEW, title: "Title" }, stub(call));
+  const blockerWith = async (...names: string[]) => {
+    host.checks.mockResolvedValue(names.map((name) => ({ name, state: "passed" })));
+    return (await service.refresh("acme", stub(session))).merge?.blocker;
+  };
+  expect([await blockerWith(), await blockerWith("lint"), await blockerWith("test")]).toEqual(["checking", "checking", undefined]);
+  world.now = 60_000;
+  expect(await blockerWith()).toBeUndefined();
+});
+
 test("reading a pull request stores only a change, and watches it only while it is open and its session is not archived", async () => {
   const effectsOf = async (fields: object, change: Partial<HostedPullRequest> = {}) => {
     const { service, session, effects } = prepared({ pullRequest: { ...KNOWN, checks: [], merge: { methods: ["squash"] } }, ...fields }, [
@@ -173,7 +185,7 @@ test("a proposal changes only the fields that it names, and is recorded", async 
   expect([host.update.mock.calls, push.mock.lastCall?.[0].base, effects()]).toEqual([[], "next", ["pull_request.updated", "job.added"]]);
   const changed = { title: "Other", body: "", draft: false, base: "main" };
   expect((await propose({ ...changed, commit: NEW })).hosted).toEqual({ ...current, ...changed });
-  expect(effects().slice(0, 4)).toEqual(["commit.delivered", "pull_request.updated", "job.due", "job.added"]);
+  expect([...new Set(effects())]).toEqual(["commit.delivered", "pull_request.updated", "job.due", "job.added"]);
   await new PullRequestsOperations(service, stub(storage)).propose(stub({ body: { commit: NEW, title: "Title" } }), stub(call));
   const data = JSON.stringify({ number: 1, commit: NEW, head: "own", base: "next", isNew: false });
   expect(statements.at(-1)?.notification).toMatchObject({ entryType: "pull_request.proposed", subject: "sessions/id", data });

@@ -38,6 +38,7 @@ import { blockedBy, type CodeHost, type HostedPullRequest, orElse, type PullRequ
 import type { CodeHosts } from "./hosts/code-hosts.ts";
 import { agreementNeeded, webAddress } from "./hosts/own-login.ts";
 import {
+  awaitingChecks,
   type Details,
   keptFor,
   newOfBranch,
@@ -49,10 +50,12 @@ import {
 } from "./pull-request-state.ts";
 import { watch } from "./pull-request-watch.ts";
 import { folderRemoteUrl, upstreamOf } from "./push/folder-remote.ts";
-import type { Pusher, PushRequest } from "./push/pusher.ts";
+import type { Pushed, Pusher, PushRequest } from "./push/pusher.ts";
 
 /** Time after a push in which a host may still report the previous commit, in ms. */
 const LAG_MS = 60_000;
+/** Time for which a new commit waits for the checks that its predecessor had, in ms. */
+const CHECKS_MS = 60_000;
 const MAX_RECENT_PUSHES = 1000;
 /** Time for which polls use the same details of an unchanged pull request, in ms. Resolving a thread or changing a rule leaves no trace. */
 const DETAILS_MS = 120_000;
@@ -81,6 +84,8 @@ export class PullRequests {
   readonly #busy = new Set<string>();
   /** The commit that the last push of each session has replaced. */
   readonly #replaced = new BoundedMap<string, { readonly commit: string; readonly until: number }>(MAX_RECENT_PUSHES);
+  /** The checks that the previous commit of each pull request had. */
+  readonly #expected = new BoundedMap<string, { readonly names: readonly string[]; readonly until: number }>(MAX_RECENT_PUSHES);
   readonly #details = new BoundedMap<string, Details & { readonly key: string; readonly until: number }>(MAX_CACHED_DETAILS);
 
   constructor(options: PullRequestsOptions) {
@@ -110,9 +115,18 @@ export class PullRequests {
           const isUnknown = error instanceof GatewayError && error.code === "NOT_FOUND";
           throw isUnknown ? new GatewayError("NOT_FOUND", "Only HEAD and its ancestors can be pushed. Check the commit out first.") : error;
         });
-      await this.#watch(remote.tenantId, session.record, true);
       await this.#search(remote, session.record, to.branch);
     });
+  }
+
+  /** Gives a pushed commit to the open pull request of its branch, without the state of the commit that it replaces. */
+  async followPush(tenantId: string, session: SessionRuntime, { commit, branch, previous }: Pushed): Promise<void> {
+    const { id, pullRequest: known } = session.record;
+    if (known?.state !== "open" || known.head !== branch || previous === commit) return;
+    if (previous !== undefined) this.#replaced.set(id, { commit: previous, until: this.#options.now() + LAG_MS });
+    const { merge: _outdated, ...pushed } = { ...known, commit, checks: [] };
+    await this.#store(tenantId, session, { ...pushed, ...keptFor(pushed, known) });
+    await this.#watch(tenantId, session.record, true);
   }
 
   /** Returns the base of any pull request of a repository; null if its host cannot be asked. @param server the remote of a folder that has it */
@@ -202,7 +216,7 @@ export class PullRequests {
       cached = { ...(await readDetails(host, current)), key, until: now + DETAILS_MS };
       this.#details.set(record.id, cached);
     }
-    return withDetails(current, cached);
+    return awaitingChecks(withDetails(current, cached), this.#expectedChecks(record, current));
   }
 
   /**
@@ -317,10 +331,9 @@ export class PullRequests {
     call: SessionCall,
     target: Pick<PushRequest, "preferred" | "base" | "baseUrl" | "to">,
   ): Promise<PushReceipt> {
-    const { pusher, now } = this.#options;
     const { session, membership } = call;
     const signal = call.isAutomatic ? new AbortController().signal : call.http.closed;
-    const { commit, branch, previous } = await pusher.push({
+    const { commit, branch, previous } = await this.#options.pusher.push({
       ...given,
       ...target,
       session,
@@ -334,12 +347,7 @@ export class PullRequests {
       session.append([{ type: "commit.delivered", commit, how: "push", branch, userId: membership.userId }]);
     }
     if (!isProposal) await this.#search(remote, session.record, branch);
-    const known = session.record.pullRequest;
-    if (known?.state !== "open" || known.head !== branch || previous === commit) return { commit, branch };
-    if (previous !== undefined) this.#replaced.set(session.record.id, { commit: previous, until: now() + LAG_MS });
-    const { merge: _outdated, ...pushed } = { ...known, commit, checks: [] };
-    if (!isProposal) await this.#store(remote.tenantId, session, { ...pushed, ...keptFor(pushed, known) });
-    await this.#watch(remote.tenantId, session.record, true);
+    await this.followPush(remote.tenantId, session, { commit, branch, previous });
     return { commit, branch };
   }
 
@@ -358,8 +366,20 @@ export class PullRequests {
     return (await readHead(this.#options.storage.layout.workspace(id)))?.branch ?? null;
   }
 
+  /** Returns the names of the checks that earlier commits had, while they may still appear for this one. */
+  #expectedChecks({ id, pullRequest: known }: SessionRecord, { number, commit }: SessionPullRequest): readonly string[] {
+    if (known?.number !== number) return [];
+    const expected = this.#expected.use(id);
+    const earlier = expected !== undefined && expected.until > this.#options.now() ? expected.names : [];
+    return known.commit === commit ? earlier : [...new Set([...earlier, ...known.checks.map(({ name }) => name)])];
+  }
+
   async #store(tenantId: string, session: SessionRuntime, pullRequest: SessionPullRequest): Promise<void> {
     if (session.deletion !== null || isDeepStrictEqual(pullRequest, session.record.pullRequest)) return;
+    if (pullRequest.commit !== session.record.pullRequest?.commit) {
+      const names = this.#expectedChecks(session.record, pullRequest);
+      this.#expected.set(session.record.id, { names, until: this.#options.now() + CHECKS_MS });
+    }
     session.append([{ type: "pull_request.updated", pullRequest }]);
     await this.#options.git.setFields(tenantId, session.record.id, { pullRequest });
   }

@@ -53,6 +53,7 @@ async function prepared(kind: Remote["kind"], location: string, maxBytes = 2 ** 
     push: async () => undefined,
     owns: () => true,
     onPush: async () => undefined,
+    onMoved: async () => undefined,
   });
   const mirrors = new Mirrors({ gitAccess, queue: new SerialQueue(), logger: createLogger("silent"), maxBytes });
   onTestFinished(() => gitAccess.close());
@@ -132,6 +133,16 @@ testWith("git-lfs")("Git LFS uploads and downloads through the proxy", async () 
     git -C work commit -m Large; git -C work push origin HEAD:own; git clone -q -b own ${access.url} other; cat other/a.bin`;
   expect(await shell(access, script)).toMatch(/\nlarge\n$/);
   expect(stored).toBe("large\n");
+});
+
+testWith("git-lfs")("Git LFS downloads from a folder's remote on this machine", async () => {
+  const [folder, team] = await Promise.all([createRepository(), createRepository()]);
+  await git(folder, "remote", "add", "team", `file://${team}`);
+  const { remote, gitAccess, shell } = await prepared("folder", folder);
+  const access = await gitAccess.forSession({ ...remote, isOwn: true }, SESSION);
+  const script = `git lfs install; (cd ${team}; git lfs track '*.bin'; echo large > a.bin; git add .; git commit -m Large)
+    GIT_LFS_SKIP_SMUDGE=1 git clone -q -b main file://${team} work; git -C work lfs pull; cat work/a.bin`;
+  expect(await shell(access, script)).toMatch(/\slarge\n$/);
 });
 
 test("the session of a folder fetches its new commits, and cannot push", async () => {

@@ -19,7 +19,7 @@ export function createRemoteParts(
   { directory, git }: SessionParts,
   { github }: Integrations,
   credentials: RemotesOptions["credentials"],
-  push: GitAccessOptions["push"],
+  pushes: Pick<GitAccessOptions, "push" | "onMoved">,
 ) {
   const { layout } = storage;
   const { devMode, repositoryRoots, dataDir } = config;
@@ -36,7 +36,7 @@ export function createRemoteParts(
     failures: new FailedPushes(layout, async (...session) => (await directory.find(...session)).state.active?.turn.turnId),
     refresh: (remote) => mirrors.refresh(remote),
     fetch: (remote, refs) => mirrors.fetch(remote, refs),
-    push,
+    ...pushes,
     owns: (tenantId, sessionId) => !gateways.isCluster || directory.loaded(tenantId, sessionId) !== undefined,
     onPush: (tenantId, sessionId, updates) => storage.transact({ kind: "registry", tenantId }, recordPush(sessionId, updates, now())),
   });

@@ -23,7 +23,13 @@ export function useFeedback({ id: sessionId, pullRequest }: Session): Pick<Loade
     else if (known?.sessionId !== sessionId || known.version !== version) void load(sessionId, version);
   }, [sessionId, version]);
   const { value = null, problem = null } = (version !== undefined && loaded.value?.sessionId === sessionId && loaded.value) || {};
-  return { value, problem, reload: () => void load(sessionId, version ?? "") };
+  // The checks of a replaced commit go at once, also while the new feedback loads.
+  const isFailed = ({ name }: { name: string }) => pullRequest?.checks.some((check) => check.name === name && check.state === "failed");
+  return {
+    value: value && { ...value, checks: value.checks.filter(isFailed) },
+    problem,
+    reload: () => void load(sessionId, version ?? ""),
+  };
 }
 
 /** Returns the unresolved threads whose lines have not changed, as far as `useFeedback` has loaded them. */

@@ -71,7 +71,7 @@ export function MergeDialog({ session, hasUndelivered, onClose }: MergeDialogPro
           {visibleText(title)} #{number}
         </HostLink>
       </p>
-      {merge?.blocker !== undefined ? (
+      {merge?.blocker !== undefined && merge.blocker !== "checking" ? (
         <Blocked sessionId={sessionId} pullRequest={pullRequest} onClose={onClose} />
       ) : commit !== pullRequest.commit ? (
         <>
@@ -108,10 +108,11 @@ export function MergeDialog({ session, hasUndelivered, onClose }: MergeDialogPro
   );
 }
 
-/** The reasons against a merge that the server allows. */
+/** The reasons against a merge that the server allows, or is still checking. */
 function Warnings({ pullRequest, hasUndelivered }: { pullRequest: SessionPullRequest; hasUndelivered: boolean }): JSX.Element | null {
   const count = (state: string) => pullRequest.checks.filter((check) => check.state === state).length;
   const warnings = [
+    pullRequest.merge?.message,
     count("failed") > 0 && `${counted(count("failed"), "check")} failed.`,
     count("pending") > 0 && `${counted(count("pending"), "check")} still running.`,
     hasUndelivered && "The session has changes that are not in the pull request.",

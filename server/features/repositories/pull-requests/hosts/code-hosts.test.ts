@@ -254,6 +254,7 @@ test("GitLab's merge requests leave out forks, and their checks are the jobs of 
   let current: object = own;
   const jobs = ["success", "failed", "canceled", "skipped", "manual"].map((status) => ({ name: status, status }));
   const { api } = apiWith((url) => {
+    if (url.includes("/8/repository/commits/")) return { parent_ids: ["base", url.endsWith("/other") ? "tip" : "replaced"] };
     if (url.includes("/8/pipelines/3/jobs")) return jobs;
     if (url.includes("/8/pipelines/3/bridges"))
       return [
@@ -283,6 +284,7 @@ test("GitLab's merge requests leave out forks, and their checks are the jobs of 
   ];
   expect(await checksWith({})).toEqual(states);
   for (const end of ["merge", "train"]) expect(await checksWith({ sha: "other", ref: `refs/merge-requests/1/${end}` })).toEqual(states);
+  expect(await checksWith({ sha: "earlier", ref: "refs/merge-requests/1/merge" })).toEqual([]);
   expect([await checksWith({ sha: "other", ref: "refs/merge-requests/1/head" }), await checksWith({}, "other")]).toEqual([[], []]);
 });
 

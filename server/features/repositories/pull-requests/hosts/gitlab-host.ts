@@ -37,6 +37,7 @@ const MERGE_REQUEST = z.object({
   detailed_merge_status: z.string().nullish(),
   user: z.object({ can_merge: z.boolean() }).nullish(),
 });
+const COMMIT = z.object({ parent_ids: z.array(z.string()) });
 const PROJECT = z.object({
   merge_method: z.string().nullish(),
   squash_option: z.string().nullish(),
@@ -173,9 +174,7 @@ export class GitlabHost implements CodeHost {
 
   async checks({ number, commit }: { number: number; commit: string }): Promise<HostedCheck[]> {
     const { sha, head_pipeline: pipeline } = await this.#read(number);
-    // A pipeline for the merged result runs on a commit of its own.
-    if (!pipeline || sha !== commit || (pipeline.sha !== commit && !/^refs\/merge-requests\/\d+\/(merge|train)$/.test(pipeline.ref)))
-      return [];
+    if (!pipeline || sha !== commit || !(await this.#isPipelineOf(commit, pipeline))) return [];
     const project = `${this.#projects}/${pipeline.project_id}`;
     const list = (kind: string) => this.#api.list(JOBS, `${project}/pipelines/${pipeline.id}/${kind}?${PAGE}`);
     const checks = [
@@ -216,6 +215,14 @@ export class GitlabHost implements CodeHost {
     const body = { sha: commit, squash: method === "squash" };
     if (usesQueue) await this.#api.request(z.unknown(), "POST", `${this.#url}/merge_trains/merge_requests/${number}`, body);
     else await this.#api.request(z.unknown(), "PUT", `${this.#url}/merge_requests/${number}/merge`, body);
+  }
+
+  /** After a push, a merge request keeps its pipeline until the next one exists. That of a train or a merged result has a commit of its own. */
+  async #isPipelineOf(commit: string, { sha, ref, project_id: project }: z.infer<typeof PIPELINE>): Promise<boolean> {
+    const kind = /^refs\/merge-requests\/\d+\/(merge|train)$/.exec(ref)?.[1];
+    if (sha === commit || kind !== "merge") return sha === commit || kind === "train";
+    const merged = this.#api.request(COMMIT, "GET", `${this.#projects}/${project}/repository/commits/${encodeURIComponent(sha)}`);
+    return merged.then(({ parent_ids: parents }) => parents.includes(commit), orElse(true, "NOT_FOUND", "INTEGRATION_REFUSED"));
   }
 
   #isOnTrain(number: number): Promise<boolean> {

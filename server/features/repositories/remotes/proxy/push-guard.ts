@@ -20,11 +20,18 @@ export interface PushGuardOptions {
   readonly failures: Pick<FailedPushes, "begin" | "set">;
   /** Called before a push of a session is passed on, because the server may report it before it answers. */
   readonly onPush: (tenantId: string, sessionId: string, updates: readonly RefUpdate[]) => Promise<unknown>;
+  /** Called when the server has moved a branch, before git learns that. */
+  readonly onMoved: (tenantId: string, sessionId: string, move: BranchMove) => Promise<void>;
+}
+
+/** A push to a branch that has existed before. */
+interface BranchMove extends Pick<RefUpdate, "commit" | "previous"> {
+  readonly branch: string;
 }
 
 /** Decides on the pushes of a session's programs to one repository, and records their outcomes. */
 export function pushGuard(options: PushGuardOptions, session: BranchHolder, place: BranchPlace): PushHooks {
-  const { branches, failures, onPush } = options;
+  const { branches, failures, onPush, onMoved } = options;
   const [{ id }, { tenantId }] = [session, place.remote];
   return {
     async check(commands) {
@@ -47,6 +54,7 @@ export function pushGuard(options: PushGuardOptions, session: BranchHolder, plac
       const report = parsePushReport(commands, body);
       for (const update of commands.updates.filter(({ ref }) => report.get(ref) === null)) {
         await branches.set(id, place, branchName(update), isDeletion(update) ? null : update.commit);
+        if (!update.isCreation && !isDeletion(update)) await onMoved(tenantId, id, { ...update, branch: branchName(update) });
       }
       const failed = commands.updates.find(({ ref }) => report.get(ref) !== null);
       const failure = failed && { reason: `The server did not accept ${failed.ref}: ${report.get(failed.ref) ?? "it gave no reason"}` };
