@@ -4,8 +4,8 @@ import { TerminalRequests } from "./acp/requests/terminal-requests.ts";
 import { NO_LAUNCH_SETTINGS } from "./runtime/agent-runtime.ts";
 import { withoutTools } from "./without-tools.ts";
 
-test("the gateway runs no command for an unknown agent without tools", async () => {
-  const { launchSettings } = await withoutTools({ entry: { runtime: "acp", command: "own" }, launchSettings: NO_LAUNCH_SETTINGS });
+test("the gateway runs no command for an agent without tools", async () => {
+  const { launchSettings } = await withoutTools({ entry: { runtime: "acp", command: "opencode" }, launchSettings: NO_LAUNCH_SETTINGS });
   const create = vi.fn();
   const terminals = new TerminalRequests("/missing", stub({ create }), {}, launchSettings.rejectsCommands);
   await expect(terminals.create({ sessionId: "s", command: "true" })).rejects.toThrow("terminal/create");

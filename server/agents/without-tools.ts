@@ -13,6 +13,11 @@ export interface AgentLaunch {
   readonly launchSettings: AgentLaunchSettings;
 }
 
+/** Whether `withoutTools` leaves an agent none. Others may run their own tools without asking. Pure. */
+export function canRemoveTools(entry: AgentConfig | undefined): boolean {
+  return entry !== undefined && (entry.runtime === "ensemble" || knownAgentOf(entry)?.withoutTools !== undefined);
+}
+
 /** Removes the tools, MCP servers and instructions of an agent, as far as its program is known to permit that. */
 export async function withoutTools({ entry, launchSettings: given }: AgentLaunch): Promise<AgentLaunch> {
   const launchSettings = { ...given, mcpServers: [], instructions: "", notices: [], rejectsCommands: true };

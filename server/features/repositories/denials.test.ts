@@ -67,7 +67,13 @@ test("the login of the gateway's user needs development mode and credential:mana
   expect(await outcomeOf(() => send(false, memberWithout("credential:manage"), null))).toBe("passed");
 });
 
-const catalogues = { of: async () => ({ entries: new Map([["claude", { runtime: "acp" }]]), settings: pass }) };
+const entries = new Map(["claude-agent-acp", "gemini", "own"].map((command) => [command, { runtime: "acp", command }]));
+const catalogues = { of: async () => ({ entries, settings: pass }) };
+
+test.each(["gemini", "own"])("the agent %s drafts nothing, because it would keep its tools", async (agentType) => {
+  const call = { session: { record: { agentType } }, membership: memberWithout() };
+  expect(await new SideQuestions(stub({ catalogues, storage: {} })).ask("Draft", stub(call))).toBeNull();
+});
 
 test.each<[string, (call: never) => unknown]>([
   ["update its branch", (call) => new BranchOperations(stub({})).update(stub({ body: {} }), call)],
@@ -75,7 +81,7 @@ test.each<[string, (call: never) => unknown]>([
   ["send feedback to its agent", (call) => new PullRequests(stub({})).sendFeedback(undefined, call)],
   ["have its agent draft a text", (call) => new SideQuestions(stub({ catalogues, storage: {} })).ask("Draft", call)],
 ])("only the creator of a session with a personal key can %s", async (_action, send) => {
-  const record = { id: "session", agentType: "claude", createdBy: "ada", credentialScope: "personal" };
+  const record = { id: "session", agentType: "claude-agent-acp", createdBy: "ada", credentialScope: "personal" };
   const session = { record, scope: new CredentialScopeGuard(stub(record), pass) };
   expect(await outcomeOf(() => send(stub({ session, membership: memberWithout() })))).toMatch(/^FORBIDDEN: .*personal key/);
 });

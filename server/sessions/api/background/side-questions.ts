@@ -9,6 +9,7 @@ import {
 } from "../../../agents/runtime/agent-runtime.ts";
 import { UNATTENDED_OUTPUT } from "../../../agents/runtime/single-question.ts";
 import type { TurnFailure } from "../../../agents/runtime/turn-outcome.ts";
+import { canRemoveTools } from "../../../agents/without-tools.ts";
 import { uncoveredAgents } from "../../../billing/budget.ts";
 import { TurnCharges } from "../../../billing/turn-charges.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
@@ -44,7 +45,7 @@ export class SideQuestions {
   }
 
   /**
-   * Returns the answer; null if the session's agent cannot answer without a session.
+   * Returns the answer; null if the session's agent cannot answer without tools.
    *
    * @throws GatewayError FORBIDDEN, BUDGET_EXCEEDED, INSUFFICIENT_CREDITS, and the failures of agents
    */
@@ -54,8 +55,7 @@ export class SideQuestions {
     const { record, scope } = call.session;
     const { agentType } = record;
     const agents = await catalogues.of(tenantId, agentType);
-    const kind = agents.entries.get(agentType)?.runtime;
-    if (kind !== "acp" && kind !== "ensemble") return null;
+    if (!canRemoveTools(agents.entries.get(agentType))) return null;
     await scope.admit(call);
     const options = await this.#modelOptions(call, agents.settings(agentType));
     const pricing = agents.pricing(agentType);
