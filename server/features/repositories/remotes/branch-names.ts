@@ -91,14 +91,15 @@ export class BranchNames implements rest.SessionBranchNamesOperations<SessionCal
    * Returns the session's branch if the session may write it at a place. A name that is taken is replaced if nobody has chosen it.
    *
    * @param isUnattended whether nobody could choose another one, so that any name is replaced
+   * @param stem the name that gets a number, if the present one is a replacement of it
    * @throws GatewayError CONFLICT; GitError
    */
-  async writable(session: CheckpointedSession, place: BranchPlace, refs: PlaceRefs, isUnattended = false): Promise<string> {
+  async writable(session: CheckpointedSession, place: BranchPlace, refs: PlaceRefs, isUnattended = false, stem?: string): Promise<string> {
     const [{ record }, { tenantId }] = [session, place.remote];
     const name = await this.follow(tenantId, session);
     if (await this.#options.branches.mayWrite(record, place, refs, name)) return name;
     if (record.source?.isRenamed && !isUnattended) throw takenError(record, refs, name);
-    const free = freeName(name, [name, ...takenNames(record, refs)]);
+    const free = freeName(stem ?? name, [name, ...takenNames(record, refs)]);
     await this.#rename(tenantId, session, free, false);
     return free;
   }

@@ -150,8 +150,8 @@ test("a name that is given in the clone is pushed, but not that of the base or o
 test("a name that is taken, also during the push, is replaced only if nobody has chosen it or could choose another one", async () => {
   const { first, second, url, follow, push, atServer, checkPush } = await prepared(SOURCE);
   await sh(url, "git branch theirs main; git tag v1 main");
-  checkPush.mockImplementationOnce(() => sh(url, "git branch fix main"));
-  expect(await push({ commit: second })).toMatchObject({ branch: "fix-2" });
+  for (const name of ["fix", "fix-2"]) checkPush.mockImplementationOnce(() => sh(url, `git branch ${name} main`));
+  expect(await push({ commit: second })).toMatchObject({ branch: "fix-3" });
   for (const name of ["v1", "theirs"]) {
     await follow(`git switch -qc ${name}`);
     await expect(push({ commit: second, replaces: first })).rejects.toMatchObject(offers(`${name}-2`));

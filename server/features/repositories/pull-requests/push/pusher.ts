@@ -138,18 +138,23 @@ export class Pusher {
   }
 
   async #push(attempt: Attempt): Promise<Omit<Pushed, "commit">> {
-    const { session, remote, preferred, base, to, access, signal } = attempt;
-    const { names } = this.#options;
-    const own = await names.follow(remote.tenantId, session);
+    const { session, remote, preferred, base, to } = attempt;
+    const own = await this.#options.names.follow(remote.tenantId, session);
     if (base === own) throw invalidField("/base", "must not be the branch of the session");
     if (base !== undefined) await checkBase(attempt, base);
     if (to !== undefined)
       return attempt.isOfProgram ? ((await this.#write(attempt, to.branch)) ?? taken(to.branch)) : this.#update(attempt, to.branch, false);
     const pushed = preferred === null || [own, base].includes(preferred) ? null : await this.#writePreferred(attempt, preferred);
+    return pushed ?? this.#writeOwn(attempt, own);
+  }
+
+  /** Tries again as long as others are faster to create the branch. */
+  async #writeOwn(attempt: Attempt, stem: string): Promise<Omit<Pushed, "commit">> {
+    const branch = await this.#options.names.writable(attempt.session, attempt, attempt, attempt.isUnattended, stem);
+    const pushed = await this.#write(attempt, branch);
     if (pushed !== null) return pushed;
-    const writeOwn = async (current: Attempt) =>
-      this.#write(current, await names.writable(session, current, current, current.isUnattended));
-    return (await writeOwn(attempt)) ?? (await writeOwn({ ...attempt, ...(await listRefs(access, signal)) })) ?? taken(own);
+    const refs = await listRefs(attempt.access, attempt.signal);
+    return refs.branches.has(branch) && !attempt.branches.has(branch) ? this.#writeOwn({ ...attempt, ...refs }, stem) : taken(branch);
   }
 
   /** Like `#write`, but also returns null if the server does not permit the name. Only a session with `repository` creates the branch. */
