@@ -34,7 +34,7 @@ export function chooseTemplate(paths: readonly string[]): string | undefined {
 /** Converts a template to the text of a description: Gitea's front matter is removed, and the fields of its forms become headings. Pure. */
 export function templateText(bytes: Buffer, path: string): string {
   const text = decoded(bytes, path).replace(/\r\n?/g, "\n");
-  if (!/\.ya?ml$/i.test(path)) return text.replace(/^---\n(?=\w+:)[\s\S]*?\n---\n/, "").trim();
+  if (!/\.ya?ml$/i.test(path)) return text.replace(/^---[ \t]*\n(?=\w+:)[\s\S]*?\n---[ \t]*\n/, "").trim();
   const labels = [...text.matchAll(/^ +(- )?label: *(\S.*)$/gm)];
   return labels
     .map(([, isOption, label = ""]) => `${isOption ? "- [ ]" : "###"} ${label.trim().replace(/^(["'])(.*)\1$/, "$2")}`)
