@@ -16,3 +16,9 @@ test("the limit of bytes holds when entries are replaced, deleted or too large",
   expect([[...map.keys()], map.bytes]).toEqual([["c"], 1]);
   expect([map.set("d", 11).size, map.bytes]).toEqual([0, 0]);
 });
+
+test("calls that overlap get the same cached value", async () => {
+  const map = new BoundedMap<string, number>(1);
+  expect(await Promise.all([map.cached("a", () => 1), map.cached("a", () => 2)])).toEqual([1, 1]);
+  expect(await map.cached("a", () => expect.unreachable())).toBe(1);
+});

@@ -29,6 +29,14 @@ export class BoundedMap<Key, Value> extends Map<Key, Value> {
     return value;
   }
 
+  /** Returns a value like `use`, and adds it if it is missing. Calls that overlap get the value that is created first. */
+  async cached(key: Key, create: () => Value | Promise<Value>): Promise<Value> {
+    const created = this.get(key) ?? (await create());
+    const value = this.get(key) ?? created;
+    this.set(key, value);
+    return value;
+  }
+
   override set(key: Key, value: Value): this {
     this.delete(key);
     super.set(key, value);

@@ -1,6 +1,6 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { ChangedFile, ChangedFilePage } from "../../../generated/gateway/types.ts";
-import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { type GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { decodeCursor, encodeCursor, paginate } from "../../core/request/paging.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
@@ -8,7 +8,6 @@ import { omitUndefined } from "../../core/util/objects.ts";
 import { EMPTY_TREE, OBJECT_ID } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
-import type { Git } from "../git/git.ts";
 import type { SessionCall } from "../session-call.ts";
 import type { BaseRemotes } from "./branch-bases.ts";
 import type { ChangeTracker } from "./change-tracker.ts";
@@ -17,7 +16,7 @@ import { type Diff, type Diffs, noRepository, reportingGitErrors } from "./diffs
 import { diffPaths, pathDiff } from "./file-diff.ts";
 import { markGenerated } from "./generated-files.ts";
 import { NO_PERSONAL_FILES, type PersonalFiles } from "./personal-files.ts";
-import { commitsBetween, MAX_NAMED_PATHS, resolveRevisions } from "./store-queries.ts";
+import { commitsBetween, MAX_NAMED_PATHS, resolveRevisions, treesOf } from "./store-queries.ts";
 import { changedPaths, changeTotals, fingerprintedFiles, recountWithoutWhitespace, streamPatch, type TreeChange } from "./tree-diff.ts";
 
 /** Folders in which hook managers and conventions keep hooks. */
@@ -114,7 +113,7 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
     const paths = diffPaths(input);
     return reportingGitErrors(async () => {
       const store = await this.#storeOf(call);
-      const changes = await cached(this.#paths, `${input.from} ${input.to} ${store.path}`, async () =>
+      const changes = await this.#paths.cached(`${input.from} ${input.to} ${store.path}`, async () =>
         changedPaths(store.git, ...(await treesOf(store.git, input))),
       );
       return { status: 200, body: await pathDiff(store.git, changes, paths, input.ignoreWhitespace) } as const;
@@ -149,7 +148,7 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
   #filesOf(diff: Diff, ignoreWhitespace: boolean): Promise<ChangedFile[]> {
     const { store, from, base, checkpoint } = diff;
     const { git, path } = store;
-    return cached(this.#lists, [from, checkpoint.tree, base, ignoreWhitespace, path].join(), async () =>
+    return this.#lists.cached([from, checkpoint.tree, base, ignoreWhitespace, path].join(), async () =>
       ignoreWhitespace
         ? recountWithoutWhitespace(git, from, checkpoint.tree, await this.#filesOf(diff, false))
         : markGenerated(git, base, await fingerprintedFiles(git, from, checkpoint.tree)),
@@ -180,19 +179,6 @@ function pageOf(all: AllChanges, position: Position, limit: number): ChangedFile
 function expectOnlyWith(scope: string, name: "turnId" | "checkpoint", input: rest.SessionChangesListInput): void {
   if ((input.scope === scope) === (input[name] !== undefined)) return;
   throw invalidField(`/${name}`, `${input.scope === scope ? "is required for" : "is only allowed with"} the scope ${scope}`);
-}
-
-/** @throws GatewayError NOT_FOUND unless the store has both trees */
-async function treesOf(git: Git, range: { readonly from: string; readonly to: string }): Promise<[from: string, to: string]> {
-  const [from, to] = await resolveRevisions(git, [`${range.from}^{tree}`, `${range.to}^{tree}`]);
-  if (!from || !to) throw new GatewayError("NOT_FOUND", `The session has no tree ${from ? range.to : range.from}.`);
-  return [from, to];
-}
-
-async function cached<Value>(cache: BoundedMap<string, Value>, key: string, read: () => Promise<Value>): Promise<Value> {
-  const value = cache.use(key) ?? (await read());
-  cache.set(key, value);
-  return value;
 }
 
 function withFlags(file: ChangedFile, uncommitted: ReadonlySet<string>, hooksPath: string | null, personal: PersonalFiles): ChangedFile {

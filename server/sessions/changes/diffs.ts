@@ -9,8 +9,9 @@ import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { BaseRemotes, BranchBases } from "./branch-bases.ts";
 import type { CheckpointHistory } from "./checkpoint-history.ts";
 import { findPersonalFiles, type PersonalFiles } from "./personal-files.ts";
-import { commitsBetween, MAX_NAMED_PATHS, mergeBase, treeOf, withChanges } from "./store-queries.ts";
+import { commitsBetween, MAX_NAMED_PATHS, mergeBase, treeOf } from "./store-queries.ts";
 import { changedPaths } from "./tree-diff.ts";
+import { withChanges } from "./trees.ts";
 
 /** The two sides of a review. */
 export interface Diff {
@@ -77,9 +78,9 @@ export class Diffs {
     const { store, base, checkpoint, warnings } = await this.ofBranch(tenantId, session, "branch", mayFetch);
     const earlier = await store.read(id);
     if (earlier === null) throw new GatewayError("NOT_FOUND", `The session has no checkpoint ${id}.`);
-    const from = await withChanges(store.git, earlier.tree, await this.#baseOf(tenantId, session, store, earlier), base);
+    const from = await withChanges(store, earlier.tree, await this.#baseOf(tenantId, session, store, earlier), base);
     const warning = from === null ? "Changes of the base are included. Leaving them out requires git 2.38 or newer." : undefined;
-    return { store, from: from ?? earlier.tree, base, checkpoint, since: checkpoint.head, warnings: [...warnings, warning] };
+    return { store, from: from?.tree ?? earlier.tree, base, checkpoint, since: checkpoint.head, warnings: [...warnings, warning] };
   }
 
   /** Returns the files of a diff that are not the work of its session. */

@@ -1,4 +1,5 @@
 import type { CommitSummary } from "../../../generated/gateway/types.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import { truncate } from "../../core/security/error-message.ts";
 import { EMPTY_TREE, OBJECT_ID } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
@@ -8,8 +9,8 @@ const MAX_COMMITS = 100;
 /** Maximum number of paths in a summary. */
 export const MAX_NAMED_PATHS = 100;
 const MAX_SUBJECT_LENGTH = 500;
-/** Author and committer of a combined base. They are constant, so that the same merge is stored once. */
-const MERGER = Object.fromEntries(
+/** Author and committer of commits that exist only for a merge. They are constant, so that the same merge is stored once. */
+export const MERGER = Object.fromEntries(
   ["AUTHOR", "COMMITTER"].flatMap((role) =>
     Object.entries({ NAME: "Diminuendo", EMAIL: "", DATE: "@0 +0000" }).map(([name, value]) => [`GIT_${role}_${name}`, value]),
   ),
@@ -24,6 +25,13 @@ export async function resolveRevisions(git: Git, revisions: readonly string[], s
   const input = revisions.map((name) => `${name}\n`).join("");
   const output = await git.text(["cat-file", "--batch-check=%(objectname)"], { input, signal });
   return output.split("\n").map((line) => (OBJECT_ID.test(line) ? line : null));
+}
+
+/** @throws GatewayError NOT_FOUND unless the store has both trees */
+export async function treesOf(git: Git, range: { readonly from: string; readonly to: string }): Promise<[from: string, to: string]> {
+  const [from, to] = await resolveRevisions(git, [`${range.from}^{tree}`, `${range.to}^{tree}`]);
+  if (!from || !to) throw new GatewayError("NOT_FOUND", `The session has no tree ${from ? range.to : range.from}.`);
+  return [from, to];
 }
 
 /** Returns the tree of a commit; the empty tree for null. */
@@ -50,16 +58,6 @@ export async function combinedBase(git: Git, commits: readonly string[]): Promis
       commit = await git.text(["commit-tree", "-m", "Base", "-p", commit, "-p", other, tree], { environment: MERGER });
   }
   return { commit, parents };
-}
-
-/** Returns a tree with the changes between two other trees, and markers where they conflict; null if git is older than 2.38. */
-export async function withChanges(git: Git, tree: string, from: string, to: string): Promise<string | null> {
-  if (from === to) return tree;
-  const commit = (...args: string[]) => git.text(["commit-tree", "-m", "Base", ...args], { environment: MERGER });
-  const base = await commit(from);
-  const sides = await Promise.all([tree, to].map((side) => commit("-p", base, side)));
-  const [merged = ""] = (await git.run(["merge-tree", "--write-tree", ...sides])).output.toString().split("\n", 1);
-  return OBJECT_ID.test(merged) ? merged : null;
 }
 
 /** Whether a commit contains another one, or equals it. */

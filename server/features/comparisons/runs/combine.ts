@@ -1,11 +1,11 @@
 import { join } from "node:path";
 import { yieldIfBusy } from "../../../core/util/time-slice.ts";
 import { changedPaths, type TreeChange, type TreeFile } from "../../../sessions/changes/tree-diff.ts";
+import { overlayTree } from "../../../sessions/changes/trees.ts";
 import { absentPaths, type Checkpoint, encodeCheckpoint, encodeCommit } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import type { Git } from "../../../sessions/git/git.ts";
 import { abbreviatedPaths } from "../../repositories/clones/git-data.ts";
-import { overlayTree } from "../../repositories/deliveries/trees.ts";
 import { readTexts } from "../checkpoint-diff.ts";
 import { testPathMatcher } from "../verdicts/test-paths.ts";
 import { isRunnerFile, mayAffectRunner, settingsMerge } from "./runner-settings.ts";

@@ -9,6 +9,7 @@ import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { removeSessionFiles, removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
 import { removeFile } from "../../../files/workspace/versions/staged-restore.ts";
 import { changedPaths, type TreeChange } from "../../../sessions/changes/tree-diff.ts";
+import { setIndexEntries } from "../../../sessions/changes/trees.ts";
 import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import { copyObjects } from "../../../sessions/git/copy-objects.ts";
@@ -22,7 +23,6 @@ import type { SessionRepositories } from "../../../sessions/session-repositories
 import { splitRecords } from "../../repositories/clones/git-data.ts";
 import { type CommandExit, type RepositoryCommand, runCommand } from "../../repositories/clones/run-command.ts";
 import type { WorkspaceFiller } from "../../repositories/clones/workspace-filler.ts";
-import { setIndexEntries } from "../../repositories/deliveries/trees.ts";
 import { affectsSetup, type SetupInputs, watchInputs } from "./setup-inputs.ts";
 import type { TestRunRequest } from "./test-run.ts";
 

@@ -50,7 +50,7 @@ export interface SessionExportOptions {
 const NOT_CLONED = "The session was exported before its repository was cloned.";
 /** The files by which a clone ignores attachments and copied files and uses Git LFS, and their folders. */
 const CLONE_SETTINGS: ReadonlySet<string> = new Set([".git/info", ".git/info/exclude", ".git/lfs", LARGE_FILES_MARK]);
-/** Git records the URL of a fetch, which has the session's key for the proxy. */
+/** Git records the URL of a fetch, in which earlier versions had the session's key for the proxy. */
 const FETCHED = /(^|\/)\.git\/(.+\/)?FETCH_HEAD$/;
 /** Number of events that are read at once. Each may have `eventBytes`. */
 const PAGE_EVENTS = 256;

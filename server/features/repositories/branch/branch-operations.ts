@@ -9,13 +9,13 @@ import { CheckpointHistory } from "../../../sessions/changes/checkpoint-history.
 import { type Diff, type Diffs, expectCloned, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import { findPersonalFiles } from "../../../sessions/changes/personal-files.ts";
 import { MAX_NAMED_PATHS } from "../../../sessions/changes/store-queries.ts";
+import { tryMerge } from "../../../sessions/changes/trees.ts";
 import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import { workspaceOf } from "../../../sessions/session-record.ts";
 import { authorOf } from "../deliveries/commits-operations.ts";
 import type { GitConventions } from "../deliveries/git-conventions.ts";
-import { tryMerge } from "../deliveries/trees.ts";
 import { lackingCommits } from "../pull-requests/push/rebased-commits.ts";
 import { BranchTips, type BranchTipsOptions, type Side, type Tips } from "./branch-tips.ts";
 import { BranchUpdate } from "./branch-update.ts";
@@ -142,8 +142,7 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
     const tip = tips[side];
     if (tip === undefined) return undefined;
     const key = [store.path, side, checkpoint.id, tip.commit].join(" ");
-    const counts = this.#counts.use(key) ?? (await countsOf(store, checkpoint, tip.commit, side));
-    this.#counts.set(key, counts);
+    const counts = await this.#counts.cached(key, () => countsOf(store, checkpoint, tip.commit, side));
     return { ...tip, ...counts };
   }
 }

@@ -4,12 +4,12 @@ import { safeMessage } from "../../../core/security/error-message.ts";
 import type { PersonalFiles } from "../../../sessions/changes/personal-files.ts";
 import { BASE_REFS, isAncestor, MAX_NAMED_PATHS, mergeBase } from "../../../sessions/changes/store-queries.ts";
 import { changedPaths, SUBMODULE, type TreeChange } from "../../../sessions/changes/tree-diff.ts";
+import { tryMerge, withChanges } from "../../../sessions/changes/trees.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import { pointersAmong } from "../../../sessions/git/lfs-content.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { abbreviatedPaths } from "../clones/git-data.ts";
 import type { SessionConventions } from "../deliveries/git-conventions.ts";
-import { tryMerge } from "../deliveries/trees.ts";
 import { type Author, authorVariables } from "../folders/user-git.ts";
 import { lackingCommits } from "../pull-requests/push/rebased-commits.ts";
 import { fullName, type Side, type Tip, type Tips } from "./branch-tips.ts";
@@ -23,7 +23,6 @@ import {
   planFiles,
   planReplay,
   planUpdate,
-  revertChanges,
   stateAfter,
   storeState,
 } from "./update-plan.ts";
@@ -127,7 +126,7 @@ export class BranchUpdate {
     const [changes, unrecorded] = await Promise.all([changedPaths(store.git, before.tree, files.tree), workspace.unrecorded(before)]);
     // The commit of the merge would publish the personal changes of the files that it resolves.
     const exposed = isMerging ? files.conflicts.filter((path) => personal.has(path)) : [];
-    const obstacles = [...exposed, ...(await workspace.obstacles(unrecorded, changes))];
+    const obstacles = [...exposed, ...(await workspace.obstacles(changes))];
     if (obstacles.length > 0) return { kind: "blocked", conflicts: obstacles };
     const message = `Merge ${name} into ${before.branch ?? "HEAD"}\n`;
     const { head, rewritten } = isMerging ? { head: before.head, rewritten: "" } : await this.#commit(plan, message);
@@ -209,7 +208,7 @@ export class BranchUpdate {
       workspace.unrecorded(checkpoint),
     ]);
     const resolutions = edits.filter(({ path }) => conflicts.has(path));
-    const reverted = await revertChanges(store, await overlay(store, checkpoint.tree, resolutions), before.tree, after.tree);
+    const reverted = await withChanges(store, await overlay(store, checkpoint.tree, resolutions), after.tree, before.tree);
     if (!reverted?.isClean) {
       throw actionError(
         safeMessage(`Aborting would lose later edits. Continue, or undo them: ${abbreviatedPaths(reverted?.conflicts ?? [])}`),

@@ -1,9 +1,9 @@
 import type { UpdateMethod } from "../../../../generated/gateway/types.ts";
 import { isAncestor, treeOf } from "../../../sessions/changes/store-queries.ts";
+import { type IndexEntry, type MergedTree, overlayTree, tryMerge, withIndex } from "../../../sessions/changes/trees.ts";
 import { type Checkpoint, EMPTY_TREE, encodeCheckpoint, encodeCommit, type GitObject } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import { decodePath } from "../../../sessions/git/git.ts";
-import { type IndexEntry, type MergedTree, overlayTree, tryMerge, withIndex } from "../deliveries/trees.ts";
 
 /* An update is computed in the session's store, where no program of the repository runs, and reaches the workspace as a checkpoint. */
 
@@ -97,12 +97,6 @@ export async function stateAfter(store: CheckpointStore, before: Committed, plan
   const stages = files.stages.map(({ stage, bytes, after }) => ({ bytes: Buffer.concat([Buffer.from(`${stage}/`), bytes]), after }));
   const [index, conflicts] = await Promise.all([overlay(store, plan.tree, removed), overlay(store, EMPTY_TREE, stages)]);
   return { ...state, index, conflicts, ...(plan.kind === "merge" && !plan.merged.isClean && { merging: [plan.onto] }) };
-}
-
-/** Returns a tree without the changes that lead from `before` to `after`; null if git cannot merge it. */
-export async function revertChanges(store: CheckpointStore, tree: string, before: string, after: string): Promise<MergedTree | null> {
-  const from = await writeObject(store, encodeCommit(after, [], "Update"));
-  return carry(store, { from, to: await writeObject(store, encodeCommit(before, [from], "Abort")) }, tree);
 }
 
 /** Adds the checkpoint of a state to a store, and returns its ID. */

@@ -3,19 +3,19 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { NewBranchUpdate } from "../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { noRepository } from "../../../sessions/changes/diffs.ts";
 import type { TreeChange } from "../../../sessions/changes/tree-diff.ts";
 import { absentPaths, type Checkpoint } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import { copyObjects } from "../../../sessions/git/copy-objects.ts";
 import { configVariables, Git, NO_HOOKS } from "../../../sessions/git/git.ts";
-import { isBelow, openWorkTree } from "../../../sessions/git/work-tree.ts";
+import { openWorkTree } from "../../../sessions/git/work-tree.ts";
 import { RepositoryRewinder } from "../../../sessions/restoring/repository-rewinder.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import { clonedServers, ownRemoteName } from "../clones/clone-config.ts";
 import { splitRecords } from "../clones/git-data.ts";
+import { FolderFiles } from "../deliveries/folder-files.ts";
 import { HookOutput } from "../deliveries/hook-output.ts";
 import { hookGit } from "../deliveries/workspace-commit.ts";
 import { type Author, authorVariables } from "../folders/user-git.ts";
@@ -65,21 +65,9 @@ export class UpdateWorkspace {
     return [...splitRecords(listed).map((path) => path.replace(/\/$/, "")), ...absentPaths(skipped)];
   }
 
-  /** Returns the unrecorded files that some changes would overwrite. */
-  async obstacles(unrecorded: readonly string[], changes: readonly TreeChange[]): Promise<string[]> {
-    const added = new Set(changes.flatMap(({ path, before }) => (before === null ? path : [])));
-    const found = unrecorded.filter((path) => added.has(path) || isBelow(added, path));
-    const kept = new Set(unrecorded);
-    for (const path of added) {
-      const parts = isBelow(kept, path) ? path.split("/") : [];
-      for (const step of parts.map((_, index) => parts.slice(0, index + 1).join("/"))) {
-        const entry = await statWorkspaceEntry(this.#path, step);
-        if (entry?.isDirectory() && step !== path) continue;
-        if (entry !== null) found.push(step);
-        break;
-      }
-    }
-    return [...new Set(found)];
+  /** Returns the files that some changes would overwrite without replacing them, such as ignored ones. */
+  obstacles(changes: readonly TreeChange[]): Promise<string[]> {
+    return new FolderFiles(this.#path, changes).obstacles(changes);
   }
 
   /** Gives the clone a branch as its own `git fetch` would, so that the agent needs no network for it. */

@@ -9,6 +9,7 @@ import { expectCloned, noRepository } from "../../../sessions/changes/diffs.ts";
 import { findPersonalFiles, type PersonalFiles } from "../../../sessions/changes/personal-files.ts";
 import { commitSubject, commitsBetween, MAX_NAMED_PATHS, treeOf } from "../../../sessions/changes/store-queries.ts";
 import { changedPaths } from "../../../sessions/changes/tree-diff.ts";
+import { overlayTree } from "../../../sessions/changes/trees.ts";
 import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
@@ -16,7 +17,6 @@ import type { SessionParts } from "../../../sessions/session-parts.ts";
 import { abbreviatedPaths } from "../clones/git-data.ts";
 import type { Author } from "../folders/user-git.ts";
 import type { SessionConventions } from "./git-conventions.ts";
-import { overlayTree } from "./trees.ts";
 import { commitInWorkspace, type PlannedCommit } from "./workspace-commit.ts";
 
 type Parts = Pick<SessionParts, "git" | "catalogues" | "sandboxPolicy">;

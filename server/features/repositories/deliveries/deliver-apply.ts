@@ -2,6 +2,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isAncestor, mergeBase, resolveRevisions } from "../../../sessions/changes/store-queries.ts";
 import { changedPaths, SUBMODULE, type TreeChange, type TreeFile } from "../../../sessions/changes/tree-diff.ts";
+import { mergeTree, overlayTree, setIndexEntries } from "../../../sessions/changes/trees.ts";
 import { EMPTY_TREE } from "../../../sessions/git/checkpoint.ts";
 import { configVariables, expectSuccess, type Git, joinRecords } from "../../../sessions/git/git.ts";
 import { NO_PROGRAMS } from "../folders/user-git.ts";
@@ -9,7 +10,6 @@ import { FolderFiles } from "./folder-files.ts";
 import { copyLfsContent } from "./lfs-objects.ts";
 import { expectNoNewFilters } from "./new-filters.ts";
 import { filesConflict, type Staging } from "./staging.ts";
-import { mergeTree, overlayTree, setIndexEntries } from "./trees.ts";
 import { writeFolder } from "./write-folder.ts";
 
 /** A path that the session has changed. */

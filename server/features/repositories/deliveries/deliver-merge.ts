@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { mergeBase, resolveRevisions } from "../../../sessions/changes/store-queries.ts";
 import { changedPaths, type TreeChange } from "../../../sessions/changes/tree-diff.ts";
+import { mergeTree } from "../../../sessions/changes/trees.ts";
 import { EMPTY_TREE } from "../../../sessions/git/checkpoint.ts";
 import { configVariables, decodePath, splitBytes } from "../../../sessions/git/git.ts";
 import { NO_PROGRAMS } from "../folders/user-git.ts";
@@ -11,7 +12,6 @@ import type { SessionConventions } from "./git-conventions.ts";
 import { copyLfsContent } from "./lfs-objects.ts";
 import { expectNoNewFilters } from "./new-filters.ts";
 import { addObjects, filesConflict, newObjects, type Staging } from "./staging.ts";
-import { mergeTree } from "./trees.ts";
 import { writeFolder } from "./write-folder.ts";
 
 /** The folder's branch after a merge. */

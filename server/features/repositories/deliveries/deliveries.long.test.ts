@@ -156,12 +156,16 @@ test("a discard and its undo keep later edits, and destroy nothing that no check
   expect(await discard({ path: "secret" })).toMatchObject({ code: "INVALID_STATE" });
   await work("sed -i s/^15$/later/ a");
   const { discardId } = await discard({ path: "a", hunk });
-  expect(await work("grep '[a-z]' a; cat secret; git diff")).toBe("later\nlast\nnew");
+  expect(await work("grep '[a-z]' a; cat secret; git show :a | grep '[a-z]'")).toBe("later\nlast\nnew\nlast");
   await work("sed -i s/^2$/mine/ a");
   const undo = (body: object) => call("POST", `/discards/${discardId}/undo`, body);
   expect(await undo({})).toMatchObject({ code: "CONFLICT", details: [{ path: "/body/overwrite" }] });
   expect(await undo({ overwrite: true })).toEqual({ discardId });
   expect(await work("grep '[a-z]' a")).toBe("two\nlater\nlast");
+  const untracked = (await changes("scope=uncommitted")).to;
+  await work("rm .gitignore; git add secret");
+  await discard({ from: untracked, to: (await changes("scope=uncommitted")).to, path: ".gitignore" });
+  expect(await work("git status -s .gitignore")).toBe("?? .gitignore");
   expect(await call("GET", "/folder")).toEqual({ path: await sh(session.workspace, "pwd -P") });
 });
 

@@ -9,7 +9,7 @@ import { toBytes, toText } from "../../../sessions/git/work-tree.ts";
 /** A link is a `file`. `repository` is a folder with its own `.git`. */
 type Kind = "absent" | "file" | "folder" | "repository";
 
-/** Looks at the files of a user's folder without following links. Paths are bytes as Latin-1, because they need not be UTF-8. */
+/** Looks at the files of a user's folder or a workspace without following links. Paths are bytes as Latin-1, because they need not be UTF-8. */
 export class FolderFiles {
   readonly #root: Buffer;
   readonly #kinds = new Map<string, Promise<Kind>>();

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import type { GatewayError } from "../../../core/request/gateway-error.ts";
+import { mergeTree } from "../../../sessions/changes/trees.ts";
 import { Git } from "../../../sessions/git/git.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { expectNoNewFilters, filtersOf } from "./new-filters.ts";
-import { mergeTree } from "./trees.ts";
 
 const OWN = "filter.own.clean\nsh './tools/clean.sh'|tidy\0filter.own.smudge\nnode --require=hook.js /home/ada/site/smudge.js\0";
 const LFS = "filter.lfs.process\ngit-lfs filter-process\0";

@@ -8,7 +8,7 @@ import type { Storage } from "../../../core/storage/storage.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
 import { expectCloned, noRepository, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
 import { diffPaths, fileDiff } from "../../../sessions/changes/file-diff.ts";
-import { resolveRevisions } from "../../../sessions/changes/store-queries.ts";
+import { treesOf } from "../../../sessions/changes/store-queries.ts";
 import { changedPaths, SUBMODULE, type TreeChange, type TreeFile } from "../../../sessions/changes/tree-diff.ts";
 import { type Checkpoint, EMPTY_TREE } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
@@ -126,7 +126,7 @@ export class DiscardsOperations implements rest.SessionDiscardsOperations<Sessio
       }
       if (files.length === 0) return true;
       if (ofIndex === null) await edit.expectUnfiltered(files, session.record.inPlaceFolder !== null);
-      await edit.write(files, await (ofIndex === null ? stagedAmong(git, present, files) : unchangedIn(git, present.index, ofIndex)));
+      await edit.write(files, await (ofIndex === null ? stagedAmong(edit, git, present, files) : unchangedIn(git, present.index, ofIndex)));
       return true;
     });
     if (!isWritten) return null;
@@ -151,8 +151,7 @@ export class DiscardsOperations implements rest.SessionDiscardsOperations<Sessio
 /** Returns the changes that lead from the reviewed files to those without the discarded part. */
 async function reversedChanges(git: Git, request: NewDiscard & { oldPath: string }): Promise<TreeChange[]> {
   const { path, oldPath, hunk, ignoreWhitespace = false } = request;
-  const [from, to] = await resolveRevisions(git, [`${request.from}^{tree}`, `${request.to}^{tree}`]);
-  if (!from || !to) throw new GatewayError("NOT_FOUND", `The session has no tree ${from ? request.to : request.from}.`);
+  const [from, to] = await treesOf(git, request);
   const all = await changedPaths(git, to, from);
   const [newer, older] = [path, oldPath].map((wanted) => all.find((change) => change.path === wanted));
   if (!newer || !older) throw new GatewayError("FILE_NOT_FOUND", "No file with this path differs between the two trees.");
@@ -176,14 +175,23 @@ async function mergedFile(edit: WorkspaceEdit, present: TreeFile | null, { befor
   return id === null ? undefined : { mode: present.mode === before.mode ? after.mode : present.mode, id };
 }
 
-/** Returns the files whose entry in the index follows a discard, so that the next `git commit` does not bring the change back. */
-async function stagedAmong(git: Git, { index, head }: Checkpoint, files: readonly TreeChange[]): Promise<TreeChange[]> {
+/** Returns the changes of the index that remove what is staged of a discarded change, so that `git commit` does not bring it back. */
+async function stagedAmong(
+  edit: WorkspaceEdit,
+  git: Git,
+  { index, head }: Checkpoint,
+  files: readonly TreeChange[],
+): Promise<TreeChange[]> {
   const staged: TreeChange[] = [];
   for (const file of files) {
+    const { before, after } = file;
     const [inIndex, inHead] = await Promise.all([fileIn(git, index, file), fileIn(git, head ?? EMPTY_TREE, file)]);
-    // A file that returns may be ignored by now, and one that is deleted may have an entry without content.
-    const comesOrGoes = inHead === null && (file.before === null || file.after === null);
-    if (comesOrGoes || !isDeepStrictEqual(inIndex, inHead)) staged.push(file);
+    if (inIndex === null) {
+      // A file that is deleted may have an entry without content. Checkpoints lack an ignored file unless it has an entry.
+      if (after === null || (before === null && (inHead !== null || (await edit.isIgnored(file))))) staged.push(file);
+    } else if (before !== null && !isDeepStrictEqual(inIndex, inHead)) {
+      staged.push({ ...file, after: (await mergedFile(edit, inIndex, file)) ?? after });
+    }
   }
   return staged;
 }

@@ -1,15 +1,15 @@
-import { lstat } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside } from "../../../files/workspace/workspace-path.ts";
 import type { TreeChange, TreeFile } from "../../../sessions/changes/tree-diff.ts";
+import { setIndexEntries } from "../../../sessions/changes/trees.ts";
 import { copyObjects } from "../../../sessions/git/copy-objects.ts";
 import { type Git, joinRecords } from "../../../sessions/git/git.ts";
 import type { GitPlace } from "../../../sessions/git/git-sandboxes.ts";
 import { fields, LARGE_FILES_MARK, OWN_GIT, openWorkTree } from "../../../sessions/git/work-tree.ts";
-import { setIndexEntries } from "../deliveries/trees.ts";
+import { FolderFiles } from "../deliveries/folder-files.ts";
 
 /** Changes some working files of a workspace, with git in its sandbox. It runs no program of the workspace. */
 export class WorkspaceEdit {
@@ -40,6 +40,14 @@ export class WorkspaceEdit {
     }
     const { exitCode, output } = await this.#git.run(["merge-file", "--stdout", ...paths], { signal: this.#signal });
     return exitCode === 0 ? storeContent(this.#store, output) : null;
+  }
+
+  /** Whether git would ignore a file that is not in the index. */
+  async isIgnored({ bytes }: TreeChange): Promise<boolean> {
+    // This command rejects literal paths. The prefix keeps a colon from having a meaning.
+    const git = this.#git.with({ GIT_LITERAL_PATHSPECS: "0" });
+    const input = joinRecords([Buffer.concat([Buffer.from("./"), bytes])]);
+    return (await git.run(["check-ignore", "--no-index", "-z", "--stdin"], { input, signal: this.#signal })).exitCode === 0;
   }
 
   /**
@@ -82,7 +90,7 @@ export class WorkspaceEdit {
     const tree = await (await this.#indexOf(files)).text(["write-tree"], { signal });
     const git = await this.#indexOf(files.map(({ bytes, before }) => ({ bytes, after: before })));
     const lineEndings = await this.#matchingLineEndings(git);
-    if (lineEndings === null || (await hasObstacle(workspace, files))) {
+    if (lineEndings === null || (await new FolderFiles(workspace, files).obstacles(files)).length > 0) {
       const summary =
         "A file is in the way whose content no checkpoint has, such as an ignored or a very large one. Move it, or ask the agent.";
       throw new GatewayError("INVALID_STATE", summary);
@@ -113,20 +121,4 @@ export class WorkspaceEdit {
 /** Adds the content of a file to a store, and returns its ID. */
 export function storeContent(store: Git, input: Buffer): Promise<string> {
   return store.text(["hash-object", "-w", "--no-filters", "--stdin"], { input });
-}
-
-/** Whether anything that is not being removed has the place of a new file, or of one of its folders. */
-async function hasObstacle(workspace: string, files: readonly TreeChange[]): Promise<boolean> {
-  // By inode, because a file that is renamed only in case has both paths if the file system ignores case.
-  const removed = await Promise.all(files.map(({ path, after }) => (after === null ? statWorkspaceEntry(workspace, path) : null)));
-  for (const { bytes } of files.filter(({ before }) => before === null)) {
-    const names = bytes.toString("latin1").split("/");
-    for (let depth = 1; depth <= names.length; depth++) {
-      const path = names.slice(0, depth).join("/");
-      const stats = await lstat(Buffer.concat([Buffer.from(`${workspace}/`), Buffer.from(path, "latin1")])).catch(() => null);
-      if (stats === null || removed.some((other) => other?.ino === stats.ino)) break;
-      if (!stats.isDirectory() || depth === names.length) return true;
-    }
-  }
-  return false;
 }

@@ -1,7 +1,9 @@
 import type { ChangedFile } from "../../../../generated/gateway/types.ts";
 import { redactSecrets } from "../../../core/security/redact-secrets.ts";
 import { shortened } from "../../../core/util/text.ts";
-import { decodeLines, type Git } from "../../../sessions/git/git.ts";
+import type { Diff } from "../../../sessions/changes/diffs.ts";
+import { markGenerated } from "../../../sessions/changes/generated-files.ts";
+import { decodeLines } from "../../../sessions/git/git.ts";
 
 /** Length of the excerpt, in UTF-16 code units: about 10,000 tokens. */
 const EXCERPT_UNITS = 40_000;
@@ -10,29 +12,23 @@ const MAX_FILES = 80;
 const MAX_FILE_LINES = 3_000;
 const MAX_FILE_SIZE = "512k";
 
-const GENERATED =
-  /(\.lock|\.lockb|[.-]lock\.\w+|\.min\.\w+|\.map|\.snap|\.svg|(^|\/)(go\.sum|npm-shrinkwrap\.json))$|(^|\/)(dist|generated|node_modules|vendor)\//;
 const SECRET =
   /(^|\/)(\.env[^/]*|\.npmrc|\.netrc|\.pypirc|\.pgpass|id_(rsa|dsa|ecdsa|ed25519)|(credentials|secrets?)(\.(json|ya?ml|toml|ini|txt))?)$|\.(env|pem|key|tfvars|tfstate)$/i;
 
 /** Returns the files whose changes a model may read: no generated ones, and none that usually hold secrets. Pure. */
 export function readableFiles(files: readonly ChangedFile[]): ChangedFile[] {
-  const isReadable = ({ path, oldPath = path, binary, change, additions, deletions }: ChangedFile) =>
-    !binary &&
-    change !== "deleted" &&
-    additions + deletions <= MAX_FILE_LINES &&
-    !GENERATED.test(path) &&
-    !SECRET.test(path) &&
-    !SECRET.test(oldPath);
+  const isReadable = ({ path, oldPath = path, binary, generated, change, additions, deletions }: ChangedFile) =>
+    !binary && change !== "deleted" && additions + deletions <= MAX_FILE_LINES && !generated && !SECRET.test(path) && !SECRET.test(oldPath);
   return files.filter(isReadable).slice(0, MAX_FILES);
 }
 
 /** Returns a patch of some files that fits into a prompt. @throws GitError */
-export async function diffExcerpt(git: Git, from: string, to: string, files: readonly ChangedFile[]): Promise<string> {
-  const paths = readableFiles(files).flatMap(({ path, oldPath }) => (oldPath === undefined ? path : [path, oldPath]));
+export async function diffExcerpt({ store: { git }, base, from, checkpoint }: Diff, files: readonly ChangedFile[]): Promise<string> {
+  const readable = readableFiles(await markGenerated(git, base, files));
+  const paths = readable.flatMap(({ path, oldPath }) => (oldPath === undefined ? path : [path, oldPath]));
   if (paths.length === 0) return "";
   const settings = ["--literal-pathspecs", "-c", `core.bigFileThreshold=${MAX_FILE_SIZE}`, "-c", "core.quotePath=false"];
-  const args = ["diff-tree", "-r", "--patch", "--unified=2", "--no-ext-diff", "--no-textconv", "--find-renames", from, to];
+  const args = ["diff-tree", "-r", "--patch", "--unified=2", "--no-ext-diff", "--no-textconv", "--find-renames", from, checkpoint.tree];
   return sharedExcerpt(await git.bytes([...settings, ...args, "--", ...paths]));
 }
 

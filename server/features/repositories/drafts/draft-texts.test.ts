@@ -54,7 +54,7 @@ test("an answer counts only in its form, and is made valid", () => {
 });
 
 test("a model reads no generated, huge or secret file, and small files whole", () => {
-  const hidden = ["a/package-lock.json", "Cargo.lock", "go.sum", "dist/a.js", ".env.local", "tls/a.pem"].map((path) => file(path));
+  const hidden = [file("go.sum", { generated: true }), file(".env.local"), file("tls/a.pem")];
   expect(readableFiles([...hidden, file("big", { additions: 9000 }), file("moved", { oldPath: ".env" }), ...files])).toEqual(files);
   const excerpt = sharedExcerpt(Buffer.from(`diff --git a\n${"+line\n".repeat(50_000)}diff --git b\n+key = "ghp_0123456789abc"\n+end\n`));
   expect(excerpt.length).toBeLessThan(40_100);
@@ -73,7 +73,7 @@ test.each([
 });
 
 test("templates are read in any encoding, without front matter, and as forms", () => {
-  expect(templateText(Buffer.from("\ufeff---\r\nname: PR\r\n---\r\n## Größe\r\n", "utf16le"), "a.md")).toBe("## Größe");
+  expect(templateText(Buffer.from("\ufeff--- \r\nname: PR\r\n--- \r\n## Größe\r\n", "utf16le"), "a.md")).toBe("## Größe");
   expect(templateText(Buffer.from("## Größe", "latin1"), "a.md")).toBe("## Größe");
   const form = 'body:\n  - attributes:\n      label: "Why"\n      options:\n        - label: Tested\n';
   expect(templateText(Buffer.from(form), "a.yml")).toBe("### Why\n\n- [ ] Tested");

@@ -27,7 +27,7 @@ test("a state is drafted and charged once, without tools and personal files; a f
     (await gateway.request("POST", `/api/v1/sessions/${sessionId}/drafts`, { body, headers })).json();
 
   expect(await draft({ paths: ["none"] })).toMatchObject({ details: [{ path: "/body/paths/0" }] });
-  for (const name of ["b.txt", "CLAUDE.local.md"]) await writeFile(join(workspace, name), `In ${name}\n`);
+  for (const name of ["b.txt", "CLAUDE.local.md", "yarn.lock"]) await writeFile(join(workspace, name), `In ${name}\n`);
   expect(await draft({})).toMatchObject({
     title: "Add b",
     body: expect.stringMatching(/b.txt[\s\S]*## Why$/),
@@ -40,7 +40,7 @@ test("a state is drafted and charged once, without tools and personal files; a f
   const drafted = { message: "feat: add b", title: "Add b", body: "## Why", source: "agent" };
   expect([await draft({}, { "idempotency-key": "a", prefer: "wait=60" }), await again]).toEqual([drafted, drafted]);
   const sent = endpoint.requests[1]?.body;
-  expect([sent.tools, JSON.stringify(sent).match(/In b.txt|In CLAUDE/g)]).toEqual([undefined, ["In b.txt"]]);
+  expect([sent.tools, JSON.stringify(sent).match(/In b.txt|In CLAUDE|In yarn/g)]).toEqual([undefined, ["In b.txt"]]);
   const usage = await (await gateway.request("GET", "/api/v1/billing/usage?by=session")).json();
   expect(usage).toMatchObject({ items: [{ key: sessionId, turns: 0, inputTokens: 100, unchargedCredits: "2" }] });
 

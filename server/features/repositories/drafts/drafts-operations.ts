@@ -77,15 +77,14 @@ export class DraftsOperations implements rest.SessionDraftsOperations<SessionCal
   /** Asks the agent, unless it has answered for this state. */
   async #answer(diff: Diff, work: Work, call: SessionCall): Promise<string | null> {
     const { questions, logger } = this.#options;
-    const { store, from, checkpoint } = diff;
     const [kept, state] = [await readAnswers(diff), stateOf(diff, work)];
     const known = findAnswer(kept, state);
     if (known !== null) return known;
     const pending = new Set(work.pending.map(({ path }) => path));
     const files = work.files.toSorted((one, other) => Number(pending.has(other.path)) - Number(pending.has(one.path)));
-    const answer = await questions.ask(draftPrompt(work, await diffExcerpt(store.git, from, checkpoint.tree, files)), call);
+    const answer = await questions.ask(draftPrompt(work, await diffExcerpt(diff, files)), call);
     if (answer === null) return null;
-    await replaceFile(join(store.path, ANSWERS_FILE), JSON.stringify([{ ...state, answer }, ...kept].slice(0, KEPT_ANSWERS))).catch(
+    await replaceFile(join(diff.store.path, ANSWERS_FILE), JSON.stringify([{ ...state, answer }, ...kept].slice(0, KEPT_ANSWERS))).catch(
       (error: unknown) => logger.warn({ sessionId: call.session.record.id, error }, "storing a draft failed"),
     );
     return answer;

@@ -151,10 +151,7 @@ export class CodeHosts {
 
   async #open(access: Access): Promise<CodeHost> {
     const { tenantId, kind, location, secret, isOwnLogin } = access;
-    const key = cacheKey(tenantId, kind, location, secret, isOwnLogin);
-    const host = this.#hosts.use(key) ?? (await this.#create(access));
-    this.#hosts.set(key, host);
-    return host;
+    return this.#hosts.cached(cacheKey(tenantId, kind, location, secret, isOwnLogin), () => this.#create(access));
   }
 
   async #create({ tenantId, kind, location, secret, isOwnLogin }: Access): Promise<CodeHost> {
@@ -168,10 +165,9 @@ export class CodeHosts {
     }
     const token = secret.slice(secret.indexOf(":") + 1);
     const key = cacheKey(tenantId, kind, kind === "gitlab" ? new URL(location).origin : root, secret, isOwnLogin);
-    const api = (service: string, authorization: string) =>
-      cached(this.#apis, key, () => new HostApi({ service, authorization, networks }));
+    const api = (service: string, authorization: string) => this.#apis.cached(key, () => new HostApi({ service, authorization, networks }));
     if (kind === "github") {
-      const client = cached(this.#githubClients, key, () => new GithubClient({ token, apiUrl: githubApiOf(root) }, networks));
+      const client = await this.#githubClients.cached(key, () => new GithubClient({ token, apiUrl: githubApiOf(root) }, networks));
       const ask: AskGithub = (request) => client.ask(request);
       return new GithubHost(ask, ask, path, networks);
     }
@@ -179,22 +175,16 @@ export class CodeHosts {
     if (kind === "gitlab") {
       const { GitlabHost } = await import("./gitlab-host.ts");
       const url = new URL(location);
-      return GitlabHost.find(api("GitLab", `Bearer ${token}`), url.origin, repositoryPath(url));
+      return GitlabHost.find(await api("GitLab", `Bearer ${token}`), url.origin, repositoryPath(url));
     }
     const { GiteaHost } = await import("./gitea-host.ts");
     const authorization = token === secret ? `token ${token}` : `Basic ${Buffer.from(secret).toString("base64")}`;
-    return new GiteaHost(api("Gitea", authorization), root, path);
+    return new GiteaHost(await api("Gitea", authorization), root, path);
   }
 }
 
 function cacheKey(...parts: unknown[]): string {
   return createHash("sha256").update(JSON.stringify(parts)).digest("hex");
-}
-
-function cached<Value>(cache: BoundedMap<string, Value>, key: string, create: () => Value): Value {
-  const value = cache.use(key) ?? create();
-  cache.set(key, value);
-  return value;
 }
 
 /** Whether a server has the API of GitLab. Sends no token. */

@@ -1,12 +1,12 @@
 import { randomUUID } from "node:crypto";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
-import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { mergeBase } from "../../../sessions/changes/store-queries.ts";
-import type { TreeChange } from "../../../sessions/changes/tree-diff.ts";
-import { EMPTY_TREE } from "../../../sessions/git/checkpoint.ts";
-import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
-import { decodePath, expectSuccess, type Git, joinRecords, splitBytes } from "../../../sessions/git/git.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { EMPTY_TREE } from "../git/checkpoint.ts";
+import type { CheckpointStore } from "../git/checkpoint-store.ts";
+import { decodePath, expectSuccess, type Git, joinRecords, splitBytes } from "../git/git.ts";
+import { MERGER, mergeBase } from "./store-queries.ts";
+import type { TreeChange } from "./tree-diff.ts";
 
 export type IndexEntry = Pick<TreeChange, "bytes" | "after">;
 
@@ -70,6 +70,14 @@ export async function tryMerge({ git, path }: CheckpointStore, ours: string, the
     const { exitCode, output } = await indexed.run(["write-tree"]);
     return exitCode === 0 ? { tree: output.toString().trim(), isClean: true, conflicts: [], stages: [] } : null;
   });
+}
+
+/** Returns a tree with the changes between two other trees; null if git cannot merge it. */
+export async function withChanges(store: CheckpointStore, tree: string, from: string, to: string): Promise<MergedTree | null> {
+  if (from === to) return { tree, isClean: true, conflicts: [], stages: [] };
+  const commit = (...args: string[]) => store.git.text(["commit-tree", "-m", "Base", ...args], { environment: MERGER });
+  const base = await commit(from);
+  return tryMerge(store, ...(await Promise.all([commit("-p", base, tree), commit("-p", base, to)])));
 }
 
 /** Calls a function with the path of a temporary index in a folder. */
