@@ -71,9 +71,11 @@ test.each<[Parameters<typeof subjectOf>[0], object]>([
     { text: "make", note: "Build", details: [], content: [] },
   ],
   [
-    { title: "rm", input: { command: "rm /shop/a", cwd: "/shop" } },
-    { text: "rm a", details: [] },
+    { title: "echo", input: { command: "cd /shop && echo '/shop/a' > /shop/b", cwd: "/shop" } },
+    { text: "cd /shop && echo '/shop/a' > /shop/b", details: [] },
   ],
+  [{ title: "echo '/shop/a'", kind: "execute" }, { text: "echo '/shop/a'" }],
+  [{ title: "Create", input: { file_text: "/shop/a" } }, { details: [["File text", "/shop/a"]] }],
   [
     { title: "rm", input: { command: "rm /shop/a", cwd: "/shop/b" } },
     { text: "rm /shop/a", details: [["Folder", "b"]] },

@@ -1,5 +1,5 @@
 import type { DiffBlock, PermissionRequested, ToolContent } from "#sdk";
-import { relativeCommand, relativeTitle, type Workspace } from "./workspace-paths.ts";
+import { relativeTitle, type Workspace } from "./workspace-paths.ts";
 
 /** Characters that a word of a command may have without quotes. */
 const PLAIN = /^[\w@%+=:,./-]+$/;
@@ -12,7 +12,7 @@ const INCIDENTAL = new Set(["timeout", "timeout_ms", "yield_time_ms", "max_outpu
 
 /** Everything that a permission allows. */
 export interface Subject {
-  /** The whole command, or the title if the input has none. */
+  /** The exact command, or the title if the input has none. */
   readonly text: string;
   readonly isCommand: boolean;
   /** The agent's explanation of a command, unless the command says the same. */
@@ -32,7 +32,7 @@ type Request = Pick<PermissionRequested, "title" | "kind" | "input" | "locations
 
 /** Returns what a permission allows. Changes of files that its `content` shows are not repeated. Pure. */
 export function subjectOf(request: Request, workspace: Workspace): Subject {
-  const { title, input, locations = [], content = [] } = request;
+  const { title, kind, input, locations = [], content = [] } = request;
   const diffs = content.filter((block) => block.type === "diff");
   const plan = planOf(request);
   const [command, fields] = splitInput(withoutChanges(withoutServer(title, input), diffs, workspace));
@@ -40,8 +40,8 @@ export function subjectOf(request: Request, workspace: Workspace): Subject {
   const isOwnFolder = ([name, value]: Field) => name === "cwd" && relativeTitle(written(value), workspace) === ".";
   const isSaid = ([name, value]: Field) => INCIDENTAL.has(name) || (typeof value === "string" && (value === note || value === plan));
   const rest = fields.filter((field) => !isOwnFolder(field) && !((command ?? plan) !== null && isSaid(field)));
-  const isElsewhere = rest.some(([name]) => /^(?:cwd|workdir|dir)/i.test(name));
-  const text = command === null ? readableTitle(title, diffs, workspace) : isElsewhere ? command : relativeCommand(command, workspace);
+  // Some agents have the command only in the title.
+  const text = command ?? (kind === "execute" ? title : readableTitle(title, diffs, workspace));
   const details = rest.map((field) => detailOf(field, workspace));
   const shown = [text, ...details.map(([, value]) => value), ...diffs.map(({ path }) => path)];
   const files = locations
@@ -130,7 +130,7 @@ function splitInput(input: unknown): [command: string | null, rest: Field[]] {
 function detailOf([name, value]: Field, workspace: Workspace): Detail {
   const words = name.replace(/(?<=[a-z])[A-Z](?=[a-z])/g, (letter) => ` ${letter.toLowerCase()}`).replaceAll("_", " ");
   const label = name === "cwd" ? "Folder" : words.charAt(0).toUpperCase() + words.slice(1);
-  return [label, /path|file|cwd|dir/i.test(name) ? relativeTitle(written(value), workspace) : written(value)];
+  return [label, /(?:path|file|cwd|dir)(?:s|name|ectory)?$/i.test(name) ? relativeTitle(written(value), workspace) : written(value)];
 }
 
 /** Writes a list or an object with a line for each part. What is nested deeper stays JSON. */
