@@ -10,6 +10,13 @@ export const RepositoryLine = lazy(async () => (await load()).RepositoryLine, tr
 export const RepositoryNotes = lazy(async () => (await load()).RepositoryNotes, true);
 export const WorkspaceLines = lazy(async () => (await load()).WorkspaceLines, true);
 
+/** Begins to load the changes of a session and the code that shows them, so that neither waits for the conversation. */
+export function preloadReview(sessionId: string): void {
+  const changes = import("../review/use-changes.ts").then(({ recentBranch }) => recentBranch(sessionId));
+  // The review reports a failure itself.
+  Promise.all([changes, import("../files/changes.tsx")]).catch(() => undefined);
+}
+
 /** Whether a session began with a repository, or works in the project of an editor. */
 export function hasRepository({ source, repository, inPlace }: Session): boolean {
   return Boolean(source ?? repository ?? inPlace);

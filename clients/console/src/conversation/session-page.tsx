@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { type ContextSize, GatewayError, type TurnStarted } from "#sdk";
 import type { SessionView, TurnView } from "#sdk/view";
 import { sessionChoice } from "../../../shared/sandbox-notes.ts";
@@ -37,7 +37,7 @@ import { lazy } from "../ui/lazy.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { QueueList } from "./queue-list.tsx";
-import { hasRepository, RepositoryNotes, WorkspaceLines } from "./repository-parts.ts";
+import { hasRepository, preloadReview, RepositoryNotes, WorkspaceLines } from "./repository-parts.ts";
 import { RequestDock } from "./request-dock.tsx";
 import { Scroller } from "./scroller.tsx";
 import { SessionHeader } from "./session-header.tsx";
@@ -70,6 +70,9 @@ export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
   const versioned = useMemo(() => (view === null ? 0 : fileChanges(view, false).length), [view?.files]);
   const changes = session?.changes?.files ?? versioned;
   const pane = usePane(route, changes > 0 || (session !== undefined && hasRepository(session)));
+  useLayoutEffect(() => {
+    if (pane.isOpen && session?.changes?.files) preloadReview(sessionId);
+  }, [session?.id]);
   useEffect(() => () => rewind(null), [route]);
   useTurnAnnouncements(view);
   if (opened.problem.value !== null) return <Missing sessionId={sessionId} error={opened.problem.value} />;

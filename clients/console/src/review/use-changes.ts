@@ -11,6 +11,8 @@ export type Scope = "branch" | "push" | "uncommitted" | `turn ${string}` | `sinc
 const PAGE = 200;
 /** Time that the first diffs get before the base is fetched, in ms. */
 const FETCH_DELAY_MS = 1000;
+/** Time for which the parts of a page that opens share one reading of the branch, in ms. */
+const SHARED_MS = 2000;
 /** Kinds of the tool calls that change files. */
 const EDITING = ["edit", "delete", "move"];
 
@@ -37,6 +39,20 @@ function queryOf(sessionId: string, scope: Scope): Query {
   if (scope === "branch" || scope === "push" || scope === "uncommitted") return { sessionId, scope, limit: PAGE };
   const id = scope.slice(scope.indexOf(" ") + 1);
   return { sessionId, limit: PAGE, ...(scope.startsWith("turn ") ? { scope: "turn", turnId: id } : { scope: "since", checkpoint: id }) };
+}
+
+let latest: { readonly sessionId: string; readonly at: number; readonly changes: Promise<ChangedFilePage> } | null = null;
+
+/** Reads the first page of the changes of a session's branch, without waiting for its server. @throws GatewayError */
+export function readBranch(sessionId: string): Promise<ChangedFilePage> {
+  const changes = Promise.resolve(rest.sessionChanges.list({ ...queryOf(sessionId, "branch"), fetch: false })).then(({ body }) => body);
+  latest = { sessionId, at: performance.now(), changes };
+  return changes;
+}
+
+/** Like `readBranch`, but takes a reading that has just begun. The caller has to notice what has changed since. */
+export function recentBranch(sessionId: string): Promise<ChangedFilePage> {
+  return latest?.sessionId === sessionId && performance.now() - latest.at < SHARED_MS ? latest.changes : readBranch(sessionId);
 }
 
 /** Reads the changes of a session with at least `count` files, if it has that many. @throws GatewayError */
@@ -107,6 +123,7 @@ export function useChanges(session: Session, view: SessionView, scope: Scope, ig
       .catch((problem: Error) => {
         if (isReplaced) return;
         known.current = null;
+        latest = null;
         setLoaded({ value: null, problem });
       });
     return () => {
@@ -127,15 +144,17 @@ async function readReview(
 ): Promise<void> {
   const { scope, ignoreWhitespace } = wanted;
   const query = { ...queryOf(sessionId, scope), ignoreWhitespace, fetch };
-  let { body: shown } = await rest.sessionChanges.list(query);
+  const isOpening = known === null && scope === "branch" && !ignoreWhitespace;
+  let shown = isOpening ? await recentBranch(sessionId) : (await rest.sessionChanges.list(query)).body;
   const hasUnpushed = scope === "branch" || scope === "push" ? shown.unpushed !== undefined : known?.hasUnpushed === true;
   const earlier = known?.scope === scope ? known.shown : null;
   if (earlier?.checkpoint === shown.checkpoint && earlier.from === shown.from && known?.ignoreWhitespace === ignoreWhitespace) {
     shown = { ...shown, items: earlier.items, nextCursor: earlier.nextCursor };
   }
   while (shown.nextCursor !== null) {
-    if (earlier === null) show({ ...wanted, shown, hasUnpushed });
+    // The second page arrives sooner than the first one is drawn.
     shown = await withNextPage(query, shown, shown.nextCursor);
+    if (earlier === null && shown.nextCursor !== null) show({ ...wanted, shown, hasUnpushed });
   }
   show({ ...wanted, shown, hasUnpushed });
 }

@@ -17,9 +17,9 @@ import { branchOf, showBranch } from "../branch/branch-state.ts";
 import { MergeDialog } from "../pull-request/merge-dialog.tsx";
 import { archiveSession, feedbackLabel, mayArchive, mayMerge, sendFeedback } from "../pull-request/steps.ts";
 import { originOf } from "../session-origin.ts";
-import { lastChangeOf } from "../use-changes.ts";
+import { lastChangeOf, readBranch, recentBranch } from "../use-changes.ts";
 import { DeliveryDialog, OutcomeDialog } from "./delivery-dialog.tsx";
-import { type Run, readBranch, runOf } from "./delivery-run.ts";
+import { type Run, runOf } from "./delivery-run.ts";
 import { savePatch } from "./run-status.tsx";
 import { wayName } from "./way-texts.ts";
 
@@ -138,6 +138,7 @@ function useWork(session: Session, view: SessionView, outcome: object | undefine
   const moment = `${view.turns.length} ${lastChangeOf({ ...view, workspaceEvents })}`;
   useEffect(() => {
     if (!isCloned || (!isIdle && work !== null)) return;
+    const read = work === null && loading.current === null ? recentBranch : readBranch;
     const request = {};
     loading.current = request;
     const finish = (loaded: Omit<Work, "isBehind"> | null) => {
@@ -148,7 +149,7 @@ function useWork(session: Session, view: SessionView, outcome: object | undefine
         return current && { ...current, moment };
       });
     };
-    Promise.all([readBranch(session.id), readWays(rest, session)]).then(
+    Promise.all([read(session.id), readWays(rest, session)]).then(
       ([changes, ways]) => finish({ changes, ways }),
       () => finish(null),
     );
@@ -157,7 +158,7 @@ function useWork(session: Session, view: SessionView, outcome: object | undefine
   useEffect(() => {
     // Reading takes a checkpoint. Only the focused page follows those of others, so that two pages do not keep each other loading.
     if (loading.current === null && checkpoint !== work?.changes.checkpoint && document.hasFocus()) reload();
-  }, [checkpoint]);
+  }, [checkpoint, work === null]);
   useEffect(() => {
     // The person may return from an editor that has changed the files.
     addEventListener("focus", reload);

@@ -1,5 +1,5 @@
 import { type Signal, signal } from "@preact/signals";
-import type { ChangedFilePage, RequestProgress } from "#sdk";
+import type { RequestProgress } from "#sdk";
 import { deliver, type Outcome, type Plan } from "../../../../shared/delivery.ts";
 import type { Way } from "../../../../shared/next-step.ts";
 import { rest } from "../../gateway/rest.ts";
@@ -39,9 +39,4 @@ export async function startRun(plan: Plan): Promise<void> {
   if (outcome.committed !== undefined) forgetTexts(sessionId, ["message"]);
   if (outcome.pullRequest !== undefined) forgetTexts(sessionId, ["title", "body"]);
   run.value = { plan, step: way, outcome };
-}
-
-/** Reads the changes of a session's branch without their files, and without waiting for its server. @throws GatewayError */
-export async function readBranch(sessionId: string): Promise<ChangedFilePage> {
-  return (await rest.sessionChanges.list({ sessionId, limit: 1, fetch: false })).body;
 }

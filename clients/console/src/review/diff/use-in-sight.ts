@@ -10,6 +10,9 @@ export function useIsInSight(element: RefObject<HTMLElement | null>): boolean {
   useLayoutEffect(() => {
     if (element.current === null) return;
     const options = { root: element.current.closest(".pane-scroller"), rootMargin: LOOK_AHEAD };
+    // The observer reports only after the next frame.
+    const { top, bottom } = element.current.getBoundingClientRect();
+    if (bottom > 0 && top < innerHeight) setInSight(true);
     const observer = new IntersectionObserver((entries) => setInSight(entries.at(-1)?.isIntersecting === true), options);
     observer.observe(element.current);
     return () => observer.disconnect();
