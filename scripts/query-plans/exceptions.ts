@@ -53,6 +53,10 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     statements: ["server/sessions/history/history.ts: ORDER BY seq DESC LIMIT 3"],
   },
   {
+    reason: "Runs once for a deleted repository, and each member has at most `permissionRules` rows.",
+    statements: ["server/features/repositories/permission-rules/permission-rules.ts: WHERE repository_id = ?"],
+  },
+  {
     reason: "Stops at the first grant.",
     statements: ["server/billing/credit-ledger.ts: SELECT 1 WHERE EXISTS"],
   },
