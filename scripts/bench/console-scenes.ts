@@ -34,13 +34,6 @@ export class ConsoleScenes {
     });
   }
 
-  /** Creates a session with at least this many events, 1,000 in each turn. @returns its ID */
-  async history(events: number): Promise<string> {
-    const sessionId = await this.createSession();
-    for (let written = 0; written < events; written += 1000) await this.run(sessionId, { calls: 200 });
-    return sessionId;
-  }
-
   async end(): Promise<void> {
     await this.#gateway.end();
   }

@@ -1,20 +1,25 @@
 import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
+import { readProc, statFields } from "../../server/agents/process/process-table.ts";
 
 /** Unit of the times in `/proc`, in µs. */
 export const TICK_US = 10_000;
 
-/** Returns the CPU time of the processes that a process has started and that have ended, including theirs, in µs. Only on Linux. */
-export async function cpuTimeOfChildren(pid = process.pid): Promise<number> {
-  const fields = await statusOf(pid);
-  return (Number(fields[13]) + Number(fields[14])) * TICK_US;
+/** Returns the CPU time of a process and of the children that it has reaped, in ms; 0 if it has exited. Only on Linux. */
+export function totalTimeOf(pid: number): number {
+  return millisecondsIn(statFields(readProc(`${pid}/stat`)).slice(11, 15));
+}
+
+/** Returns the CPU time of the children that this process has reaped, including theirs, in ms. Only on Linux. */
+export function cpuTimeOfChildren(): number {
+  return millisecondsIn(statFields(readProc("self/stat")).slice(13, 15));
 }
 
 /** Returns the CPU time that processes have used so far, in µs. Only on Linux. */
 export async function cpuTime(pids: readonly number[]): Promise<number> {
   const times = await Promise.all(
     pids.map(async (pid) => {
-      const fields = await statusOf(pid);
+      const fields = statFields(await readFile(`/proc/${pid}/stat`, "utf8"));
       return (Number(fields[11]) + Number(fields[12])) * TICK_US;
     }),
   );
@@ -26,6 +31,6 @@ export function mainThreadTime(pid: number): number {
   return Number.parseInt(readFileSync(`/proc/${pid}/schedstat`, "utf8"), 10) / 1000;
 }
 
-async function statusOf(pid: number): Promise<string[]> {
-  return (await readFile(`/proc/${pid}/stat`, "utf8")).replace(/^.*\) /s, "").split(" ");
+function millisecondsIn(ticks: readonly string[]): number {
+  return (ticks.reduce((sum, count) => sum + Number(count), 0) * TICK_US) / 1000;
 }

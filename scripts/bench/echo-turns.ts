@@ -3,17 +3,12 @@ import { GatewayClient } from "./gateway-client.ts";
 /** Requests per connection, below the rate limit. */
 export const PER_CONNECTION = 25;
 
-/**
- * Runs echo turns one after the other. Returns the time from `run_turn` to `turn_complete` of each, in ms.
- *
- * @param ownerPort the gateway that creates the sessions, and so owns them
- */
-export async function echoTurns(port: number, count: number, ownerPort = port): Promise<number[]> {
+/** Runs echo turns one after the other. Returns the time from `run_turn` to `turn_complete` of each, in ms. */
+export async function echoTurns(port: number, count: number): Promise<number[]> {
   const samples: number[] = [];
   while (samples.length < count) {
     const client = await GatewayClient.connect(port);
-    const owner = ownerPort === port ? client : await GatewayClient.connect(ownerPort);
-    const sessionId = await owner.createSession("echo");
+    const sessionId = await client.createSession("echo");
     await client.request({ type: "join_session", sessionId });
     for (let turn = 0; turn < PER_CONNECTION; turn++) {
       const start = performance.now();
@@ -21,7 +16,6 @@ export async function echoTurns(port: number, count: number, ownerPort = port): 
       samples.push(performance.now() - start);
     }
     client.close();
-    owner.close();
   }
   return samples;
 }

@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { WebSocket } from "ws";
+import type { SourceReference } from "../../generated/gateway/types.ts";
 
 type Event = { type: string; ref?: string } & Record<string, unknown>;
 
@@ -46,25 +47,14 @@ export class GatewayClient {
   }
 
   /** Creates a session and returns its id. */
-  async createSession(agentType: string): Promise<string> {
-    const { session } = await this.request({ type: "create_session", agentType });
+  async createSession(agentType: string, source?: SourceReference): Promise<string> {
+    const { session } = await this.request({ type: "create_session", agentType, source });
     return (session as { id: string }).id;
   }
 
   /** Runs a turn in a joined session, and waits until it is complete. */
   async runTurn(sessionId: string, text: string): Promise<void> {
     await Promise.all([this.event("turn_complete"), this.request({ type: "run_turn", sessionId, text })]);
-  }
-
-  /**
-   * Returns the number of events of a session.
-   *
-   * @throws Error if there are fewer than the agent has emitted, so that a figure would count events that were merged
-   */
-  async expectEvents(sessionId: string, emitted: number): Promise<number> {
-    const lastSeq = Number((await this.request({ type: "get_events", sessionId, limit: 1 }))["lastSeq"]);
-    if (lastSeq < emitted) throw new Error(`The log has ${lastSeq} events, although the agent emitted ${emitted}.`);
-    return lastSeq;
   }
 
   close(): void {
@@ -90,4 +80,12 @@ export class GatewayClient {
   #matching(matches: (event: Event) => boolean): Promise<Event> {
     return new Promise((resolve, reject) => this.#waiting.push({ matches, resolve, reject }));
   }
+}
+
+/** Calls an endpoint below `/api/v1`, and returns the response. @throws Error if the gateway rejects the request */
+export async function callRest(port: number, method: string, path: string, body: object): Promise<Response> {
+  const request = { method, headers: { "content-type": "application/json" }, body: JSON.stringify(body) };
+  const response = await fetch(`http://127.0.0.1:${port}/api/v1${path}`, request);
+  if (!response.ok) throw new Error(`${method} ${path}: ${await response.text()}`);
+  return response;
 }

@@ -19,19 +19,20 @@ import { BASELINE_COMMIT, installCommit } from "./whole/baseline.ts";
 const ROWS = fileURLToPath(new URL("rows/", import.meta.url));
 
 const { rows, baseline, json, minutes, tiny } = await readOptions().catch((error: Error) => exitWithUsage(error.message));
-const previous = await findPrevious();
-const environment = { BENCH_BASELINE: previous.checkout ?? "", BENCH_TINY: String(tiny) };
+const compared = await findBaseline();
+const environment = { BENCH_BASELINE: compared.checkout ?? "", BENCH_TINY: String(tiny) };
 // Measure what `npm ci` installs, even if the sources have changed since.
 await Promise.all([GATEWAY, CONCORDANCE].map(updateBundle));
 const results: RowResult[] = [];
 for (const name of rows) {
   console.error(`${name} …`);
+  const began = performance.now();
   const result = await runRow(`${ROWS}${name}.ts`, AbortSignal.timeout(Math.ceil(minutes * 60_000)), environment).catch((error: Error) => {
     process.exitCode = 1;
     return { row: name, figures: [{ name: "failed", value: null, unit: "", note: error.message }] };
   });
   results.push(result);
-  console.error(lines(result).join("\n"));
+  console.error([...lines(result), `${name} took ${Math.round((performance.now() - began) / 1000)} s.`].join("\n"));
 }
 const machine = {
   cpu: cpus()[0]?.model ?? "unknown",
@@ -39,7 +40,7 @@ const machine = {
   memoryGiB: Math.round(totalmem() / 2 ** 30),
   node: process.version,
 };
-const notes = [previous.note, ...(tiny ? ["With --tiny, the figures only show that the rows run."] : [])];
+const notes = [compared.note, ...(tiny ? ["With --tiny, the figures only show that the rows run."] : [])];
 console.log([table(machine, results), ...notes].join("\n\n"));
 if (json !== undefined) await writeFile(json, `${JSON.stringify({ machine, notes, results }, null, 2)}\n`);
 
@@ -48,18 +49,18 @@ async function readOptions(): Promise<Options> {
   return parseOptions(process.argv.slice(2), available);
 }
 
-async function findPrevious(): Promise<{ checkout?: string; note: string }> {
+async function findBaseline(): Promise<{ checkout?: string; note: string }> {
   const absent = "The baseline was not measured.";
   if (baseline === "none") return { note: absent };
   if (baseline === undefined) {
     return installCommit(CHECKOUT, BASELINE_COMMIT).then(
-      (checkout) => ({ checkout, note: `"previous" is commit ${BASELINE_COMMIT.slice(0, 8)}.` }),
+      (checkout) => ({ checkout, note: `The baseline is release 0.2.0, commit ${BASELINE_COMMIT.slice(0, 8)}.` }),
       (error: Error) => ({ note: `${absent} ${error.message}` }),
     );
   }
   const missing = ["server/serve.js", "node_modules"].find((path) => !existsSync(join(baseline, path)));
   if (missing !== undefined) exitWithUsage(`--baseline must name an installed checkout, but "${baseline}" has no ${missing}.`);
-  return { checkout: resolve(baseline), note: `"previous" is the checkout ${baseline}.` };
+  return { checkout: resolve(baseline), note: `The baseline is the checkout ${baseline}.` };
 }
 
 function exitWithUsage(message: string): never {

@@ -4,21 +4,23 @@ import { parseOptions } from "./options.ts";
 
 const ROWS = readdirSync(new URL("rows/", import.meta.url)).map((name) => name.slice(0, -3));
 
-test("the whole gateway is measured by default, and first among all rows", () => {
+test("the default rows are first among all rows", () => {
   const { rows } = parseOptions(["--all"], ROWS);
   expect(rows.toSorted()).toEqual(ROWS.toSorted());
-  expect(parseOptions([], ROWS)).toMatchObject({ rows: rows.slice(0, 4), baseline: undefined });
-  expect(parseOptions(["growth"], ROWS).rows).toEqual(rows.slice(4, 7));
+  expect(parseOptions([], ROWS)).toMatchObject({ rows: rows.slice(0, 7), baseline: undefined });
+  expect(parseOptions(["growth"], ROWS).rows).toEqual(rows.slice(8, 11));
 });
 
 test("rows of single parts do not install the baseline", () => {
-  expect(parseOptions(["health", "fan-out"], ROWS)).toMatchObject({ rows: ["health", "fan-out"], baseline: "none" });
+  expect(parseOptions(["rooms", "search"], ROWS)).toMatchObject({ rows: ["rooms", "search"], baseline: "none" });
 });
 
 test.each([
   ["strem", "Unknown row strem"],
+  ["git", "The row git was removed after release 0.2.0; the closest one is repository."],
+  ["health stream", "The row health was removed after release 0.2.0. Available rows: "],
   ["--minutes 0", "above 0"],
-  ["--tiny health", "applies only"],
+  ["--tiny rooms", "applies only"],
 ])("%s is rejected", (line, message) => {
   expect(() => parseOptions(line.split(" "), ROWS)).toThrow(message);
 });

@@ -1,10 +1,12 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { readFileSync } from "node:fs";
-import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
+import { readFileSync, rmSync } from "node:fs";
+import { mkdtemp } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
+
+const PROGRAMS = fileURLToPath(new URL("programs/", import.meta.url));
 
 const started = new Set<ChildProcess>();
 
@@ -36,9 +38,9 @@ export class Program {
     });
   }
 
-  /** Starts a program in `programs/` with Node or another runtime. */
+  /** Starts a program with Node or another runtime. @param name relative to `programs/` */
   static start(name: string, args: readonly (string | number)[] = [], runtime: readonly string[] = [process.execPath]): Program {
-    const path = fileURLToPath(new URL(`programs/${name}`, import.meta.url));
+    const path = resolve(PROGRAMS, name);
     const [command = process.execPath, ...options] = runtime;
     const child = spawn(command, [...options, path, ...args.map(String)], { stdio: ["pipe", "pipe", "inherit"] });
     killAfterFailure(child);
@@ -93,18 +95,12 @@ export async function inTemporaryFolder<T>(run: (folder: string) => Promise<T>, 
     throw error;
   } finally {
     clearTimeout(timer);
-    await rm(folder, { recursive: true, force: true, maxRetries: 5 });
+    // Several times as fast as `rm` for large checkouts.
+    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   }
 }
 
 /** Returns the resident memory of a process. Only on Linux. */
 export function residentKiB(pid: number): number {
   return Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1]);
-}
-
-/** Returns the processes whose command line has a path. */
-export async function startedWith(path: string): Promise<number[]> {
-  const pids = (await readdir("/proc")).filter((name) => /^\d+$/.test(name));
-  const lines = await Promise.all(pids.map((pid) => readFile(`/proc/${pid}/cmdline`, "utf8").catch(() => "")));
-  return pids.filter((_, index) => lines[index]?.split("\0").includes(path)).map(Number);
 }

@@ -1,13 +1,22 @@
+/** The same measurement of another system in this run. */
+export interface Reference {
+  /** Null if the system was not measured. */
+  value: number | null;
+  /** Target for the ratio of the figure to this value. */
+  maxRatio?: number | undefined;
+}
+
 /** A measured figure. */
 export interface Figure {
-  /** Description, for example `append + commit, 100 sessions`. */
+  /** Description, for example `first turn, CPU time`. */
   name: string;
   /** Null if it could not be measured; `note` gives the reason. */
   value: number | null;
   unit: string;
-  /** The same measurement of another system in this run. Its value is null if that system is absent. */
-  beside?: { name: string; value: number | null };
-  /** Target in the same unit, or with `beside` for the ratio; undefined for figures that are only for comparison. */
+  baseline?: Reference;
+  /** The bare work, or another product. */
+  beside?: Reference & { name: string };
+  /** Target in the same unit. */
   target?: { at: "least" | "most"; value: number };
   /** Short remark on the measurement. */
   note?: string;
@@ -19,17 +28,9 @@ export interface RowResult {
   figures: Figure[];
 }
 
-/** Returns the ratio of a figure to the one beside it; null if there is none. */
-export function ratioOf({ value, beside }: Figure): number | null {
-  return value === null || !beside?.value ? null : value / beside.value;
-}
-
-/** Returns true if a figure meets its target; undefined if it has no target or was not measured. */
-export function isMet(figure: Figure): boolean | undefined {
-  const { target, beside } = figure;
-  const value = beside === undefined ? figure.value : ratioOf(figure);
-  if (target === undefined || value === null) return undefined;
-  return target.at === "least" ? value >= target.value : value <= target.value;
+/** Returns a figure that reports why something is missing from the table. */
+export function notMeasured(name: string, reason: string): Figure {
+  return { name, value: null, unit: "", note: `not measured: ${reason}` };
 }
 
 /** Returns a quantile; 0.5 is the median. Sorts the samples. */

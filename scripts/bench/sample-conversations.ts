@@ -34,7 +34,7 @@ export const QUERIES: readonly string[] = [
 ];
 
 /** Writes sessions whose messages have 55 words on average, with the frequencies of Zipf's law, some code, and 4 % Chinese. */
-export function writeConversations(layout: Layout, tenantId: string, sessions: number, messages: number, withTools = false): void {
+export function writeConversations(layout: Layout, tenantId: string, sessions: number, messages: number): void {
   const random = seededRandom(21);
   const word = () => wordAt(Math.floor(WORDS ** (random(1_000_000) / 1_000_000)) - 1);
   const token = () => (random(30) === 0 ? `${word()}.read${word().replace(/^./, (letter) => letter.toUpperCase())}()` : word());
@@ -44,7 +44,7 @@ export function writeConversations(layout: Layout, tenantId: string, sessions: n
       ? Array.from({ length }, () => CHINESE[random(CHINESE.length)]).join("")
       : Array.from({ length }, token).join(" ");
   };
-  const toolCalls = withTools ? sampleToolCalls(random, word) : () => [];
+  const toolCalls = sampleToolCalls(random, word);
   const turnOf = (userId: string, turnId: string) =>
     [{ type: "turn_started", text: textOf(), userId }, ...toolCalls(), { type: "turn_complete", finalText: textOf(), usage: USAGE }].map(
       (event) => ({ ...event, turnId }),

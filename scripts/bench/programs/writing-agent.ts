@@ -1,4 +1,3 @@
-import { setTimeout as delay } from "node:timers/promises";
 import type { AgentInstance, TurnInput, TurnOutput } from "../../../server/agents/runtime/agent-runtime.ts";
 import type { TurnOutcome } from "../../../server/agents/runtime/turn-outcome.ts";
 
@@ -6,14 +5,9 @@ import type { TurnOutcome } from "../../../server/agents/runtime/turn-outcome.ts
 export interface WritingOrder {
   /** Number of tokens to write. */
   tokens?: number;
-  /** Tokens a second. By default as many as the gateway takes. */
-  perSecond?: number;
   /** Number of tool calls to make, each with a text: 5 events. */
   calls?: number;
 }
-
-/** Interval at which tokens are written, in ms. */
-const INTERVAL_MS = 10;
 
 const PARAGRAPH = `## The next step
 
@@ -42,18 +36,13 @@ export class WritingAgent implements AgentInstance {
   #calls = 0;
 
   async prompt({ text }: TurnInput, output: TurnOutput): Promise<TurnOutcome> {
-    const { tokens = 0, perSecond = Number.POSITIVE_INFINITY, calls = 0 } = JSON.parse(text) as WritingOrder;
+    const { tokens = 0, calls = 0 } = JSON.parse(text) as WritingOrder;
     for (let call = 0; call < calls; call++) {
       this.#call(output);
       if (call % 100 === 99) await output.ready();
     }
-    const began = performance.now();
-    for (let written = 0; written < tokens; ) {
-      const due = Math.min(tokens, Math.ceil(((performance.now() - began) / 1000) * perSecond));
-      while (written < due) output.text(TOKENS[written++ % TOKENS.length] ?? "");
-      await output.ready();
-      await delay(INTERVAL_MS);
-    }
+    for (let written = 0; written < tokens; written++) output.text(TOKENS[written % TOKENS.length] ?? "");
+    await output.ready();
     return { kind: "complete", stopReason: "end_turn" };
   }
 

@@ -4,9 +4,9 @@ import { READ_CHANGES } from "../../../server/cluster/change-log.ts";
 import type { Cluster } from "../../../server/cluster/cluster.ts";
 import { Database } from "../../../server/cluster/database/database.ts";
 import { HEARTBEAT, JOIN } from "../../../server/cluster/membership/membership.ts";
-import { appendTicks, runningSessions, withPostgres, withStorage } from "../cluster/with-cluster.ts";
 import { cpuTime } from "../cpu-time.ts";
 import { type Figure, report } from "../result.ts";
+import { appendTick, runningSessions, withPostgres, withStorage } from "../with-cluster.ts";
 
 /*
  * Measures the CPU time of the statements of a cluster, which `npm run simulate:cluster -- --scale` computes with.
@@ -20,7 +20,7 @@ const REPEAT_CHANGES = `
   INSERT INTO changes (gateway, serial, body) SELECT $1, serial, body FROM changes, generate_series(1, ${REPEATS}) WHERE number > $2`;
 
 const figures = await withPostgres((stage) => withStorage(stage, measure));
-report({ row: "cluster costs", figures });
+report({ row: "cluster-costs", figures });
 process.exit(0);
 
 async function measure(cluster: Cluster): Promise<Figure[]> {
@@ -40,8 +40,8 @@ async function measure(cluster: Cluster): Promise<Figure[]> {
   };
 
   const logs = await runningSessions(cluster, 101);
-  const tick = await costOf(TIMES, () => appendTicks(logs.slice(0, 1), 1, 1));
-  const tickRow = ((await costOf(TIMES / 5, () => appendTicks(logs, 1, 1))) - tick) / 100;
+  const tick = await costOf(TIMES, () => appendTick(logs.slice(0, 1)));
+  const tickRow = ((await costOf(TIMES / 5, () => appendTick(logs))) - tick) / 100;
 
   const runTurn = async () => {
     const [log, turnId] = [logs[0] as (typeof logs)[number], randomUUID()];

@@ -5,7 +5,7 @@ import { type Figure, report } from "../result.ts";
 import { ConcordanceStore } from "../stores/concordance-store.ts";
 import { EtcdCluster } from "../stores/etcd-cluster.ts";
 import { EtcdStore } from "../stores/etcd-store.ts";
-import { putToWatcher, type Rate, rate, VALUE } from "../stores/measure.ts";
+import { putToWatcher, rate, VALUE } from "../stores/measure.ts";
 import type { Store } from "../stores/store.ts";
 
 /*
@@ -18,10 +18,10 @@ const PUTS = 100;
 
 /** Figures of a cluster. */
 interface Measures {
-  readonly put64: Rate;
-  readonly put256: Rate;
-  readonly get64: Rate;
-  readonly local64: Rate;
+  readonly put64: number;
+  readonly put256: number;
+  readonly get64: number;
+  readonly local64: number;
   readonly watch1000: { readonly p50: number; readonly p99: number } | null;
 }
 
@@ -32,7 +32,7 @@ for (const nodes of [3, 1]) {
   const own = await inTemporaryFolder((folder) => ofConcordance(nodes, folder));
   figures.push(...compared(nodes, own, peer));
 }
-report({ row: "Concordance beside etcd", figures });
+report({ row: "concordance", figures });
 process.exit(0);
 
 async function ofEtcd(binary: string, nodes: number, folder: string): Promise<Measures> {
@@ -84,13 +84,11 @@ function compared(nodes: number, own: Measures, peer: Measures | null): Figure[]
 }
 
 /** @param times minimum factor compared with etcd */
-function faster(name: string, own: Rate, peer: Rate | undefined, times?: number): Figure {
+function faster(name: string, own: number, peer: number | undefined, times?: number): Figure {
   const note =
-    peer === undefined
-      ? "etcd is not installed"
-      : `etcd ${Math.round(peer.perSecond).toLocaleString("en-US")}/s; ${(own.perSecond / peer.perSecond).toFixed(1)} ×`;
-  const target = peer === undefined || times === undefined ? {} : { target: { at: "least" as const, value: peer.perSecond * times } };
-  return { name, value: own.perSecond, unit: "/s", note, ...target };
+    peer === undefined ? "etcd is not installed" : `etcd ${Math.round(peer).toLocaleString("en-US")}/s; ${(own / peer).toFixed(1)} ×`;
+  const target = peer === undefined || times === undefined ? {} : { target: { at: "least" as const, value: peer * times } };
+  return { name, value: own, unit: "/s", note, ...target };
 }
 
 /** @param part maximum fraction of etcd's time */

@@ -1,137 +1,105 @@
+import { mkdtemp } from "node:fs/promises";
+import { join } from "node:path";
 import { onPath } from "../../test/find-programs.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { inTemporaryFolder, Program } from "../processes.ts";
-import { type Figure, percentile, report } from "../result.ts";
+import { type Figure, notMeasured, report } from "../result.ts";
+import { alternate, compare, forEachSystem, type Sample } from "../whole/compare.ts";
+import { joinSession } from "../whole/echo-load.ts";
+import { CHECKOUTS } from "../whole/gateway.ts";
+import { rounds, size } from "../whole/settings.ts";
+import { BRIEFLY, costOf } from "../whole/usage.ts";
 
 /*
- * Sends durable events of one session to 1,000 clients. For comparison, Bun and Socket.IO publish the same payload in the same
+ * Sends durable events of one session to 1,000 clients. For comparison, Socket.IO and Bun publish the same payload in the same
  * bursts to the same clients, but store nothing.
  */
 
-const CLIENTS = 1000;
+const CLIENTS = size(1000, 2);
 const TEXT = 100;
-const ROUNDS = 5;
-/** Events of the first turn, which shows what the clients have to wait for. */
-const SAMPLE_EVENTS = 50;
+/** Events of a round. The other products get fewer, because they take many times as long. */
+const EVENTS = size(1500, 25);
+const PEER_EVENTS = size(50, 25);
+/** Events per tick of the event loop. */
+const BURSTS = [25, 1];
 
-/** Distribution of events over time. */
-interface Burst {
-  perTick: number;
-  events: number;
-  /** Smaller number for Socket.IO, which takes several times as long. */
-  socketIoEvents: number;
-}
+/** Sends a round of events to all clients. Returns the CPU time of an event, in µs. */
+type Publish = (perTick: number) => Promise<Sample<"cpu">>;
 
-const BURSTS: readonly Burst[] = [
-  { perTick: 25, events: 4000, socketIoEvents: 300 },
-  { perTick: 1, events: 1500, socketIoEvents: 300 },
-];
-
-const figures: Figure[] = [];
-for (const burst of BURSTS) figures.push(...(await inTemporaryFolder((folder) => measure(burst, folder))));
-report({ row: "fan-out", figures });
+report({ row: "fan-out", figures: await inTemporaryFolder(measure) });
 process.exit(0);
 
-async function measure(burst: Burst, folder: string): Promise<Figure[]> {
-  const { rate, payload } = await measureGateway(burst, folder);
+async function measure(folder: string): Promise<Figure[]> {
+  const gateways = await forEachSystem(CHECKOUTS, (checkout) => openGateway(checkout, folder));
+  const payload = gateways[0]?.payload ?? "";
   const bun = onPath("bun");
-  const bunRate = bun === null ? undefined : await measurePeer("bun-publish.js", "/", [bun], payload, burst.perTick, burst.events);
-  const socketIo = "/socket.io/?EIO=4&transport=websocket";
-  const socketIoRate = await measurePeer("socketio-publish.ts", socketIo, [process.execPath], payload, burst.perTick, burst.socketIoEvents);
-  const of = `${burst.perTick} a tick`;
-  const bytes = Buffer.byteLength(payload);
-  return [
-    {
-      name: `gateway: append, commit, publish, ${of}`,
-      value: rate,
-      unit: "events/s",
-      ...(bunRate === undefined ? {} : { target: { at: "least", value: bunRate } }),
-      note: `${burst.events} events of ${bytes} bytes to ${CLIENTS} clients; the median of ${ROUNDS} rounds`,
-    },
-    bunRate === undefined
-      ? { name: `Bun: publish, ${of}`, value: null, unit: "events/s", note: "not measured: bun is not on the PATH" }
-      : { name: `Bun: publish, ${of}`, value: bunRate, unit: "events/s" },
-    { name: `Socket.IO: broadcast, ${of}`, value: socketIoRate, unit: "events/s" },
-    { name: `gateway ÷ Socket.IO, ${of}`, value: rate / socketIoRate, unit: "×", target: { at: "least", value: 6 } },
+  const peers = [
+    // Engine.IO "message" with Socket.IO "connect".
+    await openPeer(Program.start("socketio-publish.ts"), payload, "/socket.io/?EIO=4&transport=websocket", "40"),
+    bun === null ? undefined : await openPeer(Program.start("bun-publish.js", [], [bun]), payload, "/"),
   ];
+  const publishers = gateways.map((gateway) => gateway?.publish);
+  // Warm up.
+  await alternate(size(1, 0), [...publishers, ...peers], (publish) => publish(25));
+  const figures: Figure[] = [];
+  for (const perTick of BURSTS) {
+    const [ours, baseline] = await alternate(rounds(5), publishers, (publish) => publish(perTick));
+    const [ofSocketIo, ofBun] = await alternate(rounds(), peers, (publish) => publish(perTick));
+    const name = `event to ${CLIENTS.toLocaleString("en-US")} clients, ${perTick} a tick, CPU time`;
+    figures.push(
+      ...compare([ours, baseline, ofSocketIo], [{ key: "cpu", name, unit: "µs", maxRatio: 1.1, beside: { name: "Socket.IO" } }]),
+    );
+    if (ofBun !== undefined) figures.push(...compare([ours, baseline, ofBun], [{ key: "cpu", name, unit: "µs", beside: { name: "Bun" } }]));
+  }
+  return bun === null ? [...figures, notMeasured("beside Bun", "`bun` is not on the `PATH`")] : figures;
 }
 
-async function measureGateway({ perTick, events }: Burst, folder: string): Promise<{ rate: number; payload: string }> {
-  const gateway = Program.start("bench-gateway.ts", [folder]);
-  const { port } = await gateway.next<{ port: number }>();
+/** Starts the gateway of a checkout with its own program, which uses its internals. Returns a stored event as `payload`. */
+async function openGateway(checkout: string, folder: string): Promise<{ publish: Publish; payload: string }> {
+  const server = Program.start(join(checkout, "scripts/bench/programs/bench-gateway.ts"), [await mkdtemp(join(folder, "data-"))]);
+  const { port } = await server.next<{ port: number }>();
   const driver = await GatewayClient.connect(port);
   const sessionId = await driver.createSession("fountain");
-  const load = Program.start("socket-load.ts", [port, "/ws", CLIENTS]);
-  await load.next();
-  load.send({ send: JSON.stringify({ type: "join_session", sessionId }) });
-  await load.next();
-  const run = (count: number) =>
-    driver.request({ type: "run_turn", sessionId, text: JSON.stringify({ events: count, perTick, size: TEXT }) });
-  await run(SAMPLE_EVENTS);
-  const payload = await sampleEvent(driver, sessionId);
-  await driver.expectEvents(sessionId, SAMPLE_EVENTS);
-  const rates: number[] = [];
-  for (let round = 0; round <= ROUNDS; round++) {
-    // Later events have longer numbers, so this is slightly less than the total.
-    load.send({ await: events * Buffer.byteLength(payload) });
-    await load.next();
-    await run(events);
-    rates.push(rateOf(await load.next<{ ms: number }>(), events));
-    await rest();
-  }
-  await Promise.all([load.end(), gateway.end()]);
-  return { rate: typical(rates), payload };
+  const order = (events: number, perTick: number) => JSON.stringify({ events, perTick, size: TEXT });
+  const { client } = await joinSession(await GatewayClient.connect(port), sessionId);
+  const [sample] = await Promise.all([client.event("tool_call_delta"), client.runTurn(sessionId, order(1, 1))]);
+  client.close();
+  const payload = JSON.stringify(sample);
+  const load = await connect(port, "/ws", JSON.stringify({ type: "join_session", sessionId }));
+  const run = (perTick: number) => driver.request({ type: "run_turn", sessionId, text: order(EVENTS, perTick), whenBusy: "queue" });
+  return { payload, publish: (perTick) => eventCpu(server, load, EVENTS, payload, () => run(perTick)) };
 }
 
-async function measurePeer(
-  program: string,
-  path: string,
-  runtime: string[],
-  payload: string,
-  perTick: number,
-  events: number,
-): Promise<number> {
-  const server = Program.start(program, [], runtime);
-  const { port } = await server.next<{ port: number }>();
+async function openPeer(server: Program, payload: string, path: string, greeting?: string): Promise<Publish> {
+  const load = await connect((await server.next<{ port: number }>()).port, path, greeting);
+  return (perTick) =>
+    eventCpu(server, load, PEER_EVENTS, payload, () => {
+      server.send({ events: PEER_EVENTS, perTick, payload });
+      return server.next();
+    });
+}
+
+/** Connects the clients. @param greeting first message of each */
+async function connect(port: number, path: string, greeting?: string): Promise<Program> {
   const load = Program.start("socket-load.ts", [port, path, CLIENTS]);
   await load.next();
-  if (program.startsWith("socketio")) {
-    // Engine.IO "message" with Socket.IO "connect".
-    load.send({ send: "40" });
+  if (greeting !== undefined) {
+    load.send({ send: greeting });
     await load.next();
   }
-  const rates: number[] = [];
-  for (let round = 0; round <= ROUNDS; round++) {
-    load.send({ await: events * Buffer.byteLength(payload) });
-    await load.next();
-    server.send({ events, perTick, payload });
-    rates.push(rateOf(await load.next<{ ms: number }>(), events));
-    await server.next();
-    await rest();
-  }
-  await Promise.all([load.end(), server.end()]);
-  return typical(rates);
+  return load;
 }
 
-/** Returns an event of the agent as stored in the log. */
-async function sampleEvent(driver: GatewayClient, sessionId: string): Promise<string> {
-  for (;;) {
-    await rest();
-    const { events } = (await driver.request({ type: "get_events", sessionId })) as unknown as { events: { type: string }[] };
-    const sample = events.find(({ type }) => type === "tool_call_delta");
-    if (sample !== undefined) return JSON.stringify(sample);
-  }
-}
-
-/** Returns the median of the rounds, without the first one, which warms up. */
-function typical(rates: readonly number[]): number {
-  return percentile(rates.slice(1), 0.5);
-}
-
-function rateOf({ ms }: { ms: number }, events: number): number {
-  return (events * CLIENTS) / (ms / 1000);
-}
-
-async function rest(): Promise<void> {
-  await new Promise((resolve) => setTimeout(resolve, 1500));
+async function eventCpu(
+  server: Program,
+  load: Program,
+  events: number,
+  payload: string,
+  send: () => Promise<unknown>,
+): Promise<Sample<"cpu">> {
+  // Frames have headers, and later events have longer numbers, so this is slightly less than the total.
+  load.send({ await: events * Buffer.byteLength(payload) });
+  await load.next();
+  const { cpuMs } = await costOf(Number(server.child.pid), () => Promise.all([send(), load.next()]), BRIEFLY);
+  return { cpu: (cpuMs * 1000) / events };
 }

@@ -2,8 +2,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { GatewayClient } from "../gateway-client.ts";
 import { CHECKOUT } from "../gateway-process.ts";
 import { report } from "../result.ts";
-import { compare, type Metric, type Sample } from "../whole/compare.ts";
-import { firstTurn, pacedTurnCpu, times } from "../whole/echo-load.ts";
+import { compare, type Sample } from "../whole/compare.ts";
+import { firstTurn, preparePacedTurns, times } from "../whole/echo-load.ts";
 import { type MeasuredGateway, withGateway } from "../whole/gateway.ts";
 import { BASELINE, size } from "../whole/settings.ts";
 import { costBetween, settle, usageOf } from "../whole/usage.ts";
@@ -21,18 +21,18 @@ const LISTS = size(25, 2);
 
 const many = await withGateway(CHECKOUT, (gateway) => measure(gateway, MANY));
 const few = await withGateway(CHECKOUT, (gateway) => measure(gateway, FEW));
-const previous = BASELINE === undefined ? undefined : await withGateway(BASELINE, (gateway) => measure(gateway, FEW));
-const turn: Metric<"turn"> = {
-  key: "turn",
-  name: `${MANY.toLocaleString("en-US")} sessions: echo turn at 10 a second, CPU time`,
-  unit: "ms",
-};
+const baseline = BASELINE === undefined ? undefined : await withGateway(BASELINE, (gateway) => measure(gateway, MANY));
+const sessions = `${MANY.toLocaleString("en-US")} sessions`;
+const name = `${FEW} sessions`;
 report({
   row: "growth-sessions",
-  figures: [
-    ...compare([many, previous], [{ ...turn, maxRatio: 0.45 }], `previous, ${FEW} sessions`),
-    ...compare([many, few], [turn, { key: "list", name: "listing by name, CPU time", unit: "ms", maxRatio: 1.5 }], `${FEW} sessions`),
-  ],
+  figures: compare(
+    [many, baseline, few],
+    [
+      { key: "turn", name: `${sessions}: echo turn at 10 a second, CPU time`, unit: "ms", maxRatio: 1.1, beside: { name } },
+      { key: "list", name: "listing by name, CPU time", unit: "ms", beside: { name, maxRatio: 1.5 } },
+    ],
+  ),
 });
 process.exit(0);
 
@@ -40,10 +40,11 @@ async function measure(gateway: MeasuredGateway, sessions: number): Promise<Samp
   for (let created = 0; created < sessions; created += CLIENTS * GROUP) {
     await times(CLIENTS, (index) => createGroup(gateway.port, created + index * GROUP));
   }
-  await settle(gateway.pid, size(120_000, 0));
+  await settle(gateway.pid, { maxMs: size(120_000, 0) });
   // V8 shrinks its heaps some time after a load, which would count for the few turns that are measured.
   await sleep(size(30_000, 0));
-  return { turn: await pacedTurnCpu(gateway), list: await listingCpu(gateway) };
+  const pacedTurnCpu = await preparePacedTurns(gateway);
+  return { turn: await pacedTurnCpu(), list: await listingCpu(gateway) };
 }
 
 async function createGroup(port: number, first: number): Promise<void> {

@@ -29,7 +29,7 @@ await inTemporaryFolder(async (folder) => {
   (await GatewayClient.connect(first.port)).close();
   await first.end();
   const layout = new Layout(folder);
-  writeConversations(layout, TENANT, MESSAGES / MESSAGES_PER_SESSION, MESSAGES_PER_SESSION, true);
+  writeConversations(layout, TENANT, MESSAGES / MESSAGES_PER_SESSION, MESSAGES_PER_SESSION);
 
   const gateway = await startGateway(folder);
   const search = async (query: string) => {

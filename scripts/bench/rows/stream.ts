@@ -1,41 +1,38 @@
+import { inTemporaryFolder, Program } from "../processes.ts";
 import { type Figure, report } from "../result.ts";
-import { alternate, compare } from "../whole/compare.ts";
-import { CHECKOUTS } from "../whole/gateway.ts";
-import { streamThroughGateway } from "../whole/gateway-streams.ts";
-import { findNats, streamThroughNats } from "../whole/nats-streams.ts";
-import { ROUNDS } from "../whole/settings.ts";
-import { AGENTS } from "../whole/stream-load.ts";
+import { alternate, compare, forEachSystem, type Lineup } from "../whole/compare.ts";
+import { type MeasuredGateway, SHELL_AGENT, withAndWithoutSandbox } from "../whole/gateway.ts";
+import { rounds } from "../whole/settings.ts";
+import { AGENTS, StreamLoad } from "../whole/stream-load.ts";
 
 /*
- * Measures agents that stream text and tool calls to their watchers, through the gateway and through NATS JetStream.
+ * Measures agents that stream text and tool calls to their watchers, through the gateway and through `floor.ts`.
  */
 
-const nats = findNats();
-const systems = CHECKOUTS.map((checkout) => () => streamThroughGateway(checkout));
-if (nats !== null) systems.push(() => streamThroughNats(nats.path));
-const samples = await alternate(ROUNDS, systems, (measure) => measure());
-const besidePrevious = compare(samples.slice(0, CHECKOUTS.length), [
-  { key: "eventCpu", name: `${AGENTS} agents: CPU time per event`, unit: "µs", maxRatio: 0.6 },
-  { key: "pieceCpu", name: "CPU time per piece of text", unit: "µs" },
-  { key: "p50", name: "text from agent to watcher, p50", unit: "ms", maxRatio: 0.15 },
-  { key: "p99", name: "the same, p99", unit: "ms", maxRatio: 0.3 },
-  { key: "toolP50", name: "tool call from agent to watcher, p50", unit: "ms" },
-  { key: "toolP99", name: "the same, p99", unit: "ms" },
-  { key: "memory", name: "memory", unit: "MiB", maxRatio: 0.7 },
-]);
-report({ row: "stream", figures: [...besidePrevious, ...besideNats()] });
+const figures = await inTemporaryFolder((folder) => withAndWithoutSandbox(SHELL_AGENT, (gateways) => measure(gateways, folder)));
+report({ row: "stream", figures });
 process.exit(0);
 
-function besideNats(): Figure[] {
-  if (nats === null) return [{ name: "NATS JetStream", value: null, unit: "", note: "not measured: nats-server is not on the PATH" }];
-  return compare(
-    [samples[0], samples.at(-1)],
+async function measure(gateways: Lineup<MeasuredGateway>, folder: string): Promise<Figure[]> {
+  const program = Program.start("floor.ts", [folder, SHELL_AGENT.command, ...SHELL_AGENT.args]);
+  const { port } = await program.next<{ port: number }>();
+  const loads = await forEachSystem([{ pid: Number(program.child.pid), port }, ...gateways], StreamLoad.open);
+  const [floor, ours, baseline, sandboxed, sandboxedBaseline] = await alternate(rounds(), loads, (load) => load.measure());
+  const beside = { name: "floor" };
+  const plain = compare(
+    [ours, baseline, floor],
     [
-      { key: "deliveryCpu", name: "CPU time per delivery", unit: "µs", maxRatio: 1 },
-      { key: "p50", name: "text from agent to watcher, p50", unit: "ms" },
-      { key: "p99", name: "the same, p99", unit: "ms" },
-      { key: "memory", name: "memory", unit: "MiB" },
+      { key: "cpu", name: `${AGENTS} agents: CPU time per piece of text`, unit: "µs", beside },
+      { key: "events", name: "stored events per piece", unit: "events", maxRatio: 0.5, beside },
+      { key: "writes", name: "writes to sockets and files per piece", unit: "writes", maxRatio: 0.5, beside },
+      { key: "p50", name: "text from agent to watcher, p50", unit: "ms", beside },
+      { key: "p99", name: "the same, p99", unit: "ms", beside },
     ],
-    nats.name,
   );
+  if (sandboxed === undefined) return plain;
+  const inSandbox = compare(
+    [sandboxed, sandboxedBaseline, ours],
+    [{ key: "cpu", name: "in a sandbox: CPU time per piece", unit: "µs", beside: { name: "no sandbox", maxRatio: 1.3 } }],
+  );
+  return [...plain, ...inSandbox];
 }

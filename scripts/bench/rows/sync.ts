@@ -4,7 +4,7 @@ import { percentile, report } from "../result.ts";
 import { alternate, compare, type Sample } from "../whole/compare.ts";
 import { times } from "../whole/echo-load.ts";
 import { type MeasuredGateway, withGateway } from "../whole/gateway.ts";
-import { ROUNDS, size } from "../whole/settings.ts";
+import { rounds, size } from "../whole/settings.ts";
 
 /*
  * Measures the cost of syncing each group of commits before it is acknowledged. It depends on the disk of the temporary folder.
@@ -14,17 +14,17 @@ const TURNS = size(200, 1);
 const CLIENTS = size(20, 2);
 const SETTINGS: Record<string, string>[] = [{ DATA_SYNC: "commit" }, {}];
 
-const samples = await alternate(ROUNDS, SETTINGS, (environment) => withGateway(CHECKOUT, measure, environment));
+const [synced, byDefault] = await alternate(rounds(), SETTINGS, (environment) => withGateway(CHECKOUT, measure, environment));
+const beside = { name: "default" };
 report({
   row: "sync",
   figures: compare(
-    samples,
+    [synced, undefined, byDefault],
     [
-      { key: "p50", name: "`DATA_SYNC=commit`: echo turn, p50", unit: "ms" },
-      { key: "p99", name: "the same, p99", unit: "ms" },
-      { key: "rate", name: `echo turns of ${CLIENTS} clients`, unit: "/s" },
+      { key: "p50", name: "`DATA_SYNC=commit`: echo turn, p50", unit: "ms", beside },
+      { key: "p99", name: "the same, p99", unit: "ms", beside },
+      { key: "rate", name: `echo turns of ${CLIENTS} clients`, unit: "/s", beside },
     ],
-    "default",
   ),
 });
 process.exit(0);

@@ -49,10 +49,6 @@ export class EtcdCluster {
     return cluster;
   }
 
-  get pids(): number[] {
-    return this.#children.map(({ pid }) => pid ?? 0);
-  }
-
   async end(): Promise<void> {
     for (const child of this.#children) {
       if (child.exitCode !== null || child.signalCode !== null) continue;

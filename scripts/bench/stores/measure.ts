@@ -6,28 +6,18 @@ export const VALUE = "x".repeat(100);
 /** Number of keys per client, so that the store neither grows nor has a hot key. */
 const KEYS_PER_CLIENT = 100;
 
-export interface Rate {
-  readonly perSecond: number;
-  readonly p50: number;
-  readonly p99: number;
-}
-
-/** Measures parallel clients that each run one operation after the other. Times are in ms. */
-export async function rate(clients: number, seconds: number, operation: (key: string) => Promise<unknown>): Promise<Rate> {
-  const times: number[] = [];
+/** Returns the operations per second of parallel clients that each run one after the other. */
+export async function rate(clients: number, seconds: number, operation: (key: string) => Promise<unknown>): Promise<number> {
   const began = performance.now();
-  const end = began + seconds * 1000;
+  let total = 0;
   const client = async (_: unknown, number: number): Promise<void> => {
-    for (let count = 0; ; count += 1) {
-      const start = performance.now();
-      if (start >= end) return;
+    for (let count = 0; performance.now() < began + seconds * 1000; count += 1) {
       await operation(`${number}-${count % KEYS_PER_CLIENT}`);
-      times.push(performance.now() - start);
+      total += 1;
     }
   };
   await Promise.all(Array.from({ length: clients }, client));
-  const perSecond = times.length / ((performance.now() - began) / 1000);
-  return { perSecond, p50: percentile(times, 0.5), p99: percentile(times, 0.99) };
+  return total / ((performance.now() - began) / 1000);
 }
 
 /** Measures the time from a put to its arrival at each watcher, one put at a time. Times are in ms. */

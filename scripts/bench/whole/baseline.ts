@@ -5,8 +5,8 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 
-/** Commit of the release before 0.2.0. The targets of the rows are ratios to it, so change them together. */
-export const BASELINE_COMMIT = "7b7051ed81e17cbc75cacf206942b030fa0ffd16";
+/** Commit of release 0.2.0. The targets of the rows are ratios to it, so change them together. */
+export const BASELINE_COMMIT = "de662984dcbabe41450e677deab483fc7b4f6746";
 /** Outside of the checkout, because Node.js does not run TypeScript below `node_modules`. */
 const CACHE = join(process.env["XDG_CACHE_HOME"] || join(homedir(), ".cache"), "diminuendo", "bench");
 

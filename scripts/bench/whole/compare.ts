@@ -8,41 +8,52 @@ export interface Metric<Key extends string> {
   key: Key;
   name: string;
   unit: string;
-  /** Target for the ratio to the other system. */
-  maxRatio?: number;
+  /** Target for the ratio to the baseline. */
+  maxRatio?: number | undefined;
+  /** Name of the third system, and the target for the ratio to it; undefined omits that system. */
+  beside?: { name: string; maxRatio?: number | undefined };
+}
+
+/** Systems, or their results, in a fixed order. A system that is not available keeps its place as undefined. */
+export type Lineup<T> = readonly (T | undefined)[];
+
+/** Calls a function for each available system, one after the other. */
+export async function forEachSystem<System, T>(systems: Lineup<System>, run: (system: System) => Promise<T>): Promise<Lineup<T>> {
+  const results: (T | undefined)[] = [];
+  for (const system of systems) results.push(system === undefined ? undefined : await run(system));
+  return results;
 }
 
 /** Measures systems one after the other, in the opposite order in every second round. Returns the medians of each. */
 export async function alternate<System, Key extends string>(
   rounds: number,
-  systems: readonly System[],
+  systems: Lineup<System>,
   measure: (system: System) => Promise<Sample<Key>>,
-): Promise<Sample<Key>[]> {
-  const runs = systems.map((system) => ({ system, samples: [] as Sample<Key>[] }));
+): Promise<Lineup<Sample<Key>>> {
+  const runs = await forEachSystem(systems, async (system) => ({ system, samples: [] as Sample<Key>[] }));
   for (let round = 0; round < rounds; round++) {
-    for (const { system, samples } of round % 2 === 0 ? runs : runs.toReversed()) samples.push(await measure(system));
+    await forEachSystem(round % 2 === 0 ? runs : runs.toReversed(), async ({ system, samples }) => samples.push(await measure(system)));
   }
-  return runs.map(({ samples }) => {
+  return forEachSystem(runs, async ({ samples }) => {
     const keys = Object.keys(samples[0] ?? {}) as Key[];
     return Object.fromEntries(keys.map((key) => [key, median(samples.map((sample) => sample[key]))])) as Sample<Key>;
   });
 }
 
 /**
- * Returns the figures of the first sample, each beside that of the second one, if there is one. Pure.
+ * Returns the figures of the first sample, each beside that of the baseline and of a third system. Pure.
  *
  * @throws Error if a value of the first sample is not a finite number
  */
 export function compare<Key extends string>(
-  [ours, theirs]: readonly (Sample<Key> | undefined)[],
+  [ours, baseline, third]: Lineup<Sample<Key>>,
   metrics: readonly Metric<NoInfer<Key>>[],
-  otherName = "previous",
 ): Figure[] {
-  return metrics.map(({ key, name, unit, maxRatio }) => {
+  return metrics.map(({ key, name, unit, maxRatio, beside }) => {
     const value = ours?.[key] ?? Number.NaN;
     if (!Number.isFinite(value)) throw new Error(`"${name}" is ${value}.`);
-    const figure: Figure = { name, value, unit, beside: { name: otherName, value: theirs?.[key] ?? null } };
-    return maxRatio === undefined ? figure : { ...figure, target: { at: "most", value: maxRatio } };
+    const figure: Figure = { name, value, unit, baseline: { value: baseline?.[key] ?? null, maxRatio } };
+    return beside === undefined ? figure : { ...figure, beside: { ...beside, value: third?.[key] ?? null } };
   });
 }
 

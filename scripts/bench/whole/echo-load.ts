@@ -7,9 +7,9 @@ import { costOf, settle } from "./usage.ts";
 /** Turns in a row on one connection, below the rate limit. */
 export const BURST = size(50, 2);
 const WARM_SESSIONS = size(10, 1);
-const PACED_ROUNDS = size(4, 2);
-/** Number of turns that `pacedTurnCpu` runs, including its warm-up. */
-export const PACED_TURNS = WARM_SESSIONS * (1 + BURST + PACED_ROUNDS);
+/** Turns of each session in the warm-up, and in a round of the measurement. All rounds together stay below the rate limit. */
+const WARM_TURNS = size(40, 1);
+const PACED_TURNS = size(2, 1);
 
 /** A session, and a client that has joined it. */
 export interface Joined {
@@ -41,16 +41,20 @@ export async function firstTurn(port: number, token?: string): Promise<Joined> {
   return joined;
 }
 
-/** Warms a gateway up, and returns the CPU time of a turn at 10 a second, in ms. At this rate, turns share no commits. */
-export async function pacedTurnCpu({ pid, port }: MeasuredGateway): Promise<number> {
+/**
+ * Warms a gateway up. Returns a function that measures the CPU time of a turn at 10 a second, in ms. At this rate, turns share no
+ * commits.
+ */
+export async function preparePacedTurns({ pid, port }: MeasuredGateway): Promise<() => Promise<number>> {
   const sessions = await times(WARM_SESSIONS, () => firstTurn(port));
-  for (const session of sessions) await runTurns(session, BURST);
+  for (const session of sessions) await runTurns(session, WARM_TURNS);
   await settle(pid);
-  const { cpuMs } = await costOf(pid, async () => {
-    for (let round = 0; round < PACED_ROUNDS; round++) {
-      for (const session of sessions) await Promise.all([runTurns(session, 1), sleep(100)]);
-    }
-  });
-  for (const { client } of sessions) client.close();
-  return cpuMs / (PACED_ROUNDS * WARM_SESSIONS);
+  return async () => {
+    const { cpuMs } = await costOf(pid, async () => {
+      for (let turn = 0; turn < PACED_TURNS; turn++) {
+        for (const session of sessions) await Promise.all([runTurns(session, 1), sleep(100)]);
+      }
+    });
+    return cpuMs / (PACED_TURNS * WARM_SESSIONS);
+  };
 }

@@ -8,5 +8,7 @@ export function size(full: number, tiny: number): number {
   return process.env["BENCH_TINY"] === "true" ? tiny : full;
 }
 
-/** Number of times that each system is measured. */
-export const ROUNDS = Number(process.env["BENCH_ROUNDS"]) || size(2, 1);
+/** Returns the number of times that each system is measured. */
+export function rounds(byDefault = 3): number {
+  return Number(process.env["BENCH_ROUNDS"]) || size(byDefault, 1);
+}

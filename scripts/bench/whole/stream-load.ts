@@ -1,60 +1,79 @@
-import { fileURLToPath } from "node:url";
+import { GatewayClient } from "../gateway-client.ts";
 import { percentile } from "../result.ts";
 import type { Sample } from "./compare.ts";
-import { times } from "./echo-load.ts";
+import { joinSession, times } from "./echo-load.ts";
+import type { MeasuredGateway } from "./gateway.ts";
 import { size } from "./settings.ts";
-import { costBetween, settle, usageOf } from "./usage.ts";
+import { BRIEFLY, costOf, settle } from "./usage.ts";
 
-export const AGENT_SCRIPT = fileURLToPath(new URL("../programs/streaming-agent.sh", import.meta.url));
-export const AGENTS = size(100, 2);
+/** More agents in sandboxes overload two cores, which merges their pieces. */
+export const AGENTS = size(40, 2);
 /** Watchers of each agent. */
-export const WATCHERS = 2;
-const WARM_UP_PIECES = size(150, 1);
-const PIECES = size(300, 10);
+const WATCHERS = 2;
+const WARM_UP_PIECES = size(75, 1);
+const PIECES = size(150, 10);
 
-/** Times are in µs of CPU time, delays in ms, and memory in MiB. */
-export type StreamSample = Sample<"eventCpu" | "pieceCpu" | "deliveryCpu" | "p50" | "p99" | "toolP50" | "toolP99" | "memory">;
+/** CPU time in µs, events and writes for each piece of text; delays in ms. */
+export type StreamSample = Sample<"cpu" | "events" | "writes" | "p50" | "p99">;
 
-/** Records an event that a watcher has received. @param content contains the times that the agent has written */
-export type Deliver = (kind: "text" | "tool" | "other", content: string) => void;
+/** Agents that stream through a server, and their watchers. */
+export class StreamLoad {
+  readonly #pid: number;
+  readonly #sessions: { sessionId: string; owner: GatewayClient; others: GatewayClient[] }[] = [];
+  #delays: number[] = [];
+  #deliveries = 0;
 
-/** Prompts an agent, and waits until all of its watchers have received the end of the turn. */
-export type Prompt = (text: string) => Promise<unknown>;
+  private constructor(pid: number) {
+    this.#pid = pid;
+  }
 
-/**
- * Measures a server while all agents stream through it.
- *
- * @param open starts an agent and connects its watchers
- * @throws Error if pieces are lost or repeated
- */
-export async function measureStreams(pid: number, open: (deliver: Deliver, index: number) => Promise<Prompt>): Promise<StreamSample> {
-  const delays = { text: [] as number[], tool: [] as number[] };
-  let deliveries = 0;
-  let isWarm = false;
-  const deliver: Deliver = (kind, content) => {
-    if (!isWarm) return;
-    deliveries++;
-    if (kind === "other") return;
-    const now = performance.timeOrigin + performance.now();
-    for (const [, writtenAt] of content.matchAll(/@(\d{16})/g)) delays[kind].push(now - Number(writtenAt) / 1000);
-  };
-  const agents = await times(AGENTS, (index) => open(deliver, index));
-  await Promise.all(agents.map((prompt) => prompt(`pieces=${WARM_UP_PIECES}`)));
-  const before = await settle(pid);
-  isWarm = true;
-  await Promise.all(agents.map((prompt) => prompt(`pieces=${PIECES}`)));
-  const { residentMiB } = await usageOf(pid);
-  const cpuUs = costBetween(before, await settle(pid)).cpuMs * 1000;
-  const expected = AGENTS * PIECES * WATCHERS;
-  if (delays.text.length !== expected) throw new Error(`The watchers received ${delays.text.length} of ${expected} pieces.`);
-  return {
-    eventCpu: cpuUs / (deliveries / WATCHERS),
-    pieceCpu: cpuUs / (AGENTS * PIECES),
-    deliveryCpu: cpuUs / deliveries,
-    p50: percentile(delays.text, 0.5),
-    p99: percentile(delays.text, 0.99),
-    toolP50: percentile(delays.tool, 0.5),
-    toolP99: percentile(delays.tool, 0.99),
-    memory: residentMiB,
-  };
+  /** Starts the agents, and warms the server up. */
+  static async open({ pid, port }: Pick<MeasuredGateway, "pid" | "port">): Promise<StreamLoad> {
+    const load = new StreamLoad(pid);
+    await times(AGENTS, () => load.#openSession(port));
+    await load.#stream(WARM_UP_PIECES);
+    await settle(pid, BRIEFLY);
+    return load;
+  }
+
+  /** @throws Error if pieces are lost or repeated */
+  async measure(): Promise<StreamSample> {
+    [this.#delays, this.#deliveries] = [[], 0];
+    const { cpuMs, writes } = await costOf(this.#pid, () => this.#stream(PIECES), BRIEFLY);
+    const [pieces, delays] = [AGENTS * PIECES, this.#delays];
+    if (delays.length !== pieces * WATCHERS) throw new Error(`The watchers received ${delays.length} of ${pieces * WATCHERS} pieces.`);
+    return {
+      cpu: (cpuMs * 1000) / pieces,
+      events: this.#deliveries / WATCHERS / pieces,
+      writes: writes / pieces,
+      p50: percentile(delays, 0.5),
+      p99: percentile(delays, 0.99),
+    };
+  }
+
+  async #openSession(port: number): Promise<void> {
+    const owner = await GatewayClient.connect(port);
+    const others = await times(WATCHERS - 1, () => GatewayClient.connect(port));
+    const sessionId = await owner.createSession("measured");
+    for (const watcher of [owner, ...others]) {
+      await joinSession(watcher, sessionId);
+      watcher.onEvent = (event) => {
+        if (event["seq"] !== undefined) this.#deliveries++;
+        if (event.type !== "text_delta") return;
+        const now = performance.timeOrigin + performance.now();
+        for (const [, writtenAt] of String(event["text"]).matchAll(/@(\d{16})/g)) this.#delays.push(now - Number(writtenAt) / 1000);
+      };
+    }
+    this.#sessions.push({ sessionId, owner, others });
+  }
+
+  /** Prompts all agents, and waits until their watchers have received the ends of the turns. */
+  async #stream(pieces: number): Promise<void> {
+    await Promise.all(
+      this.#sessions.flatMap(({ sessionId, owner, others }) => [
+        owner.runTurn(sessionId, `pieces=${pieces}`),
+        ...others.map((watcher) => watcher.event("turn_complete")),
+      ]),
+    );
+  }
 }

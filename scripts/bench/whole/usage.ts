@@ -1,15 +1,18 @@
-import { lstatSync, readdirSync } from "node:fs";
-import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { bytesIn, listProc, numberAfter, readProc } from "../../../server/agents/process/process-table.ts";
-import { readTree } from "../../../server/agents/sandbox/limits/process-tree.ts";
-import { cpuTime, cpuTimeOfChildren, TICK_US } from "../cpu-time.ts";
+import { readTree, type TreeProcess } from "../../../server/agents/sandbox/limits/process-tree.ts";
+import { TICK_US, totalTimeOf } from "../cpu-time.ts";
 import { size } from "./settings.ts";
 
 /** A server is idle once it uses less than `IDLE_SHARE` of a core for this time. Longer than the interval of syncs. */
 const IDLE_MS = size(1200, 20);
 const IDLE_SHARE = 0.03;
 const MAX_SETTLE_MS = size(8000, 20);
+/** Interval at which `cpuTimeWithSandboxes` reads the processes. */
+const POLL_MS = 20;
+
+/** Options of `settle` for loads that hardly depend on syncs. Longer than the pause after which the write-ahead log is applied. */
+export const BRIEFLY = { idleMs: size(700, 20) };
 
 /** Resources of a server and its descendants, without the agents. Counters are totals since the start. */
 export interface Usage {
@@ -17,78 +20,92 @@ export interface Usage {
   at: number;
   /** CPU time in steps of 10 ms, including threads and processes that have exited. */
   cpuMs: number;
-  /** Exact counters of the running threads, by their folders below `/proc`. */
-  threads: Map<string, { cpuMs: number; wakeUps: number }>;
+  /** Exact CPU times of the running threads, by their folders below `/proc`. */
+  threads: Map<string, number>;
   residentMiB: number;
   openFiles: number;
-  /** Written to files, pipes and sockets. */
-  writtenKiB: number;
+  /** System calls of the main threads that write to sockets, pipes or files. */
+  writes: number;
 }
 
 /** Resources used between two readings. */
 export interface Cost {
   seconds: number;
   cpuMs: number;
-  wakeUps: number;
-  writtenKiB: number;
+  writes: number;
 }
 
 /** Reads the usage of a server. Only on Linux. */
 export async function usageOf(root: number): Promise<Usage> {
-  const pids = (await readTree(root, Number.POSITIVE_INFINITY)).filter(({ name }) => name !== "bash").map(({ pid }) => pid);
-  if (pids.length === 0) throw new Error("The server has exited, or this system has no /proc.");
+  const pids = (await processesOf(root)).map(({ pid }) => pid);
   const threads = pids.flatMap((pid) => listProc(`${pid}/task`).map((thread) => `${pid}/task/${thread}`));
-  // A process may exit while it is read.
-  const times = await Promise.all(pids.flatMap((pid) => [cpuTime([pid]), cpuTimeOfChildren(pid)]).map((time) => time.catch(() => 0)));
-  const countersOf = (thread: string) => ({
-    cpuMs: Number(readProc(`${thread}/schedstat`).split(" ")[0]) / 1e6,
-    wakeUps: numberAfter(readProc(`${thread}/status`), "voluntary_ctxt_switches:") ?? 0,
-  });
   return {
     at: performance.now(),
-    cpuMs: sum(times, (time) => time / 1000),
-    threads: new Map(threads.map((thread) => [thread, countersOf(thread)])),
+    cpuMs: sum(pids, totalTimeOf),
+    threads: new Map(threads.map((thread) => [thread, Number(readProc(`${thread}/schedstat`).split(" ")[0]) / 1e6])),
     residentMiB: sum(pids, (pid) => bytesIn(readProc(`${pid}/status`), "VmRSS")) / 2 ** 20,
     openFiles: sum(pids, (pid) => listProc(`${pid}/fd`).length),
-    writtenKiB: sum(pids, (pid) => numberAfter(readProc(`${pid}/io`), "wchar:") ?? 0) / 1024,
+    writes: sum(pids, (pid) => numberAfter(readProc(`${pid}/task/${pid}/io`), "syscw:") ?? 0),
   };
 }
 
 /** Returns the difference of two readings. Pure. */
 export function costBetween(before: Usage, after: Usage): Cost {
-  const growth = (counter: "cpuMs" | "wakeUps") =>
-    sum([...after.threads], ([thread, counters]) => Math.max(0, counters[counter] - (before.threads.get(thread)?.[counter] ?? 0)));
+  const growth = sum([...after.threads], ([thread, cpuMs]) => Math.max(0, cpuMs - (before.threads.get(thread) ?? 0)));
   return {
     seconds: (after.at - before.at) / 1000,
     // The exact counters miss threads that have exited. The total has them, but its user and system time may each be a step too high.
-    cpuMs: Math.max(growth("cpuMs"), after.cpuMs - before.cpuMs - (2 * TICK_US) / 1000),
-    wakeUps: growth("wakeUps"),
-    writtenKiB: after.writtenKiB - before.writtenKiB,
+    cpuMs: Math.max(growth, after.cpuMs - before.cpuMs - (2 * TICK_US) / 1000),
+    writes: after.writes - before.writes,
   };
 }
 
 /** Waits until the background work of a server has ended, and returns its usage. */
-export async function settle(pid: number, maxMs = MAX_SETTLE_MS): Promise<Usage> {
+export async function settle(pid: number, { idleMs = IDLE_MS, maxMs = MAX_SETTLE_MS } = {}): Promise<Usage> {
   const deadline = performance.now() + maxMs;
   for (let before = await usageOf(pid); ; ) {
-    await sleep(IDLE_MS);
+    await sleep(idleMs);
     const after = await usageOf(pid);
-    if (costBetween(before, after).cpuMs < IDLE_MS * IDLE_SHARE || after.at > deadline) return after;
+    if (costBetween(before, after).cpuMs < idleMs * IDLE_SHARE || after.at > deadline) return after;
     before = after;
   }
 }
 
 /** Returns the cost of a load on an idle server, including the background work that it causes. */
-export async function costOf(pid: number, load: () => Promise<unknown>): Promise<Cost> {
+export async function costOf(pid: number, load: () => Promise<unknown>, patience?: { idleMs: number }): Promise<Cost> {
   const before = await usageOf(pid);
   await load();
-  return costBetween(before, await settle(pid));
+  return costBetween(before, await settle(pid, patience));
 }
 
-/** Returns the disk space that folders and their contents occupy. */
-export function diskKiB(...folders: string[]): number {
-  const contentsOf = (folder: string) => readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => join(folder, name));
-  return sum([...folders, ...folders.flatMap(contentsOf)], (path) => lstatSync(path).blocks / 2);
+/**
+ * Returns the CPU time in ms that a gateway uses while a load runs, including that of sandboxes which close meanwhile. Linux adds the time
+ * of those to no parent, so they count as they were last read.
+ */
+export async function cpuTimeWithSandboxes(root: number, load: () => Promise<unknown>): Promise<number> {
+  const sandboxes = new Map<number, number>();
+  const read = async () => {
+    const sandboxOf = new Map<number, number>();
+    const groups = Map.groupBy(await processesOf(root), ({ pid, parent, name }) => {
+      const sandbox = sandboxOf.get(parent) ?? (name === "bwrap" ? pid : undefined);
+      if (sandbox !== undefined) sandboxOf.set(pid, sandbox);
+      return sandbox;
+    });
+    const timeOf = (sandbox?: number) => sum(groups.get(sandbox) ?? [], ({ pid }) => totalTimeOf(pid));
+    for (const sandbox of new Set(sandboxOf.values())) sandboxes.set(sandbox, Math.max(sandboxes.get(sandbox) ?? 0, timeOf(sandbox)));
+    return timeOf() + sum([...sandboxes.values()], (time) => time);
+  };
+  const before = await read();
+  const isDone = load().then(() => true);
+  while (!(await Promise.race([isDone, sleep(POLL_MS, false)]))) await read();
+  return (await read()) - before;
+}
+
+/** Returns a server and its descendants without the agents, parents first. */
+async function processesOf(root: number): Promise<TreeProcess[]> {
+  const processes = (await readTree(root, Number.POSITIVE_INFINITY)).filter(({ name }) => name !== "bash");
+  if (processes.length === 0) throw new Error("The server has exited, or this system has no /proc.");
+  return processes;
 }
 
 function sum<T>(items: readonly T[], amountOf: (item: T) => number): number {

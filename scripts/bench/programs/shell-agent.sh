@@ -1,6 +1,7 @@
-# An ACP agent for bash 5, which takes 3 MiB and little CPU time, so that 100 of them leave the machine to the server.
+# An ACP agent for bash 5, which takes 3 MiB and little CPU time, so that many of them leave the machine to the server.
 # For the prompt "pieces=N" it writes N pieces of text, 50 a second, and a tool call per 100 pieces or shorter turn.
 # Pieces and tool calls contain "@" and the time of their write, in µs.
+# For the prompt "edit=N" it changes N files of the benchmark's repository.
 LC_ALL=C
 # Reading this pipe with a timeout sleeps without starting a process.
 exec 9<> <(:)
@@ -29,6 +30,11 @@ stream() {
   done
 }
 
+edit() {
+  local file
+  for ((file = 0; file < $1; file++)); do echo "$EPOCHREALTIME" >>"src/0/$file.txt" || exit; done
+}
+
 while IFS= read -r line; do
   [[ $line =~ \"id\":([0-9]+|\"[^\"]*\") ]] || continue
   id=${BASH_REMATCH[1]}
@@ -37,6 +43,7 @@ while IFS= read -r line; do
   *'"session/new"'*) result='{"sessionId":"s"}' ;;
   *'"session/prompt"'*)
     [[ $line =~ pieces=([0-9]+) ]] && stream "${BASH_REMATCH[1]}"
+    [[ $line =~ edit=([0-9]+) ]] && edit "${BASH_REMATCH[1]}"
     result='{"stopReason":"end_turn"}'
     ;;
   *) result='{}' ;;

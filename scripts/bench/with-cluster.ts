@@ -1,15 +1,15 @@
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
-import { EventLog } from "../../../packages/event-log/event-log.ts";
-import type { Cluster } from "../../../server/cluster/cluster.ts";
-import { openCluster } from "../../../server/cluster/open-cluster.ts";
-import { type ClusterConfig, readCluster } from "../../../server/core/config/cluster.ts";
-import { createLogger } from "../../../server/core/observability/logger.ts";
-import { SessionLog } from "../../../server/sessions/log/session-log.ts";
-import { newRecord } from "../../../server/sessions/session-record.ts";
-import { insertSession } from "../../../server/sessions/session-store.ts";
-import { Postgres } from "../../cluster/postgres.ts";
-import { inTemporaryFolder } from "../processes.ts";
+import { EventLog } from "../../packages/event-log/event-log.ts";
+import type { Cluster } from "../../server/cluster/cluster.ts";
+import { openCluster } from "../../server/cluster/open-cluster.ts";
+import { type ClusterConfig, readCluster } from "../../server/core/config/cluster.ts";
+import { createLogger } from "../../server/core/observability/logger.ts";
+import { SessionLog } from "../../server/sessions/log/session-log.ts";
+import { newRecord } from "../../server/sessions/session-record.ts";
+import { insertSession } from "../../server/sessions/session-store.ts";
+import { Postgres } from "../cluster/postgres.ts";
+import { inTemporaryFolder } from "./processes.ts";
 
 /** A database and a shared folder. */
 export interface Stage {
@@ -62,23 +62,15 @@ export function runningSessions({ storage, sessions }: Cluster, count: number): 
   return Promise.all(Array.from({ length: count }, create));
 }
 
-/** Commits events of about 300 bytes, tick after tick. Returns the duration of each commit, in ms. */
-export async function appendTicks(logs: readonly SessionLog[], perTick: number, ticks: number): Promise<number[]> {
+/** Commits one event of about 300 bytes to each log. */
+export async function appendTick(logs: readonly SessionLog[]): Promise<void> {
   const turnId = randomUUID();
-  // Random, because PostgreSQL compresses sections.
-  const texts = Array.from({ length: 97 }, () => `${randomUUID()} ${randomUUID()} ${randomUUID()}`);
-  const commits: number[] = [];
-  for (let tick = 0; tick < ticks; tick++) {
-    const start = performance.now();
-    for (const log of logs) {
-      for (let count = 0; count < perTick; count++) {
-        log.append({ type: "terminal.stream", turnId, terminalId: "t", stream: "stdout", data: texts[log.lastSeq % texts.length] ?? "" });
-      }
-    }
-    await Promise.all(logs.map((log) => log.whenCommitted(log.lastSeq)));
-    commits.push(performance.now() - start);
+  for (const log of logs) {
+    // Random, because PostgreSQL compresses sections.
+    const data = `${randomUUID()} ${randomUUID()} ${randomUUID()}`;
+    log.append({ type: "terminal.stream", turnId, terminalId: "t", stream: "stdout", data });
   }
-  return commits;
+  await Promise.all(logs.map((log) => log.whenCommitted(log.lastSeq)));
 }
 
 function fail(reason: string): never {

@@ -1,0 +1,9 @@
+import { report } from "../result.ts";
+import { measureRepository } from "../whole/repository-load.ts";
+import { rounds, size } from "../whole/settings.ts";
+
+/* Measures sessions on a repository of 5,000 files. */
+
+const figures = await measureRepository({ files: size(5000, 50), sessions: rounds(), turnsPerRound: size(3, 1), maxDiskRatio: 0.6 });
+report({ row: "repository", figures });
+process.exit(0);
