@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import Database from "better-sqlite3";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { NoSandbox } from "../../agents/process/no-sandbox.ts";
 import { createLogger } from "../../core/observability/logger.ts";
@@ -16,7 +16,7 @@ import { CheckpointStore } from "./checkpoint-store.ts";
 import { Checkpoints } from "./checkpoints.ts";
 import { type GitPlace, GitSandboxes } from "./git-sandboxes.ts";
 import { type Restore, restoreCheckpoint } from "./restore-checkpoint.ts";
-import { storeCheckout, takeCheckpoint } from "./take-checkpoint.ts";
+import { type CheckpointRequest, storeCheckout, takeCheckpoint } from "./take-checkpoint.ts";
 
 const NAMES = { GIT_AUTHOR_NAME: "A", GIT_AUTHOR_EMAIL: "a@example.com", GIT_COMMITTER_NAME: "A", GIT_COMMITTER_EMAIL: "a@example.com" };
 const FIRST = "git init -qb main; mkdir d; echo a > a; echo b > d/b; echo .env > .gitignore; git add -A; git commit -qm first";
@@ -37,12 +37,14 @@ async function repository(script: string) {
     store,
     signal: new AbortController().signal,
   });
+  const read = (options: Partial<CheckpointRequest>, place: Partial<GitPlace> = {}) =>
+    takeCheckpoint({ ...common(place), previous: null, earlier: undefined, isInPlace: false, onRead() {}, ...options });
   return {
     root,
     sh,
     store,
-    take: (previous: Checkpoint | null = null, place: Partial<GitPlace> = {}) =>
-      takeCheckpoint({ ...common(place), previous, refreshesIndex: false, onRead() {} }),
+    read,
+    take: async (previous: Checkpoint | null = null, place: Partial<GitPlace> = {}) => (await read({ previous }, place)).checkpoint,
     restore: (checkpoint: Checkpoint, options: Partial<Restore> = {}, place: Partial<GitPlace> = {}) =>
       restoreCheckpoint({ ...common(place), checkpoint, isInPlace: false, ...options }),
   };
@@ -72,6 +74,64 @@ test("a restore undoes each change of files, index, HEAD and repository", async 
     expect(sh(`${STATE}; ls .git | grep MERGE_HEAD || true`), name).toBe(before);
     expect((await take(checkpoint)).id, name).toBe(checkpoint.id);
   }
+});
+
+/** Lets all files count as old enough for a stamp. */
+function advanceClock() {
+  vi.useFakeTimers({ toFake: ["Date"], now: Date.now() + 60_000 });
+}
+
+test("a checkpoint that builds on an earlier one equals one that reads all files", async () => {
+  const { root, sh, read, take } = await repository(
+    `${FIRST}; echo 1 > new; touch -t 200101010000 new; printf 'x\\r\\n' > crlf; mkdir ../kept`,
+  );
+  advanceClock();
+  const place = { scratch: join(root, "kept") };
+  let earlier = await read({}, place);
+  for (const change of [
+    "echo 2 > new; touch -t 200101010000 new",
+    "echo new >> .gitignore; rm d/b",
+    "git checkout -q .; echo x > a; git add a; rm -r d; echo file > d",
+    "echo '* text' > .gitattributes",
+    "git add -A; git commit -qm all",
+  ]) {
+    sh(change);
+    earlier = await read({ earlier }, place);
+    expect(earlier.checkpoint, change).toEqual(await take());
+  }
+});
+
+test("a checkpoint reads no uncommitted file again, also in a new sandbox and after the index has changed", async () => {
+  const { sh, read, store } = await repository(
+    `${FIRST}; echo 1 > kept; echo changed > a; touch .env; mkdir i; touch i/x; echo i/ > .git/info/exclude`,
+  );
+  advanceClock();
+  const earlier = await read({});
+  expect(earlier.paths.ignored).toEqual([".env", "i/"]);
+  sh("echo 2 > staged; git add staged; echo 3 > new");
+  const { checkpoint, copy } = await read({ earlier });
+  expect(await store.git.text(["show", ...["a", "kept", "new"].map((path) => `${checkpoint.tree}:${path}`)])).toBe("changed\n1\n3");
+  const has = (path: string) =>
+    sh(`test -e ${copy.scratch}/git/objects/$(git hash-object ${path} | sed 's|..|&/|') && echo ${path} || true`);
+  expect(["a", "kept", "new"].map(has).join("")).toBe("new\n");
+});
+
+test("a file that changes within the second of the index is noticed, and so is one that is only touched", async () => {
+  const { read, store } = await repository(`${FIRST}; cp -p a ../a; echo x > a; touch -r ../a a; touch -t 200101010000 d/b`);
+  const { checkpoint, paths } = await read({});
+  expect([await store.git.text(["show", `${checkpoint.tree}:a`]), paths.touched]).toEqual(["x", expect.arrayContaining(["a", "d/b"])]);
+});
+
+test("only the index of a user can hide changes, and the files outside of a sparse checkout are not deleted", async () => {
+  const { sh, read, take, restore, store } = await repository(FIRST);
+  const changed = ({ index, tree }: Checkpoint) => store.changedPaths(index, tree, new AbortController().signal);
+  const clean = await take();
+  sh("git update-index --assume-unchanged a; git update-index --skip-worktree d/b; echo x > a; echo x > d/b");
+  expect(await changed(await take())).toEqual(["a", "d/b"]);
+  expect(await read({ isInPlace: true })).toMatchObject({ checkpoint: clean, paths: { ignored: ["a", "d/b"] } });
+  await restore(clean);
+  expect(sh("cat a d/b; git sparse-checkout set --cone other; ls")).toBe("a\nb\na\n");
+  expect(await take()).toEqual(clean);
 });
 
 test.for([
@@ -414,16 +474,15 @@ test("a checkpoint that fails is reported, unless it was stopped, its session is
   await expect(checkpoints.storeOf("acme", session.record)).rejects.toMatchObject({ code: "SESSION_NOT_FOUND" });
 });
 
-test.for([false, true])("the index is written only while nobody else can be using it (in place: %s)", async (isInPlace) => {
+test.for([false, true])("checkpoints leave the index alone, and a restore respects a user's lock (in place: %s)", async (isInPlace) => {
   const { sh, session, checkpoints, take, before, after } = await sessionWith(`${FIRST}; touch -t 200101010000 a .git/index`, isInPlace);
   const index = () => sh("cksum .git/index");
   const stale = index();
   Object.assign(session, { isBusy: true, state: { active: ACTIVE } });
   const checkpoint = await take();
   await after();
-  expect(index()).toBe(stale);
   await before();
-  expect(index() === stale).toBe(isInPlace);
+  expect(index()).toBe(stale);
   sh("touch kept extra .git/index.lock");
   const restored = checkpoints.restore("acme", session.record, checkpoint?.id ?? "", undefined, ["kept"]);
   await (isInPlace ? expect(restored).rejects.toThrow("File exists") : restored);

@@ -17,13 +17,14 @@ import type { SessionLog } from "../log/session-log.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { workspaceOf } from "../session-record.ts";
 import type { SessionState } from "../state/session-state.ts";
-import type { Checkpoint } from "./checkpoint.ts";
+import type { Checkpoint, TakenCheckpoint } from "./checkpoint.ts";
 import { CheckpointStore } from "./checkpoint-store.ts";
 import { copyObjects } from "./copy-objects.ts";
 import { GitError } from "./git.ts";
 import type { GitPlace, GitSandboxes } from "./git-sandboxes.ts";
 import { restoreCheckpoint } from "./restore-checkpoint.ts";
 import { existingMirror } from "./session-base.ts";
+import type { Snapshot } from "./snapshot.ts";
 import { type CleanCheckout, storeCheckout, takeCheckpoint } from "./take-checkpoint.ts";
 
 export interface CheckpointsOptions extends Pick<ModuleContext, "storage" | "logger"> {
@@ -53,16 +54,14 @@ interface Occasion extends Pick<CheckpointCreated, "moment" | "turnId" | "change
 interface Known {
   readonly session: CheckpointedSession;
   newest: Checkpoint | null;
-  /** Modification time of the index when it was refreshed. */
-  refreshedAt: number;
+  /** The last reading of the working files. */
+  snapshot?: Snapshot | undefined;
   /** Stops the checkpoints that have begun. */
   stop: AbortController;
 }
 
 /** Time for which a turn waits for the store after the files have been read, in ms. The first checkpoint may copy a long history. */
 const STORE_GRACE_MS = 3_000;
-/** Git compares the times of files in seconds. */
-const SECOND_MS = 1_000;
 
 /** Takes and restores the checkpoints of workspaces that are git repositories, one at a time for each session. */
 export class Checkpoints {
@@ -100,7 +99,12 @@ export class Checkpoints {
    * @returns null if the workspace is no repository
    * @throws GitError
    */
-  async take(tenantId: string, session: CheckpointedSession, signal?: AbortSignal, checkout?: CleanCheckout): Promise<Checkpoint | null> {
+  async take(
+    tenantId: string,
+    session: CheckpointedSession,
+    signal?: AbortSignal,
+    checkout?: CleanCheckout,
+  ): Promise<TakenCheckpoint | null> {
     return this.#hasRepository(session) ? this.#take(tenantId, session, { moment: "other", signal, checkout }) : null;
   }
 
@@ -194,6 +198,7 @@ export class Checkpoints {
     known.stop.abort();
     known.stop = new AbortController();
     await this.#work.run(session.record.id, () => this.#options.sandboxes.release(session.record.id));
+    known.snapshot = undefined;
   }
 
   /** Synchronous, so that the turns of other sessions do not wait. */
@@ -207,7 +212,7 @@ export class Checkpoints {
 
   #knownOf(session: CheckpointedSession): Known {
     const found = this.#known.get(session.record);
-    const known = found?.session === session ? found : { session, newest: null, refreshedAt: 0, stop: new AbortController() };
+    const known = found?.session === session ? found : { session, newest: null, stop: new AbortController() };
     this.#known.set(session.record, known);
     return known;
   }
@@ -223,7 +228,7 @@ export class Checkpoints {
     });
   }
 
-  async #take(tenantId: string, session: CheckpointedSession, occasion: Occasion): Promise<Checkpoint> {
+  async #take(tenantId: string, session: CheckpointedSession, occasion: Occasion): Promise<TakenCheckpoint> {
     const { record } = session;
     const known = this.#knownOf(session);
     const { signal: closed } = known.stop;
@@ -234,17 +239,22 @@ export class Checkpoints {
       const logged = occasion.moment === "other" || known.newest === null ? await this.#newestLogged(session) : undefined;
       const previous = known.newest ?? (logged === undefined ? null : await store.read(logged));
       const { onRead = () => undefined, checkout } = occasion;
-      const refreshesIndex = occasion.moment !== "after_turn" && checkout === undefined && (await this.#mayRefresh(session, occasion));
-      const read = (place: GitPlace) => takeCheckpoint({ place, store, previous, refreshesIndex, onRead, signal });
-      const checkpoint = await (checkout ? storeCheckout(store, checkout, signal) : this.#options.sandboxes.reuse(tenantId, record, read));
-      if (refreshesIndex) known.refreshedAt = await this.#indexTime(record);
+      const read = async (place: GitPlace) => {
+        const request = { place, store, previous, earlier: known.snapshot, isInPlace: record.inPlaceFolder !== null, onRead, signal };
+        const { paths, ...snapshot } = await takeCheckpoint(request);
+        known.snapshot = snapshot;
+        return { checkpoint: snapshot.checkpoint, paths };
+      };
+      const { checkpoint, paths } = checkout
+        ? { checkpoint: await storeCheckout(store, checkout, signal), paths: { ignored: [], touched: [] } }
+        : await this.#options.sandboxes.reuse(tenantId, record, read);
       const isInTurn = previous !== null && occasion.moment !== "before_turn" && session.state.active !== null;
       const changedPaths = isInTurn ? await store.changedPaths(previous.tree, checkpoint.tree, signal) : [];
       known.newest = checkpoint;
       if (occasion.moment !== "other" || checkpoint.id !== logged)
         this.#announce(tenantId, session, checkpoint, { ...occasion, changedPaths });
       if (occasion.moment === "after_turn") this.#compact(record, store, closed);
-      return checkpoint;
+      return { ...checkpoint, ...paths };
     };
     // The session stays with this gateway meanwhile.
     session.runningRequests++;
@@ -253,17 +263,6 @@ export class Checkpoints {
     } finally {
       session.runningRequests--;
     }
-  }
-
-  /** Whether refreshing the index can help, and its lock cannot get in the way of a user or an agent. */
-  async #mayRefresh(session: CheckpointedSession, { moment }: Occasion): Promise<boolean> {
-    if (session.record.inPlaceFolder !== null || (moment === "other" && session.isBusy)) return false;
-    const time = await this.#indexTime(session.record);
-    return time !== this.#knownOf(session).refreshedAt && Math.floor(time / SECOND_MS) < Math.floor(Date.now() / SECOND_MS);
-  }
-
-  async #indexTime({ id }: SessionRecord): Promise<number> {
-    return (await statWorkspaceEntry(this.#options.storage.layout.workspace(id), ".git/index"))?.mtimeMs ?? 0;
   }
 
   /** Returns the ID of the newest checkpoint in the log; undefined if there is none since the last rewind. */

@@ -16,7 +16,9 @@ export interface ObjectCopy {
 export async function copyObjects({ from, to, revisions, prepare, receive, signal }: ObjectCopy): Promise<boolean> {
   const listed = await from.run(["rev-list", "--objects", "--no-object-names", ...revisions, "--"], { signal });
   expectSuccess(listed, "The repository is incomplete.");
-  const found = await to.text(["cat-file", "--batch-check=%(objectname)", "--buffer"], { input: listed.output, signal });
+  // `--missing=print` marks objects with a question mark.
+  const input = listed.output.toString().replaceAll("?", "");
+  const found = await to.text(["cat-file", "--batch-check=%(objectname)", "--buffer"], { input, signal });
   const missing = found.match(/^[0-9a-f]{40}(?= missing$)/gm);
   if (missing === null) return false;
   await prepare?.(missing);

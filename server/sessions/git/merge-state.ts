@@ -21,9 +21,8 @@ export async function mergingCommits(git: Git, workspace: string, signal: AbortS
   return (await git.text(["cat-file", "--batch-check=%(objectname)"], { input, signal })).match(new RegExp(OBJECT_ID, "gm")) ?? [];
 }
 
-/** Writes the tree `Checkpoint.conflicts`, and returns the output of git. */
-export async function writeConflicts(git: Git, scratch: string, signal: AbortSignal): Promise<string> {
-  const unmerged = fields(await git.bytes(["ls-files", "-z", "--unmerged"], { signal }));
+/** Writes the tree `Checkpoint.conflicts`, and returns the output of git. @param unmerged the output of `ls-files --unmerged` */
+export async function writeConflicts(git: Git, scratch: string, unmerged: readonly string[], signal: AbortSignal): Promise<string> {
   for (const path of [CONFLICTS_INDEX, `${CONFLICTS_INDEX}.lock`]) await removeTreeInside(scratch, path);
   const separate = git.with({ GIT_INDEX_FILE: join(scratch, CONFLICTS_INDEX) });
   const entries = unmerged.map((entry) => entry.replace(/ ([123])\t/, "\t$1/"));

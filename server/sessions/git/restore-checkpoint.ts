@@ -12,12 +12,14 @@ import { restoreLfsContent } from "./lfs-content.ts";
 import { restoreMerge } from "./merge-state.ts";
 import {
   classifyFiles,
+  hiddenFiles,
   isBelow,
   joined,
   LARGE_FILES_MARK,
   OWN_GIT,
   openWorkTree,
   renamedInCase,
+  revealFiles,
   toBytes,
   toText,
   untrackedFiles,
@@ -147,6 +149,7 @@ async function restoreFiles(git: Git, restore: Restore): Promise<void> {
     await removeTreeInside(workspace, ".git/index");
     await readTree();
   });
+  if (!isInPlace) await revealFiles(git, await hiddenFiles(git, workspace, signal), signal);
   const kept = new Set([...absentPaths(checkpoint.skipped), ...(restore.kept ?? [])].map(toBytes));
   await updateIndex(git, ["--force-remove", "--stdin"], [...kept], signal);
   await git.bytes(["update-index", "-q", "--ignore-submodules", "--ignore-missing", "--refresh"], { signal });
@@ -154,7 +157,7 @@ async function restoreFiles(git: Git, restore: Restore): Promise<void> {
   const removing = git.with({ GIT_INDEX_FILE: join(scratch, OWN_GIT, "removed") });
   for (let round = 1; ; round++) {
     const untracked = await untrackedAfterRenames(git, workspace, signal);
-    const extra = (await classifyFiles(workspace, untracked)).stored.filter((path) => !kept.has(path) && !isBelow(kept, path));
+    const extra = [...(await classifyFiles(workspace, untracked)).stored.keys()].filter((path) => !kept.has(path) && !isBelow(kept, path));
     const rules = round < CLEANING_ROUNDS ? extra.filter((path) => /(^|\/)\.gitignore$/.test(path)) : [];
     if (extra.length === 0) return;
     // Git deletes the files of an index that the new tree lacks, and the folders that become empty.

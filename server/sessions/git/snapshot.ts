@@ -1,106 +1,127 @@
-import { lutimes } from "node:fs/promises";
 import { join, posix } from "node:path";
-import { deflateSync } from "node:zlib";
-import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
-import { nullIfOutside, readInside, resolveInside, withEntry } from "../../files/workspace/workspace-path.ts";
-import { type Checkpoint, encodeCheckpoint, OBJECT_ID } from "./checkpoint.ts";
-import { expectSuccess, type Git, GitError } from "./git.ts";
-import type { GitPlace } from "./git-sandboxes.ts";
-import { mergingCommits, writeConflicts } from "./merge-state.ts";
+import { statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
+import { nullIfOutside, readInside, resolveInside } from "../../files/workspace/workspace-path.ts";
+import { type Checkpoint, encodeCheckpoint, OBJECT_ID, type ReadPaths } from "./checkpoint.ts";
+import type { CheckpointStore } from "./checkpoint-store.ts";
+import { type Git, GitError } from "./git.ts";
+import { compareFiles, currentCopy, type IndexCopy, type IndexRequest, objectId, writeObject } from "./index-copy.ts";
+import { mergingCommits } from "./merge-state.ts";
 import { readHead } from "./read-head.ts";
-import {
-  classifyFiles,
-  fields,
-  MAX_COPIED_BYTES,
-  OWN_GIT,
-  renamedInCase,
-  toBytes,
-  toText,
-  untrackedFiles,
-  updateIndex,
-} from "./work-tree.ts";
+import { classifyFiles, fields, MAX_COPIED_BYTES, OWN_GIT, renamedInCase, toBytes, toText, updateIndex } from "./work-tree.ts";
 
-const INDEX = `${OWN_GIT}/index`;
+/** A checkpoint, and what the next one needs in order to read only the files that have changed since. */
+export interface Snapshot {
+  readonly checkpoint: Checkpoint;
+  readonly copy: IndexCopy;
+  /** The files that differ from the index, each with its stamp, or `DELETED`. See `stampOf`. */
+  readonly stamps: ReadonlyMap<string, string | null>;
+  /** The copy whose tree the index `BASE` has. */
+  readonly base: Pick<IndexCopy, "scratch" | "tree"> | undefined;
+}
+
+export interface SnapshotRequest extends IndexRequest {
+  readonly store: CheckpointStore;
+  /** An earlier snapshot of the workspace, whose checkpoint the store has. */
+  readonly earlier: Snapshot | undefined;
+}
+
+/** An index with the staged tree. It has no times, so git reads exactly the files that it is given. */
+const BASE = `${OWN_GIT}/base`;
+/** A copy of `BASE` with the working files. */
+const FILES = `${OWN_GIT}/files`;
+const DELETED = "deleted";
 
 const MAX_GIT_FILE_BYTES = 8192;
 /** Maximum depth of submodules within submodules that are examined. */
 const MAX_SUBMODULE_DEPTH = 5;
 
 /**
- * Writes the objects of a checkpoint to the scratch folder. Changes nothing in the workspace.
+ * Writes the objects of a checkpoint to the scratch folder, except for those of `earlier`. Changes nothing in the workspace.
  *
  * @param git see `openWorkTree`
  * @throws GitError
  */
-export async function snapshot(place: GitPlace, git: Git, signal: AbortSignal): Promise<Checkpoint> {
+export async function snapshot(request: SnapshotRequest, git: Git): Promise<Snapshot & { readonly paths: ReadPaths }> {
+  const { place, earlier, signal } = request;
   const { workspace, scratch } = place;
   const { branch, commit: head } = (await readHead(workspace)) ?? { branch: null, commit: null };
   if (branch === ".invalid") throw new GitError("The repository stores its branches as a reftable, which is not supported.");
   if (head === null && branch === null) throw new GitError("The repository is damaged: it has no valid HEAD.");
   if (head !== null && !OBJECT_ID.test(head)) throw new GitError("The repository uses SHA-256, which is not supported.");
-  await copyIndex(place);
-  const [staged, changes, untracked, merging] = await all([
-    git.run(["write-tree", "--missing-ok"], { signal }),
-    changedFiles(git, signal),
-    untrackedFiles(git, signal),
-    mergingCommits(git, workspace, signal),
-  ]);
-  const renamed = await renamedInCase(git, workspace, untracked, signal);
+  const copy = await currentCopy(request, git, earlier?.copy);
+  const { changes, touched } = await compareFiles(request, git, copy);
+  const merging = await mergingCommits(git, workspace, signal);
   const pathsOf = (kinds: RegExp) => [...changes].filter(([, kind]) => kinds.test(kind)).map(([path]) => path);
-  const hasConflicts = pathsOf(/U/).length > 0;
-  if (!hasConflicts) expectSuccess(staged);
-  const unfinished = {
-    ...(head !== null && merging.length > 0 && { merging }),
-    ...(hasConflicts && { conflicts: objectId(await writeConflicts(git, scratch, signal)) }),
-  };
-  await updateIndex(git, ["--force-remove", "--stdin"], pathsOf(/U/), signal);
-  const index = objectId(hasConflicts ? await git.text(["write-tree", "--missing-ok"], { signal }) : staged.output.toString());
-  for (const path of pathsOf(/U/)) if (await isReplaced(workspace, path)) changes.set(path, "D");
-  for (const path of renamed) changes.set(path, "D");
-  const { stored, special, skipped } = await classifyFiles(workspace, [...pathsOf(/[^D]/), ...untracked]);
-  const deleted = [...pathsOf(/D/), ...special];
-  await updateIndex(git, ["--force-remove", "--stdin"], deleted, signal);
-  await updateIndex(git, ["--add", "--remove", "--replace", "--stdin"], stored, signal);
-  const isClean = deleted.length + stored.length === 0 && !hasConflicts;
-  const tree = isClean ? index : objectId(await git.text(["write-tree", "--missing-ok"], { signal }));
-  for (const path of await changedSubmodules(git, workspace, signal)) skipped.push({ path, reason: "submodule" });
+  for (const path of copy.unmerged) {
+    if (await isReplaced(workspace, path)) continue;
+    // The copy lacks it, so git has listed it as untracked, as ignored, or as a nested repository.
+    changes.delete(`${path}/`);
+    changes.set(path, "U");
+  }
+  for (const path of await renamedInCase(git, workspace, pathsOf(/\?/), signal)) changes.set(path, "D");
+  const { stored, special, skipped } = await classifyFiles(workspace, [...pathsOf(/[^D?!]/), ...pathsOf(/\?/)]);
+  const stamps = new Map([...[...pathsOf(/D/), ...special].map((path) => [path, DELETED] as const), ...stored]);
+  const same = unchangedPaths(earlier?.stamps ?? new Map(), stamps);
+  const { tree, base, files } = await workingTree(request, git, { copy, stamps }, same);
+  for (const path of await changedSubmodules(files, workspace, signal)) skipped.push({ path, reason: "submodule" });
+  const { conflicts } = copy;
+  const unfinished = { ...(head !== null && merging.length > 0 && { merging }), ...(conflicts !== undefined && { conflicts }) };
   const intended = pathsOf(/A/).map(toText);
-  const { checkpoint, objects } = encodeCheckpoint({ tree, index, head, branch, skipped, intended, ...unfinished });
-  await all(
-    objects.map(({ id, bytes }) => writeWorkspaceFile(scratch, `${OWN_GIT}/objects/${id.slice(0, 2)}/${id.slice(2)}`, deflateSync(bytes))),
-  );
-  return checkpoint;
+  const { checkpoint, objects } = encodeCheckpoint({ tree, index: copy.tree, head, branch, skipped, intended, ...unfinished });
+  if (checkpoint.id !== earlier?.checkpoint.id) for (const object of objects) await writeObject(scratch, object);
+  const ignored = [...pathsOf(/!/), ...copy.hidden].map(toText);
+  const read = [...stored.keys()].filter((path) => !same.has(path));
+  const paths = { ignored, touched: [...read, ...touched.filter((path) => !changes.has(path))].map(toText) };
+  return { checkpoint, copy, stamps, base, paths };
 }
 
-/** Copies the index with its time, by which git decides whose content it has to compare. */
-async function copyIndex({ workspace, scratch }: GitPlace): Promise<void> {
-  await all([INDEX, `${INDEX}.lock`].map((path) => removeTreeInside(scratch, path)));
-  const stats = await statWorkspaceEntry(workspace, ".git/index");
-  const index = await readInside(workspace, ".git/index", MAX_COPIED_BYTES);
-  if (stats === null || index === null) return;
-  await writeWorkspaceFile(scratch, INDEX, index);
-  await withEntry(scratch, INDEX, { follows: "none" }, ({ location }) => lutimes(location, stats.atime, stats.mtime));
-  // The extension `link` names the file with the rest of a split index.
-  for (let at = index.indexOf("link\0"); at >= 0; at = index.indexOf("link\0", at + 1)) {
-    const name = `sharedindex.${index.toString("hex", at + 8, at + 28)}`;
-    const shared = await readInside(workspace, `.git/${name}`, MAX_COPIED_BYTES);
-    if (shared !== null) await writeWorkspaceFile(scratch, `${OWN_GIT}/${name}`, shared);
+/** Returns the tree of the working files, and git with an index that has the present commits of the submodules. @param same see `unchangedPaths` */
+async function workingTree(
+  request: SnapshotRequest,
+  git: Git,
+  { copy, stamps }: Pick<Snapshot, "copy" | "stamps">,
+  same: ReadonlySet<string>,
+) {
+  const { store, earlier, signal } = request;
+  const { scratch } = copy;
+  const isSame = earlier?.copy.tree === copy.tree && same.size === stamps.size && same.size === earlier.stamps.size;
+  if (isSame || stamps.size === 0) return { tree: isSame ? earlier.checkpoint.tree : copy.tree, base: earlier?.base, files: git };
+  if (earlier?.base?.scratch !== scratch || earlier.base.tree !== copy.tree) {
+    await git.bytes(["read-tree", copy.tree], { environment: { GIT_INDEX_FILE: join(scratch, BASE) }, signal });
   }
-}
-
-/** Returns the files of the index that may differ from it, each with the letter of its status. */
-async function changedFiles(git: Git, signal: AbortSignal): Promise<Map<string, string>> {
-  const listed = fields(await git.bytes(["diff-files", "-z", "--name-status", "--no-renames", "--ignore-submodules=dirty"], { signal }));
-  const changes = new Map<string, string>();
-  for (let at = 0; at < listed.length; at += 2) {
-    const [kind = "", path = ""] = listed.slice(at, at + 2);
-    // A file with a conflict is listed twice.
-    if (!changes.has(path)) changes.set(path, kind);
+  await writeWorkspaceFile(scratch, FILES, (await readInside(scratch, BASE, MAX_COPIED_BYTES)) ?? "");
+  const files = git.with({ GIT_INDEX_FILE: join(scratch, FILES) });
+  const known = earlier === undefined || same.size === 0 ? null : await uncommittedEntries(store, earlier.checkpoint, signal);
+  const [entries, changed]: [string[], string[]] = [[], []];
+  for (const [path, stamp] of stamps) {
+    const entry = stamp === DELETED ? `0 ${"0".repeat(40)}` : same.has(path) ? known?.get(path) : undefined;
+    if (entry === undefined) changed.push(path);
+    else entries.push(`${entry}\t${path}`);
   }
-  return changes;
+  await updateIndex(files, ["--index-info"], entries, signal);
+  await updateIndex(files, ["--add", "--remove", "--replace", "--stdin"], changed, signal);
+  return { tree: objectId(await files.text(["write-tree", "--missing-ok"], { signal })), base: { scratch, tree: copy.tree }, files };
 }
 
-/** Whether a file with a conflict is gone, or a folder has taken its place. Git reports only the conflict. */
+/** Returns the paths that have kept their stamp; none if attributes have changed, which decide how git stores files. Pure. */
+function unchangedPaths(before: Snapshot["stamps"], after: Snapshot["stamps"]): Set<string> {
+  const same = new Set([...after].flatMap(([path, stamp]) => (stamp !== null && stamp === before.get(path) ? [path] : [])));
+  const hasNewRules = [...before.keys(), ...after.keys()].some((path) => /(^|\/)\.gitattributes$/.test(path) && !same.has(path));
+  return hasNewRules ? new Set() : same;
+}
+
+/** Returns mode and ID of the working files of a stored checkpoint that differ from its index, by path. */
+async function uncommittedEntries(
+  { git }: CheckpointStore,
+  { index, tree }: Checkpoint,
+  signal: AbortSignal,
+): Promise<Map<string, string>> {
+  const listed = (await git.bytes(["diff-tree", "-r", "-z", index, tree, "--"], { signal })).toString("latin1");
+  const changes = listed.matchAll(/:\d+ (\d+) \w+ (\w+) \w\0([^\0]+)\0/gy);
+  return new Map([...changes].map(([, mode, id, path = ""]) => [path, `${mode} ${id}`]));
+}
+
+/** Whether a file with a conflict is gone, or a folder has taken its place. */
 async function isReplaced(workspace: string, bytes: string): Promise<boolean> {
   const path = toText(bytes);
   if (toBytes(path) !== bytes) return false;
@@ -108,20 +129,8 @@ async function isReplaced(workspace: string, bytes: string): Promise<boolean> {
   return stats === null || (stats.isDirectory() && (await statWorkspaceEntry(workspace, `${path}/.git`)) === null);
 }
 
-function objectId(output: string): string {
-  const id = output.trim();
-  if (!OBJECT_ID.test(id)) throw new GitError("Git has returned no tree.");
-  return id;
-}
-
-/** Like `Promise.all`, but no command is still running when it rejects. */
-async function all<Steps extends readonly Promise<unknown>[] | []>(steps: Steps) {
-  await Promise.allSettled(steps);
-  return Promise.all(steps);
-}
-
 /**
- * Returns the submodules whose index or files differ from their commit. Unlike `git status`, it does not use their configuration, which can
+ * Returns the submodules whose index or files differ from their commit. Unlike git, it does not use their configuration, which can
  * name programs.
  *
  * @param git that of `openWorkTree`, with an index that has the present commits of the submodules

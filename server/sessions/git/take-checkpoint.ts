@@ -4,22 +4,17 @@ import { nullIfOutside, readInside } from "../../files/workspace/workspace-path.
 import { type Checkpoint, encodeCheckpoint } from "./checkpoint.ts";
 import { ALTERNATES, alternatesLine, type CheckpointStore } from "./checkpoint-store.ts";
 import { copyObjects } from "./copy-objects.ts";
-import { type Git, GitError } from "./git.ts";
+import { GitError } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
 import { storeLfsContent } from "./lfs-content.ts";
-import { snapshot } from "./snapshot.ts";
+import { type SnapshotRequest, snapshot } from "./snapshot.ts";
 import { openWorkTree } from "./work-tree.ts";
 
-export interface CheckpointRequest {
-  readonly place: GitPlace;
-  readonly store: CheckpointStore;
+export interface CheckpointRequest extends SnapshotRequest {
   /** A checkpoint that the store is known to have. */
   readonly previous: Pick<Checkpoint, "id" | "head"> | null;
-  /** Whether the workspace's index may be refreshed first, as `git status` does. */
-  readonly refreshesIndex: boolean;
   /** Called when the working files have been read. */
   readonly onRead: () => void;
-  readonly signal: AbortSignal;
 }
 
 /** State of a workspace whose index and files are exactly those of a commit of the mirror. */
@@ -30,25 +25,28 @@ export interface CleanCheckout extends Pick<Checkpoint, "branch"> {
 const MAX_ALTERNATES_BYTES = 8192;
 
 /** Reads the state of a workspace in its sandbox, and adds it to the store. @throws GitError */
-export async function takeCheckpoint({ place, store, previous, refreshesIndex, onRead, signal }: CheckpointRequest): Promise<Checkpoint> {
+export async function takeCheckpoint(request: CheckpointRequest): ReturnType<typeof snapshot> {
+  const { place, store, previous, earlier, onRead, signal } = request;
   await checkBorrowing(place);
   const git = await openWorkTree(place);
-  if (refreshesIndex) await refreshIndex(git, place, signal);
-  const checkpoint = await snapshot(place, git, signal);
+  const taken = await snapshot(request, git);
+  const { checkpoint } = taken;
   onRead();
-  if (checkpoint.id === previous?.id) return checkpoint;
+  if (checkpoint.id === previous?.id || checkpoint.id === earlier?.checkpoint.id) return taken;
+  // Only the store may still have the uncommitted files that were not read again.
+  const options = ["--ignore-missing", ...(earlier?.stamps.size ? ["--missing=print"] : [])];
   const known = await knownCommits(store, place, previous, checkpoint, signal);
   const isCopied = await copyObjects({
     from: git,
     to: store.git,
     // The workspace may have lost commits that the store has. The store itself rejects a pack that lacks something.
-    revisions: ["--ignore-missing", checkpoint.id, "--not", ...known.flatMap((commit) => [commit, `${commit}^{tree}`])],
+    revisions: [...options, checkpoint.id, "--not", ...known.flatMap((commit) => [commit, `${commit}^{tree}`])],
     prepare: (missing) => storeLfsContent(git, place.workspace, store, missing, signal),
     receive: (pack) => store.receive(pack, [checkpoint.id], signal),
     signal,
   });
   if (!isCopied) await store.keep([checkpoint.id], signal);
-  return checkpoint;
+  return taken;
 }
 
 /** Adds the checkpoint of a clean checkout to the store. Needs no sandbox, and reads no working file. @throws GitError */
@@ -95,10 +93,4 @@ async function checkBorrowing({ workspace, mirror, isIsolated }: GitPlace): Prom
   }
   if (isIsolated || line === "") return;
   throw new GitError("The repository borrows objects from another one. Run `git repack -a -d`, and delete .git/objects/info/alternates.");
-}
-
-/** Until the index is written again, git compares the content of all files that are from the same second, as after a clone. */
-async function refreshIndex(git: Git, { workspace }: GitPlace, signal: AbortSignal): Promise<void> {
-  const environment = { GIT_INDEX_FILE: join(workspace, ".git/index") };
-  await git.run(["update-index", "-q", "--unmerged", "--ignore-submodules", "--ignore-missing", "--refresh"], { environment, signal });
 }

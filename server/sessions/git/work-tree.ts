@@ -1,3 +1,4 @@
+import type { Stats } from "node:fs";
 import { lstat } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
@@ -16,17 +17,23 @@ export const OWN_GIT = "git";
 export const MAX_COPIED_BYTES = 512 * 1024 * 1024;
 /** File by which the gateway records that it has set up Git LFS in a clone. */
 export const LARGE_FILES_MARK = ".git/lfs/diminuendo";
+/** Time by which the times of files can lag behind the clock, in ms. */
+export const CLOCK_LAG_MS = 20;
+/** The same for file systems that store whole seconds. */
+const COARSE_CLOCK_LAG_MS = 2000 + CLOCK_LAG_MS;
 const CONFIG = `[core]
 	repositoryformatversion = 0
 	excludesFile = /dev/null
 	attributesFile = /dev/null
 	looseCompression = 1
 	safecrlf = false
+	splitIndex = false
+	untrackedCache = false
 `;
 
 /**
  * Returns git on the files and objects of a workspace, with a git directory of its own. The workspace's configuration and hooks do not
- * count, and new objects go to the scratch folder. Only use commands that do not run git in nested repositories, as `add` and `status` do.
+ * count, and new objects go to the scratch folder. Only use commands that do not run git in nested repositories, as `add` does.
  */
 export async function openWorkTree({ sandbox, workspace, scratch, ignoreRules = "" }: GitPlace): Promise<Git> {
   const copied = async (path: string) =>
@@ -79,21 +86,48 @@ export async function renamedInCase(git: Git, workspace: string, untracked: read
   return [...renamed];
 }
 
-/** Divides paths into those that a checkpoint stores, those that it skips, and those that are neither files, links nor folders. */
+/** Returns the files whose changes the index hides, by `assume-unchanged`, or by `skip-worktree` outside of a sparse checkout. */
+export async function hiddenFiles(git: Git, workspace: string, signal: AbortSignal): Promise<string[]> {
+  const listed = `\0${(await git.bytes(["ls-files", "-z", "-v"], { signal })).toString("latin1")}`;
+  const isSparse = (await statWorkspaceEntry(workspace, ".git/info/sparse-checkout")) !== null;
+  return [...listed.matchAll(isSparse ? /\0h ([^\0]+)/g : /\0[hsS] ([^\0]+)/g)].map(([, path = ""]) => path);
+}
+
+/** Removes the flags and times of files from the index, so that git compares their content. */
+export async function revealFiles(git: Git, paths: readonly string[], signal: AbortSignal): Promise<void> {
+  if (paths.length === 0) return;
+  const wanted = new Set(paths);
+  const all = fields(await git.bytes(["ls-files", "-z", "--stage"], { signal }));
+  const entries = all.filter((entry) => wanted.has(entry.slice(entry.indexOf("\t") + 1)));
+  await updateIndex(git, ["--index-info"], entries, signal);
+}
+
+/**
+ * Returns a value that each change of a file or link alters. Unlike git, it counts fractions of a second. Null for other entries, and while
+ * a further change could get the same time.
+ */
+export function stampOf(stats: Stats | null | undefined): string | null {
+  if (!stats?.isFile() && !stats?.isSymbolicLink()) return null;
+  const { ino, mode, size, mtimeMs, ctimeMs } = stats;
+  const isSettled = Date.now() - ctimeMs > (ctimeMs % 1000 === 0 ? COARSE_CLOCK_LAG_MS : CLOCK_LAG_MS);
+  return isSettled ? [ino, mode, size, mtimeMs, ctimeMs].join() : null;
+}
+
+/** Divides paths into those that a checkpoint stores, with their stamps, those that it skips, and special files such as pipes. */
 export async function classifyFiles(
   workspace: string,
   paths: readonly string[],
-): Promise<Record<"stored" | "special", string[]> & { skipped: SkippedPath[] }> {
+): Promise<{ stored: Map<string, string | null>; special: string[]; skipped: SkippedPath[] }> {
   const root = Buffer.from(`${workspace}/`);
   // A link in the place of a folder can only lead to a wrong size: git reads the files, in the sandbox.
   const facts = await Promise.all(paths.map((path) => lstat(Buffer.concat([root, Buffer.from(path, "latin1")])).catch(() => null)));
-  const sorted = { stored: [] as string[], special: [] as string[], skipped: [] as SkippedPath[] };
+  const sorted = { stored: new Map<string, string | null>(), special: [] as string[], skipped: [] as SkippedPath[] };
   for (const [index, path] of paths.entries()) {
     const stats = facts[index];
     if (path.endsWith("/")) sorted.skipped.push({ path: toText(path.slice(0, -1)), reason: "repository" });
     else if (stats?.isFile() && stats.size > LIMITS.checkpointFileBytes) sorted.skipped.push({ path: toText(path), reason: "size" });
     else if (stats && !stats.isFile() && !stats.isSymbolicLink() && !stats.isDirectory()) sorted.special.push(path);
-    else sorted.stored.push(path);
+    else sorted.stored.set(path, stampOf(stats));
   }
   return sorted;
 }
