@@ -102,7 +102,7 @@ export class BranchBases {
       candidates.map((candidate) => `${candidate}^{commit}`),
     );
     const tip = tips.find((found) => found !== null) ?? null;
-    const commit = tip === null || head === null ? null : await mergeBase(store.git, tip, head, ...merging);
+    const commit = tip === null || head === null ? null : tip === head ? tip : await mergeBase(store.git, tip, head, ...merging);
     if (commit !== null && head !== null) {
       const ofFolder = tips.slice(0, own.length).includes(tip) ? commit : null;
       const remoteTips = tips.slice(own.length, -1).filter((found) => found !== null);

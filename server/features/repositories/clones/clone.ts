@@ -13,7 +13,7 @@ import { textOrNull } from "./git-data.ts";
 import type { readUncommitted } from "./uncommitted.ts";
 
 /** In the form of `GIT_CONFIG_PARAMETERS`, because the variables of the proxy use `GIT_CONFIG_COUNT`. */
-const CLONE_GIT_SETTINGS = [...NO_HOOKS, ["gc.auto", "0"], ["maintenance.auto", "false"], ["checkout.workers", "2"]]
+const CLONE_GIT_SETTINGS = [...NO_HOOKS, ["gc.auto", "0"], ["maintenance.auto", "false"]]
   .map(([key, value]) => `'${key}=${value}'`)
   .join(" ");
 

@@ -9,7 +9,7 @@ import { isBelow } from "../../../sessions/git/work-tree.ts";
 import { folderGit } from "../folders/folder-git.ts";
 import { userGit, workingPath } from "../folders/user-git.ts";
 import { CONVENTIONS } from "./clone-config.ts";
-import { abbreviatedPaths, splitRecords, textOrNull } from "./git-data.ts";
+import { abbreviatedPaths, splitRecords } from "./git-data.ts";
 
 /** A clone that gets the conventions of the user's own folder. */
 export interface ConventionsTarget {
@@ -22,7 +22,7 @@ export interface ConventionsTarget {
 }
 
 /** Files of hook managers that people keep out of their repository. */
-const MANAGER_FILES = [".pre-commit-config.yaml", ...["", "."].flatMap((dot) => [`${dot}lefthook.*`, `${dot}lefthook-local*`])];
+const MANAGER_FILES = /^(\.pre-commit-config\.yaml$|\.?lefthook(\.|-local))/;
 /** Maximum depth of folders among hooks. A link can lead to a folder above it. */
 const MAX_DEPTH = 3;
 /** File of a clone with the paths of the hooks that its folder had when they were last copied. */
@@ -31,17 +31,18 @@ const COPIED = `${CONVENTIONS}/copied-hooks`;
 /**
  * Gives a clone the hooks that the user's git runs in a folder.
  *
+ * @param paths the folder's common git directory, and its `core.hooksPath`
  * @returns the value of `core.hooksPath` for the clone, null if the folder has none; and sentences about what was not copied
  */
-export async function copyHooks(folder: string, target: ConventionsTarget): Promise<{ hooksPath: string | null; notes: string[] }> {
-  const git = userGit(folder, []);
-  const [common, configured] = await Promise.all([
-    textOrNull(git, ["rev-parse", "--path-format=absolute", "--git-common-dir"]),
-    textOrNull(git, ["config", "--type=path", "--get", "core.hooksPath"]),
-  ]);
-  if (common === null) return { hooksPath: null, notes: [] };
+export async function copyHooks(
+  folder: string,
+  paths: { readonly common: string; readonly configured: string | null },
+  target: ConventionsTarget,
+): Promise<{ hooksPath: string | null; notes: string[] }> {
+  const { common, configured } = paths;
   // A linked worktree shares the hooks of the main one.
   const copy = new HooksCopy([...new Set([folder, ...(common.endsWith("/.git") ? [dirname(common)] : [])])], target);
+  for (const name of (await readdir(folder).catch(nullIfFailed)) ?? []) if (MANAGER_FILES.test(name)) copy.inClone(join(folder, name));
   const usual = join(common, "hooks");
   // Global hooks often call these.
   await copy.add(usual, ".git/hooks");
@@ -99,7 +100,7 @@ class HooksCopy {
 
   constructor(folders: readonly string[], target: ConventionsTarget) {
     this.#target = target;
-    this.#needed = new Map(folders.map((folder, index) => [folder, index === 0 ? [...MANAGER_FILES] : []]));
+    this.#needed = new Map(folders.map((folder) => [folder, []]));
   }
 
   /** Returns the path that a working file or folder has in the clone, which `finish` copies if it is untracked; null for other paths. */

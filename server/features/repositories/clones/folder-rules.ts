@@ -5,7 +5,7 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { prependExclusions } from "../../../files/workspace/git-exclusions.ts";
 import { statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside } from "../../../files/workspace/workspace-path.ts";
-import { folderHooksPath, folderSettings, type Setting, userGit, workingPath } from "../folders/user-git.ts";
+import { folderHooksPath, folderSettings, type Setting, settingPath, userGit, workingPath } from "../folders/user-git.ts";
 import { addSections, CONVENTIONS, readConfig, writeConventions } from "./clone-config.ts";
 import { type ConventionsTarget, copyHooks } from "./folder-hooks.ts";
 import { textOrNull } from "./git-data.ts";
@@ -33,14 +33,15 @@ const LOCAL = [
  */
 export async function copyConventions(folder: string, target: ConventionsTarget): Promise<string[]> {
   const { root, workspace, isIsolated } = target;
-  const git = userGit(folder, []);
-  const [found, { hooksPath, notes }, template, attributes, ownAttributes] = await Promise.all([
+  const [found, common] = await Promise.all([
     folderSettings(folder),
-    copyHooks(folder, target),
-    textOrNull(git, ["config", "--type=path", "--get", "commit.template"]),
-    textOrNull(git, ["config", "--type=path", "--get", "core.attributesFile"]),
-    textOrNull(git, ["rev-parse", "--git-path", "info/attributes"]),
+    textOrNull(userGit(folder, []), ["rev-parse", "--path-format=absolute", "--git-common-dir"]),
   ]);
+  const [template = null, attributes, configured = null] = await Promise.all(
+    ["commit.template", "core.attributesFile", "core.hooksPath"].map((key) => settingPath(folder, found, key)),
+  );
+  const { hooksPath, notes } = common === null ? { hooksPath: null, notes: [] } : await copyHooks(folder, { common, configured }, target);
+  const ownAttributes = common && join(common, "info/attributes");
   const settings = [{ key: "commit.gpgsign", value: "false" }, ...carriedSettings(found, isIsolated)];
   if (hooksPath !== null) settings.push({ key: "core.hooksPath", value: hooksPath });
   for (const [key, file] of Object.entries({ "commit.template": template, "core.attributesFile": attributes ?? usualFile("attributes") })) {

@@ -84,6 +84,13 @@ export function settingValue(settings: readonly Setting[], key: string): string 
   return settings.findLast((setting) => setting.key === key)?.value;
 }
 
+/** Returns a setting of a folder that names a path, as git expands it; null if it is not set. @param settings see `folderSettings` */
+export async function settingPath(folder: string, settings: readonly Setting[], key: string): Promise<string | null> {
+  if (settingValue(settings, key.toLowerCase()) === undefined) return null;
+  const { exitCode, output } = await userGit(folder, []).run(["config", "--type=path", "--get", key]);
+  return exitCode === 0 ? output.toString().replace(/\n$/, "") : null;
+}
+
 /** Whether git signs each commit. Pure. */
 export function signsCommits(settings: readonly Setting[]): boolean {
   return !/^(false|no|off|0|)$/i.test(settingValue(settings, "commit.gpgsign") ?? "");

@@ -1,7 +1,8 @@
 import { lstatSync } from "node:fs";
 import { readdir } from "node:fs/promises";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { setTimeout as delay, setImmediate } from "node:timers/promises";
+import { freeSpace } from "../../../agents/sandbox/limits/disk-use.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 
@@ -9,6 +10,11 @@ export interface DownloadLimits {
   readonly maxBytes: number;
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
+}
+
+interface SizeLimit {
+  readonly wasExceeded: boolean;
+  isExceeded(): Promise<boolean>;
 }
 
 /** Steps of a fetch, with the progress in percent at which each begins and its share. */
@@ -19,6 +25,8 @@ const STEPS: readonly [name: RegExp, from: number, share: number][] = [
 const MEASURE_MS = 1000;
 /** Number of files that are measured before other work may run. Synchronous calls take a quarter of the CPU time. */
 const FILES_AT_ONCE = 100;
+/** Space that other programs may free during a download without hiding that it has exceeded its limit, in bytes. */
+const FREED_BYTES = 1024 ** 3;
 
 /**
  * Runs work that fetches from a repository, and aborts it at a limit.
@@ -34,12 +42,14 @@ export async function limitedDownload<Result>(
   const limit = AbortSignal.timeout(timeoutMs);
   const tooLarge = new AbortController();
   const measured = new AbortController();
-  const measuring = folder === null ? null : watchSize(folder, maxBytes, tooLarge, measured.signal).catch(() => undefined);
+  let measuring: Promise<void> | undefined;
   try {
+    const size = folder === null ? null : await limitSize(folder, maxBytes);
     // Otherwise each attempt would add to a mirror that is too large already.
-    if (folder !== null && (await isLarger(folder, maxBytes))) tooLarge.abort();
+    if (size?.wasExceeded) tooLarge.abort();
+    else if (size !== null) measuring = watchSize(size, tooLarge, measured.signal).catch(() => undefined);
     const result = await work(AbortSignal.any([signal, limit, tooLarge.signal]));
-    if (folder !== null && (await isLarger(folder, maxBytes))) tooLarge.abort();
+    if (await size?.isExceeded()) tooLarge.abort();
     tooLarge.signal.throwIfAborted();
     return result;
   } catch (error) {
@@ -62,18 +72,34 @@ export function percentOf(line: string): number | null {
   return null;
 }
 
+/** Begins to limit the size of a folder. Its files are measured again only if the free space of the file system leaves a doubt. */
+async function limitSize(folder: string, maxBytes: number): Promise<SizeLimit> {
+  const freeBytes = async () => (await freeSpace(dirname(folder)))?.bytes ?? Number.NaN;
+  const [bytes, free] = await Promise.all([sizeOf(folder, maxBytes), freeBytes()]);
+  return {
+    wasExceeded: bytes > maxBytes,
+    async isExceeded() {
+      const used = free - (await freeBytes());
+      // Some file systems report a constant.
+      const isSmall = used > 0 && bytes + used + FREED_BYTES < maxBytes;
+      return !isSmall && (await sizeOf(folder, maxBytes)) > maxBytes;
+    },
+  };
+}
+
 /** Aborts when a folder has grown too large. */
-async function watchSize(folder: string, maxBytes: number, tooLarge: AbortController, stop: AbortSignal): Promise<void> {
+async function watchSize(size: SizeLimit, tooLarge: AbortController, stop: AbortSignal): Promise<void> {
   for (let pause = MEASURE_MS; !stop.aborted; ) {
     await delay(pause, undefined, { signal: stop }).catch(() => undefined);
     const begun = performance.now();
-    if (!stop.aborted && (await isLarger(folder, maxBytes))) return tooLarge.abort();
+    if (!stop.aborted && (await size.isExceeded())) return tooLarge.abort();
     // Measuring a folder with many files takes at most a tenth of the time.
     pause = Math.max(MEASURE_MS, 9 * (performance.now() - begun));
   }
 }
 
-async function isLarger(root: string, maxBytes: number): Promise<boolean> {
+/** Returns the size of the files in a folder. Stops once it exceeds a limit. */
+async function sizeOf(root: string, maxBytes: number): Promise<number> {
   let bytes = 0;
   const folders = [root];
   for (let folder = folders.pop(); folder !== undefined; folder = folders.pop()) {
@@ -84,7 +110,7 @@ async function isLarger(root: string, maxBytes: number): Promise<boolean> {
       else bytes += lstatSync(path, { throwIfNoEntry: false })?.size ?? 0;
       if ((index + 1) % FILES_AT_ONCE === 0) await setImmediate();
     }
-    if (bytes > maxBytes) return true;
+    if (bytes > maxBytes) break;
   }
-  return false;
+  return bytes;
 }
