@@ -61,7 +61,7 @@ test("a file is skipped only above the maximum size, and a path is below whole f
   await symlink("größer", join(folder, "link"));
   await mkdir(join(folder, "sub"));
   expect(await classifyFiles(folder, ["fits", "größer", "link", "sub", "gone", "é/"].map(toBytes))).toEqual({
-    stored: ["fits", "link", "sub", "gone"],
+    stored: new Map(["fits", "link", "sub", "gone"].map((path) => [path, expect.toBeOneOf([null, expect.any(String)])])),
     special: [],
     skipped: [
       { path: "größer", reason: "size" },
