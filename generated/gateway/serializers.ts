@@ -503,6 +503,7 @@ export function serializeStateSnapshot(value: Untyped<StateSnapshot>): string {
   let json = "{\"type\":\"state_snapshot\",\"session\":" + serializeSession(value.session) + ",\"epoch\":" + JSON.stringify(value.epoch) + ",\"lastSeq\":" + jsonNumber(value.lastSeq) + ",\"resume\":\"" + value.resume + "\",\"replayFrom\":" + jsonNumber(value.replayFrom) + ",\"activeTurn\":" + (value.activeTurn === null ? "null" : serializeActiveTurn(value.activeTurn)) + ",\"pendingRequests\":" + `[${value.pendingRequests.map(serializePendingRequest).join(",")}]` + ",\"queuedTurns\":" + `[${value.queuedTurns.map(serializeQueuedTurn).join(",")}]` + ",\"settings\":" + serializeAgentSettings(value.settings) + ",\"participants\":" + jsonNumber(value.participants);
   if (value.ref !== undefined) json += ",\"ref\":" + JSON.stringify(value.ref);
   if (value.context !== undefined) json += ",\"context\":" + serializeContextSize(value.context);
+  if (value.plan !== undefined) json += ",\"plan\":" + serializePlanUpdated(value.plan);
   return json + "}";
 }
 
@@ -1784,6 +1785,10 @@ export function serializeQueuedTurn(value: QueuedTurn): string {
   if (value.attachments !== undefined) json += ",\"attachments\":" + `[${value.attachments.map(serializeMedia).join(",")}]`;
   if (value.truncated !== undefined) json += ",\"truncated\":" + value.truncated;
   return json + "}";
+}
+
+export function serializePlanUpdated(value: Untyped<PlanUpdated>): string {
+  return "{\"type\":\"plan.updated\",\"sessionId\":\"" + value.sessionId + "\",\"seq\":" + jsonNumber(value.seq) + ",\"ts\":" + jsonNumber(value.ts) + ",\"turnId\":\"" + value.turnId + "\",\"entries\":" + `[${value.entries.map(serializePlanEntry).join(",")}]` + "}";
 }
 
 export function serializeRunningTurn(value: RunningTurn): string {

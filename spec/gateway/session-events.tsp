@@ -141,6 +141,9 @@ model StateSnapshot {
    */
   context?: ContextSize;
 
+  /** Latest plan of the agent. `plan.updated` reports changes. Absent if the agent has made none, or turns were rewound since. */
+  plan?: PlanUpdated;
+
   /** Number of clients that have joined the session, including this one. */
   participants: Count;
 }

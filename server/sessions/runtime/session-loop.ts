@@ -58,8 +58,9 @@ export class SessionLoop {
     const before = this.#state;
     this.#state = state;
     for (const event of events.map((emitted) => charges.charged(emitted))) {
-      projection.apply(event, log.append(event));
-      lastSettings.apply(event);
+      const appended = log.append(event);
+      projection.apply(event, appended);
+      lastSettings.apply(event, appended);
       telemetry.apply(event);
       if (event.type === "turn_started") files.noteTurnStart();
       if (event.type === "turn_complete" || event.type === "turn_stopped" || event.type === "turn_error") {

@@ -367,8 +367,9 @@ export class SessionRuntime {
   /** Appends events that are not part of a turn. */
   append(events: readonly DurableEventBody[]): void {
     for (const event of events) {
-      this.#projection.apply(event, this.log.append(event));
-      this.lastSettings.apply(event);
+      const appended = this.log.append(event);
+      this.#projection.apply(event, appended);
+      this.lastSettings.apply(event, appended);
       this.mayHaveDiscards ||= event.type === "session_rewound" || event.type.startsWith("changes.");
     }
   }
@@ -461,7 +462,7 @@ export class SessionRuntime {
    */
   snapshot(): Omit<StateSnapshot, "type" | "ref" | "resume" | "replayFrom" | "participants"> {
     const { active } = this.#loop.state;
-    const { context } = this.lastSettings;
+    const { context, plan } = this.lastSettings;
     return {
       session: toSession(this.record),
       epoch: this.record.epoch,
@@ -471,6 +472,7 @@ export class SessionRuntime {
       queuedTurns: this.queue.turns,
       settings: this.lastSettings.current,
       ...(context === undefined ? {} : { context }),
+      ...(plan === undefined ? {} : { plan }),
     };
   }
 

@@ -1,9 +1,10 @@
 import type { DurableEventBody } from "../../../../generated/gateway/serializers.ts";
-import type { AgentSettings, ContextSize } from "../../../../generated/gateway/types.ts";
+import type { AgentSettings, ContextSize, DurableEvent, PlanUpdated } from "../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
+import type { Appended } from "../../log/session-log.ts";
 
-/** Type of an event that reports settings, commands or the size of the context. */
-type SettingsEventType = "settings.updated" | "commands.updated" | "usage.updated";
+/** Type of an event that reports settings, commands, the size of the context or a plan. */
+type SettingsEventType = "settings.updated" | "commands.updated" | "usage.updated" | "plan.updated";
 
 export interface LastSettingsOptions extends Pick<ModuleContext, "storage" | "logger"> {
   readonly sessionId: string;
@@ -17,18 +18,19 @@ function settingsIn({ modes, options, account }: Omit<AgentSettings, "commands">
   return { modes, options, ...(account === undefined ? {} : { account }) };
 }
 
-/** The settings, commands and size of the context that the agent of a session reported last, also before the session was loaded. */
+/** The settings, commands, size of the context and plan that the agent of a session reported last, also before the session was loaded. */
 export class LastSettings {
   readonly #options: LastSettingsOptions;
   #current: AgentSettings = NONE;
   #context: ContextSize | undefined;
+  #plan: PlanUpdated | undefined;
   readonly #unknown: Set<SettingsEventType>;
   #isLogged = false;
   #reading: Promise<void> | undefined;
 
   constructor(options: LastSettingsOptions) {
     this.#options = options;
-    this.#unknown = new Set(options.isNew ? [] : ["settings.updated", "commands.updated", "usage.updated"]);
+    this.#unknown = new Set(options.isNew ? [] : ["settings.updated", "commands.updated", "usage.updated", "plan.updated"]);
   }
 
   get current(): AgentSettings {
@@ -38,6 +40,11 @@ export class LastSettings {
   /** Undefined if the agent has reported none, or turns were rewound since. */
   get context(): ContextSize | undefined {
     return this.#context;
+  }
+
+  /** Undefined if the agent has made none, or turns were rewound since. */
+  get plan(): PlanUpdated | undefined {
+    return this.#plan;
   }
 
   /** False if the log is known to contain no settings. */
@@ -60,7 +67,11 @@ export class LastSettings {
   }
 
   /** Applies an event of the log. Ignores those of other types. */
-  apply(event: DurableEventBody): void {
+  apply(event: DurableEventBody, { sessionId, seq, ts }: Appended): void {
+    if (event.type === "plan.updated" || event.type === "session_rewound") {
+      this.#plan = event.type === "plan.updated" ? { ...event, sessionId, seq, ts } : undefined;
+      this.#unknown.delete("plan.updated");
+    }
     if (event.type === "usage.updated" || event.type === "session_rewound") {
       this.#context = event.type === "usage.updated" ? event.context : undefined;
       this.#unknown.delete("usage.updated");
@@ -77,19 +88,19 @@ export class LastSettings {
     for (const type of [...this.#unknown]) {
       const event = await this.#read(type);
       // The agent may have reported newer ones in the meantime.
-      if (!this.#unknown.delete(type) || event === undefined) continue;
-      this.apply(event);
+      if (!this.#unknown.delete(type) || event?.type !== type) continue;
+      this.apply(event, event);
     }
   }
 
-  /** Reads the latest event of a type from the log; undefined if there is none. A later rewind takes the place of `usage.updated`. */
-  async #read(type: SettingsEventType): Promise<DurableEventBody | undefined> {
+  /** Reads the latest event of a type from the log; undefined if there is none. A later rewind replaces a usage or a plan. */
+  async #read(type: SettingsEventType): Promise<DurableEvent | undefined> {
     const { storage, sessionId } = this.#options;
     const [row] = await storage.query<{ json: string }>(
       { kind: "session", sessionId },
       "SELECT json FROM events WHERE type IN (?, ?) ORDER BY seq DESC LIMIT 1",
-      [type, type === "usage.updated" ? "session_rewound" : type],
+      [type, type === "usage.updated" || type === "plan.updated" ? "session_rewound" : type],
     );
-    return row === undefined ? undefined : (JSON.parse(row.json) as DurableEventBody);
+    return row === undefined ? undefined : (JSON.parse(row.json) as DurableEvent);
   }
 }

@@ -8604,6 +8604,8 @@ class StateSnapshot(TypedDict):
     """Latest size of the agent's context, also while it is not running. `usage.updated` reports changes. Absent if the agent has reported
     none, or turns were rewound since.
     """
+    plan: NotRequired[PlanUpdated]
+    """Latest plan of the agent. `plan.updated` reports changes. Absent if the agent has made none, or turns were rewound since."""
     participants: Count
     """Number of clients that have joined the session, including this one."""
 
