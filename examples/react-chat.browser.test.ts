@@ -159,6 +159,21 @@ describe.each([
     expect(await page.locator(".output-available").count()).toBe(3);
   });
 
+  test("a long chat opens at its end, and shows earlier turns on request", async () => {
+    const client = testClient((await gateway()).url);
+    await client.connect();
+    const session = await client.join((await client.createSession({ agentType: "echo" })).session.id);
+    const prompts = Array.from({ length: 21 }, (_, index) => `${index}`);
+    for (const prompt of prompts) await (await session.runTurn(prompt)).ended;
+    const page = await openPage(`${path}#${session.id}`);
+    const earlier = page.getByRole("button", { name: "Show earlier turns" });
+    await earlier.waitFor();
+    expect(await page.locator(".user").allTextContents()).toEqual(prompts.slice(1));
+    await earlier.click();
+    await earlier.waitFor({ state: "detached" });
+    expect(await page.locator(".user").allTextContents()).toEqual(prompts);
+  });
+
   test("a turn of somebody else appears, and its failure is shown", async () => {
     const { session, page } = await start();
     await page.getByLabel("Prompt").waitFor();

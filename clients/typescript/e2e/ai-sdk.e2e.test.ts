@@ -1,7 +1,7 @@
 import { Chat } from "@ai-sdk/react";
 import { expect, onTestFinished, test } from "vitest";
 import { shareGateway } from "../../testing/gateway-process.ts";
-import { type ChatMessage, type ChatPart, messagesOf, SessionTransport } from "../src/ai-sdk/index.ts";
+import { type ChatMessage, type ChatOptions, type ChatPart, messagesOf, SessionTransport } from "../src/ai-sdk/index.ts";
 import type { DiminuendoClient } from "../src/index.ts";
 import { rejection, testClient, until } from "../src/testing/test-client.ts";
 
@@ -21,9 +21,9 @@ async function create(agentType: string): Promise<string> {
 }
 
 /** Opens the chat that `useChat` would create. */
-async function open(sessionId: string, { syncs = true } = {}): Promise<Tab> {
+async function open(sessionId: string, { syncs = true, ...options }: ChatOptions & { syncs?: boolean } = {}): Promise<Tab> {
   const client = testClient((await gateway()).url);
-  const transport = await SessionTransport.open(client, sessionId);
+  const transport = await SessionTransport.open(client, sessionId, options);
   const chat = new Chat<ChatMessage>(transport.options);
   const setMessages = (messages: ChatMessage[]) => {
     chat.messages = messages;
@@ -111,6 +111,25 @@ test("after a stop during a tool call the next turn runs, and resuming it does n
   await Promise.all([tab.chat.resumeStream(), tab.chat.resumeStream()]);
   expect(tab.chat.messages).toEqual([...before, messagesOf(tab.transport.view).at(-1)]);
   expect(tools(tab).flatMap(({ state, approval }) => (approval ? state : []))).toEqual(["output-denied", "approval-requested"]);
+});
+
+test("a chat that opens at its end shows earlier turns while a response streams", async () => {
+  const first = await open(await create("coding-agent"));
+  await first.chat.sendMessage({ text: "/hello Ada" });
+  await first.transport.stop();
+  await ended(first);
+  await first.chat.sendMessage({ text: "Greet somebody" });
+  const tab = await open(first.sessionId, { lastTurns: 1 });
+  await tab.chat.addToolApprovalResponse({ id: await approvalId(tab), approved: true });
+  // The response stays open while the question waits.
+  await until(() => partsOf(tab).at(-1)?.type === "data-question");
+  expect([tab.chat.messages.length, tab.transport.hasEarlier]).toEqual([2, true]);
+  await tab.transport.loadEarlier();
+  await until(() => tab.chat.messages.length === 4);
+  expect([tab.chat.status, tab.transport.hasEarlier]).toEqual(["streaming", false]);
+  await tab.transport.answer(tab.transport.view.requests[0]?.requestId ?? "", { answers: { name: "Ada" } });
+  await ended(tab);
+  expect(tab.chat.messages).toEqual(messagesOf(tab.transport.view));
 });
 
 test("regenerating a prompt whose file is not in the log is rejected and rewinds nothing, and editing can attach it again", async () => {

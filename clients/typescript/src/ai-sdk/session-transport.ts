@@ -1,6 +1,6 @@
 import type { ChatRequestOptions, ChatTransport, FinishReason, UIMessageChunk } from "ai";
 import type { ChatMessage, ChatPart } from "../chat/chat-message.ts";
-import { type Approval, type ChatState, SessionChat } from "../chat/session-chat.ts";
+import { type Approval, type ChatOptions, type ChatState, SessionChat } from "../chat/session-chat.ts";
 import { answerOf } from "../chat/view-messages.ts";
 import type { DiminuendoClient } from "../gateway/client.ts";
 import type { Answer } from "../gateway/session.ts";
@@ -38,27 +38,29 @@ export class SessionTransport implements ChatTransport<ChatMessage> {
   readonly #sessionId: string;
   readonly #chat: SessionChat;
   readonly #onIdle = new Set<() => void>();
-  /** Number of requests and responses in progress. */
-  #busy = 0;
+  /** Number of requests in progress. */
+  #requests = 0;
+  /** Number of responses in progress. */
+  #responses = 0;
   /** The chat has changed its messages for a request that has failed. */
   #isStale = false;
   /** `seq` of the latest end of a turn that the chat knows. */
   #endedSeq = 0;
 
-  private constructor(client: DiminuendoClient, sessionId: string) {
+  private constructor(client: DiminuendoClient, sessionId: string, { lastTurns }: ChatOptions) {
     this.#sessionId = sessionId;
     // A queued prompt would block the chat, which could then not answer the running turn.
-    this.#chat = new SessionChat(client, sessionId, "reject");
+    this.#chat = new SessionChat(client, sessionId, "reject", lastTurns);
     this.#chat.subscribe(() => this.#notify());
   }
 
   /**
-   * Connects the client, joins a session and reads its history.
+   * Connects the client, joins a session and reads its history: all of it, or its `lastTurns`.
    *
-   * @throws GatewayError SESSION_NOT_FOUND, FORBIDDEN
+   * @throws GatewayError SESSION_NOT_FOUND, FORBIDDEN; TypeError if `lastTurns` is not a positive integer
    */
-  static async open(client: DiminuendoClient, sessionId: string): Promise<SessionTransport> {
-    const transport = new SessionTransport(client, sessionId);
+  static async open(client: DiminuendoClient, sessionId: string, options: ChatOptions = {}): Promise<SessionTransport> {
+    const transport = new SessionTransport(client, sessionId, options);
     await transport.#chat.until(({ isLoading }) => !isLoading);
     transport.#endedSeq = transport.view.lastSeq;
     return transport;
@@ -75,17 +77,28 @@ export class SessionTransport implements ChatTransport<ChatMessage> {
     return this.#chat.state.view;
   }
 
+  /** Whether the session has turns before the first message. */
+  get hasEarlier(): boolean {
+    return this.#chat.state.hasEarlier;
+  }
+
   /** Keeps a chat up to date: resumes the running turn, and shows what others do. Returns a function that ends this. */
   sync(chat: SyncedChat): () => void {
     let shown: readonly ChatMessage[] | null = null;
+    let shownFrom = this.view.firstSeq;
     let timer: ReturnType<typeof setTimeout> | undefined;
     let resumed: ChatState | null = null;
     const update = () => {
       timer = undefined;
-      if (this.#busy > 0) return;
+      // The chat has changed its messages for the request.
+      if (this.#requests > 0) return;
       const { state } = this.#chat;
       const { messages, view, failure } = state;
-      if (messages !== shown || this.#isStale) chat.setMessages(this.#messages());
+      // Earlier turns do not wait for the end of a response, which finds its message by the ID.
+      const isIdle = this.#responses === 0;
+      if (view.firstSeq !== shownFrom || (isIdle && (messages !== shown || this.#isStale))) chat.setMessages(this.#messages());
+      shownFrom = view.firstSeq;
+      if (!isIdle) return;
       shown = messages;
       this.#isStale = false;
       // Resuming also reports a failure. Once for each state, because a chat that rejects the response would cause a loop.
@@ -112,6 +125,9 @@ export class SessionTransport implements ChatTransport<ChatMessage> {
   /** Answers a question, or a permission request with any of its options. */
   readonly answer = (requestId: string, answer: Answer): Promise<void> => this.#chat.answer(requestId, answer);
 
+  /** Loads `lastTurns` more turns before the first message, if there are any. `sync` shows them. Calls in the meantime load no more. */
+  readonly loadEarlier = (): Promise<void> => this.#chat.loadEarlier();
+
   /** Leaves the session. The client stays connected. */
   close(): void {
     this.#onIdle.clear();
@@ -120,14 +136,15 @@ export class SessionTransport implements ChatTransport<ChatMessage> {
 
   /** For the chat: sends its last message or its decisions. */
   async sendMessages(options: SendOptions): Promise<ReadableStream<UIMessageChunk>> {
-    this.#busy++;
+    this.#requests++;
     try {
       return this.#stream(await this.#send(options));
     } catch (error) {
       this.#isStale = true;
       throw error;
     } finally {
-      this.#release();
+      this.#requests--;
+      this.#notify();
     }
   }
 
@@ -163,16 +180,12 @@ export class SessionTransport implements ChatTransport<ChatMessage> {
   }
 
   #stream(turnId: string): ReadableStream<UIMessageChunk> {
-    this.#busy++;
+    this.#responses++;
     return streamTurn(this.#chat, turnId, (ended) => {
       this.#endedSeq = ended?.end?.seq ?? this.#endedSeq;
-      this.#release();
+      this.#responses--;
+      this.#notify();
     });
-  }
-
-  #release(): void {
-    this.#busy--;
-    this.#notify();
   }
 
   #notify(): void {

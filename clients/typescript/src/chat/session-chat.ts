@@ -1,18 +1,22 @@
 import type { DiminuendoClient } from "../gateway/client.ts";
-import type { Answer, JoinedSession, TurnOptions } from "../gateway/session.ts";
-import { SessionEndedError } from "../shared/errors.ts";
-import { advance } from "../view/advance.ts";
+import type { Answer, TurnOptions } from "../gateway/session.ts";
 import { EMPTY_VIEW, type SessionView, type ViewEvent } from "../view/session-view.ts";
+import { SessionWindow, type WindowState } from "../window/session-window.ts";
 import type { ChatMessage } from "./chat-message.ts";
 import { clientTurnIdFor, promptIdOf, promptOf } from "./prompt.ts";
 import { messagesOf } from "./view-messages.ts";
 
+/** Options of a chat. */
+export interface ChatOptions {
+  /** Number of turns with which the chat opens, and which `loadEarlier` adds. A positive integer. By default it has all turns. */
+  readonly lastTurns?: number | undefined;
+}
+
 /** A session as a chat. Immutable. */
-export interface ChatState {
-  readonly view: SessionView;
+export interface ChatState extends Pick<WindowState, "view" | "hasEarlier" | "isLoadingEarlier"> {
   /** The messages of the log, the queued prompts, and prompts of this chat that the log does not have yet. */
   readonly messages: ChatMessage[];
-  /** True until the history is complete, or cannot be read. */
+  /** True until the history is loaded, or cannot be read. */
   readonly isLoading: boolean;
   /** Reason why the session cannot be followed; null while it can. */
   readonly failure: Error | null;
@@ -28,25 +32,27 @@ export interface Approval {
 
 type WhenBusy = NonNullable<TurnOptions["whenBusy"]>;
 
-const LOADING: ChatState = { view: EMPTY_VIEW, messages: [], isLoading: true, failure: null };
+const LOADING: ChatState = { view: EMPTY_VIEW, messages: [], isLoading: true, failure: null, hasEarlier: false, isLoadingEarlier: false };
 
 /** The state and the actions of a chat, for any framework. The session is joined while there are subscribers. */
 export class SessionChat {
   readonly #client: DiminuendoClient;
   readonly #sessionId: string;
   readonly #whenBusy: WhenBusy;
+  readonly #lastTurns: number | undefined;
   readonly #subscribers = new Set<() => void>();
   /** Prompts that the view does not have yet, by `clientTurnId`. */
   readonly #outgoing = new Map<string, ChatMessage>();
   /** The latest prompt, if it could not be sent. It stays in the chat, so that `regenerate` repeats it and not the turn before. */
   #unsent: ChatMessage | null = null;
   #state = LOADING;
-  #following: AbortController | null = null;
+  #window: SessionWindow | null = null;
 
-  constructor(client: DiminuendoClient, sessionId: string, whenBusy: WhenBusy) {
+  constructor(client: DiminuendoClient, sessionId: string, whenBusy: WhenBusy, lastTurns: number | undefined) {
     this.#client = client;
     this.#sessionId = sessionId;
     this.#whenBusy = whenBusy;
+    this.#lastTurns = lastTurns;
   }
 
   get state(): ChatState {
@@ -56,12 +62,12 @@ export class SessionChat {
   /** Calls a function after each change of the state. Returns a function that ends this. */
   readonly subscribe = (subscriber: () => void): (() => void) => {
     this.#subscribers.add(subscriber);
-    this.#following ??= this.#follow();
+    this.#window ??= this.#follow();
     return () => {
       this.#subscribers.delete(subscriber);
       if (this.#subscribers.size > 0) return;
-      this.#following?.abort();
-      this.#following = null;
+      this.#window?.close();
+      this.#window = null;
     };
   };
 
@@ -82,8 +88,18 @@ export class SessionChat {
 
   /** Leaves the session permanently. */
   close(reason: Error): void {
-    this.#following?.abort();
-    this.#publish({ isLoading: false, failure: reason });
+    this.#window?.close(reason);
+    this.#publish({ isLoading: false, isLoadingEarlier: false, failure: reason });
+  }
+
+  /** Loads the turns before the first message. Resolves when the state has them, or when nobody follows the session any more. */
+  async loadEarlier(): Promise<void> {
+    const opened = this.#window;
+    try {
+      await opened?.loadEarlier();
+    } catch (error) {
+      if (this.#window === opened) throw error;
+    }
   }
 
   /**
@@ -162,24 +178,22 @@ export class SessionChat {
     await this.answer(id, option === undefined ? { dismissed: true } : { optionId: option.optionId });
   }
 
-  #follow(): AbortController {
-    const following = new AbortController();
+  #follow(): SessionWindow {
     const observer = {
-      changed: (view: SessionView, events: readonly ViewEvent[]) => this.#changed(view, events),
+      changed: (state: WindowState, events: readonly ViewEvent[]) => this.#changed(state, events),
       failed: (failure: Error) => this.#publish({ isLoading: false, failure }),
     };
-    void followView(this.#client, this.#sessionId, observer, following.signal);
-    return following;
+    return new SessionWindow(this.#client, this.#sessionId, { lastTurns: this.#lastTurns }, observer);
   }
 
-  #changed(view: SessionView, events: readonly ViewEvent[]): void {
+  #changed({ view, hasEarlier, isLoadingEarlier }: WindowState, events: readonly ViewEvent[]): void {
     for (const event of events) {
       if (event.type === "reset") this.#outgoing.clear();
       // The view omits turns that were withdrawn.
       if (event.type === "turn_started") this.#outgoing.delete(event.clientTurnId ?? "");
     }
     for (const { clientTurnId = "" } of view.queue) this.#outgoing.delete(clientTurnId);
-    this.#publish({ view, isLoading: false, failure: null });
+    this.#publish({ view, hasEarlier, isLoadingEarlier, isLoading: false, failure: null });
   }
 
   #publish(change: Partial<ChatState>): void {
@@ -191,57 +205,5 @@ export class SessionChat {
     const isSame = messages.length === state.messages.length && messages.every((message, index) => message === state.messages[index]);
     this.#state = isSame ? state : { ...state, messages };
     for (const subscriber of [...this.#subscribers]) subscriber();
-  }
-}
-
-/** Receives the changes of a session. */
-interface ViewObserver {
-  /** Called once the whole log is read, and after that for each batch of events. */
-  changed(view: SessionView, events: readonly ViewEvent[]): void;
-  /** The session can no longer be followed. */
-  failed(error: Error): void;
-}
-
-/** Connects the client, and follows a session from its first event until the signal is aborted. Never rejects. */
-async function followView(client: DiminuendoClient, sessionId: string, observer: ViewObserver, signal: AbortSignal): Promise<void> {
-  try {
-    await client.connect();
-    if (signal.aborted) return;
-    const session = await client.join(sessionId, { afterSeq: 0 });
-    if (signal.aborted) return await session.leave();
-    signal.addEventListener("abort", () => void session.leave());
-    await deliverViews(session, observer, signal);
-    throw new SessionEndedError("The session was deleted, or the client was closed.");
-  } catch (error) {
-    if (!signal.aborted) observer.failed(error as Error);
-  }
-}
-
-async function deliverViews(session: JoinedSession, observer: ViewObserver, signal: AbortSignal): Promise<void> {
-  let view = EMPTY_VIEW;
-  let batch: ViewEvent[] = [session.snapshot];
-  let applied = 0;
-  let loadedAt = session.snapshot.lastSeq;
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  const flush = () => {
-    clearTimeout(timer);
-    timer = undefined;
-    view = advance(view, batch.slice(applied));
-    applied = batch.length;
-    // Half a history would look like a running turn.
-    if (view.lastSeq < loadedAt || signal.aborted) return;
-    const events = batch;
-    [batch, applied] = [[], 0];
-    observer.changed(view, events);
-  };
-  flush();
-  try {
-    for await (const event of session.events()) {
-      if (event.type === "reset") loadedAt = event.snapshot.lastSeq;
-      batch.push(event);
-      timer ??= setTimeout(flush);
-    }
-  } finally {
-    flush();
   }
 }

@@ -2,7 +2,7 @@ import type { ChatStatus, FileUIPart } from "ai";
 import { useMemo, useState, useSyncExternalStore } from "react";
 import type { ChatMessage } from "../chat/chat-message.ts";
 import { readFiles } from "../chat/prompt.ts";
-import { type Approval, type ChatState, SessionChat } from "../chat/session-chat.ts";
+import { type Approval, type ChatOptions, type ChatState, SessionChat } from "../chat/session-chat.ts";
 import type { DiminuendoClient } from "../gateway/client.ts";
 import type { Answer } from "../gateway/session.ts";
 import { randomId } from "../shared/random-id.ts";
@@ -28,6 +28,8 @@ export interface SessionActions {
   addToolApprovalResponse(approval: Approval): Promise<boolean>;
   /** Answers a question, or a permission request with any of its options. */
   answer(requestId: string, answer: Answer): Promise<boolean>;
+  /** Loads `lastTurns` more turns before the first message, if there are any. Calls in the meantime load no more. */
+  loadEarlier(): Promise<boolean>;
 }
 
 /** A session as a chat, with the names of the AI SDK's `useChat`. */
@@ -37,24 +39,28 @@ export interface SessionHelpers extends SessionActions {
   readonly status: ChatStatus;
   /** Reason why the session cannot be followed, or why the last action or the last turn has failed. */
   readonly error: Error | undefined;
-  /** True until the history is complete. */
+  /** True until the history is loaded: all of it, or its `lastTurns`. */
   readonly isLoading: boolean;
+  /** Whether the session has turns before the first message. */
+  readonly hasEarlier: boolean;
+  /** True while earlier turns are being loaded. */
+  readonly isLoadingEarlier: boolean;
   /** Everything that is known about the session, for example its plan and changed files. */
   readonly view: SessionView;
 }
 
 /** Follows a session while the component is mounted. Connects the client, which must be the same in each render. */
-export function useSession(client: DiminuendoClient, sessionId: string): SessionHelpers {
-  const chat = useMemo(() => new SessionChat(client, sessionId, "queue"), [client, sessionId]);
+export function useSession(client: DiminuendoClient, sessionId: string, { lastTurns }: ChatOptions = {}): SessionHelpers {
+  const chat = useMemo(() => new SessionChat(client, sessionId, "queue", lastTurns), [client, sessionId, lastTurns]);
   const read = () => chat.state;
   const state = useSyncExternalStore(chat.subscribe, read, read);
   const [failed, setFailed] = useState<{ chat: SessionChat; error: Error | undefined }>();
   const actions = useMemo(() => actionsOf(chat, (error) => setFailed({ chat, error })), [chat]);
-  const { messages, isLoading, view, failure } = state;
+  const { messages, isLoading, hasEarlier, isLoadingEarlier, view, failure } = state;
   const end = messages.at(-1)?.metadata?.end;
   const turnError = useMemo(() => (end?.type === "turn_error" ? new Error(end.message, { cause: end }) : undefined), [end]);
   const error = failure ?? (failed?.chat === chat ? failed.error : undefined) ?? turnError;
-  return { ...actions, messages, status: chatStatus(state, error), error, isLoading, view };
+  return { ...actions, messages, status: chatStatus(state, error), error, isLoading, hasEarlier, isLoadingEarlier, view };
 }
 
 function chatStatus({ view, messages, failure }: ChatState, error: Error | undefined): ChatStatus {
@@ -87,5 +93,6 @@ function actionsOf(chat: SessionChat, setError: (error: Error | undefined) => vo
     stop: () => attempt(() => chat.stop()),
     addToolApprovalResponse: (approval) => attempt(() => chat.approve(approval)),
     answer: (requestId, answer) => attempt(() => chat.answer(requestId, answer)),
+    loadEarlier: () => attempt(() => chat.loadEarlier()),
   };
 }

@@ -159,7 +159,7 @@ export class ViewDraft {
     const spent = this.#view.usage;
     const { rewoundTo } = later;
     if (rewoundTo !== null) this.#rewind({ afterSeq: rewoundTo });
-    for (const turn of later.turns) this.#appendTurn(turn);
+    for (const turn of later.turns) this.#appendTurn(turn, later.firstSeq);
     for (const file of later.files) this.#addFile(file);
     for (const event of later.workspaceEvents) if (event.seq >= later.firstSeq) this.#allWorkspaceEvents.push(event);
     this.#closeTurn();
@@ -201,9 +201,9 @@ export class ViewDraft {
     this.#hasNewRequests = true;
   }
 
-  #appendTurn(turn: TurnView): void {
+  #appendTurn(turn: TurnView, firstSeq: number): void {
     // A turn that began earlier may have its first part here.
-    const index = turn.start === undefined ? this.#allTurns.findLastIndex(({ id }) => id === turn.id) : -1;
+    const index = (turn.start?.seq ?? 0) < firstSeq ? this.#allTurns.findLastIndex(({ id }) => id === turn.id) : -1;
     if (index === -1) {
       this.#closeTurn();
       this.#allTurns.push(turn);
@@ -267,7 +267,7 @@ export class ViewDraft {
 }
 
 /** Returns the parts of a view that only a snapshot repeats, if the agent reported them earlier. */
-function reportedBy({ queuedTurns, settings, context }: StateSnapshot): Partial<SessionView> {
+function reportedBy({ queuedTurns, settings, context, plan, replayFrom }: StateSnapshot): Partial<SessionView> {
   // Gateways of earlier versions do not send them.
   const { commands, ...reported }: StateSnapshot["settings"] = settings ?? { modes: null, options: [], commands: [] };
   return {
@@ -275,6 +275,7 @@ function reportedBy({ queuedTurns, settings, context }: StateSnapshot): Partial<
     ...(reported.modes === null && reported.options.length === 0 && reported.account === undefined ? {} : { settings: reported }),
     ...(commands.length === 0 ? {} : { commands }),
     ...(context === undefined ? {} : { context }),
+    ...(plan === undefined || plan.seq >= replayFrom ? {} : { plan }),
   };
 }
 

@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
-import type { DurableEvent, PendingRequest, TurnStarted } from "#sdk";
-import { advance, EMPTY_VIEW, prepend, type SessionView } from "#sdk/view";
-import { logOf } from "#sdk/view/testing/log-of";
-import { KEPT_ITEMS, MAX_ITEMS, withEarlier, withoutFirstItems, withoutFirstTurn } from "./earlier-events.ts";
+import type { DurableEvent, TurnStarted } from "../generated/types.ts";
+import { advance, prepend } from "../view/advance.ts";
+import { EMPTY_VIEW, type SessionView } from "../view/session-view.ts";
+import { logOf } from "../view/testing/log-of.ts";
+import { KEPT_ITEMS, MAX_ITEMS, withoutFirstItems, withoutFirstTurn, withStart } from "./long-turn.ts";
 
 /** A turn with a request that is open, and then with this many finished tool calls. */
 function longTurn(calls: number): DurableEvent[] {
@@ -31,6 +32,7 @@ test("a running turn loses its first items when it is very long, but not what is
   expect(shorter.requests).toBe(longer.requests);
   expect(shorter.activeTurn).toBe(shorter.turns[0]);
   expect(prepend(withoutFirstTurn(shorter), [...log, ...more])).toEqual(longer);
+  expect(prepend(withoutFirstTurn(shorter), more).requests).toEqual(longer.requests);
 });
 
 test("the first turn is put back in front of later ones", () => {
@@ -45,19 +47,10 @@ test("the first turn is put back in front of later ones", () => {
   expect(prepend(later, end)).toEqual(view);
 });
 
-test("a view that begins within a turn shows its prompt, and the requests that nobody has answered", () => {
+test("a view that begins within a turn shows its prompt, and gets the rest of that turn", () => {
   const log = longTurn(3);
-  const [start, request] = log as [TurnStarted, PendingRequest];
-  const earlier = { start, requests: [request] };
-  const part = advance(EMPTY_VIEW, log.slice(3));
-  const shown = withEarlier(part, earlier);
-  expect(shown).toMatchObject({ turns: [{ start }], activeTurn: { start }, requests: [request] });
-  expect(withEarlier({ ...part }, earlier).turns[0]).toBe(shown.turns[0]);
-  const answer = logOf({ type: "question_answered", requestId: "open", dismissed: true, userId: "eve" }).map((event) => ({
-    ...event,
-    seq: 99,
-  }));
-  expect(withEarlier(advance(part, answer), earlier).requests).toEqual([]);
-  const whole = prepend(part, log);
-  expect(withEarlier(whole, earlier)).toBe(whole);
+  const start = log[0] as TurnStarted;
+  const shown = withStart(advance(EMPTY_VIEW, log.slice(3)), start);
+  expect(shown).toMatchObject({ turns: [{ start }], activeTurn: { start } });
+  expect(prepend(shown, log)).toEqual(advance(EMPTY_VIEW, log));
 });
