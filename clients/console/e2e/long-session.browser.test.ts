@@ -27,11 +27,13 @@ test("a long session opens at its end, and shows the rest as people scroll up, w
 
   const { page, complaints } = await openConsole(await useBrowser(), url);
   let isRejected = true;
+  let historyRequests = 0;
   await page.routeWebSocket(/\/ws$/, (socket) => {
     const server = socket.connectToServer();
     socket.onMessage((message) => {
-      const { type, ref, beforeSeq } = JSON.parse(String(message));
-      if (!isRejected || type !== "get_history" || beforeSeq === undefined) server.send(message);
+      const { type, ref } = JSON.parse(String(message));
+      // The first request opens the session.
+      if (!isRejected || type !== "get_history" || ++historyRequests === 1) server.send(message);
       else socket.send(JSON.stringify({ type: "error", ref, code: "INTERNAL", message: "The disk is full." }));
     });
   });
