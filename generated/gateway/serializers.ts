@@ -2793,6 +2793,7 @@ function logFileChanged(value: LogBody<FileChanged>, head: string): string {
   if (value.mode !== undefined) json += ",\"mode\":\"" + value.mode + "\"";
   if (value.baseline !== undefined) json += ",\"baseline\":" + serializeFileBaseline(value.baseline);
   if (value.earlier !== undefined) json += ",\"earlier\":\"" + value.earlier + "\"";
+  if (value.formerPermissions !== undefined) json += ",\"formerPermissions\":" + jsonNumber(value.formerPermissions);
   return json + "}";
 }
 

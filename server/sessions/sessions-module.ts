@@ -18,6 +18,7 @@ import { AttemptAccess } from "./api/sharing/attempt-access.ts";
 import { type MemberNames, PrivateSessionsOperations, SessionInvitationsOperations } from "./api/sharing/sharing-operations.ts";
 import { SessionQueueOperations, TurnsService } from "./api/turns-service.ts";
 import { initialScope, type PersonalLookup } from "./credential-scope.ts";
+import { versionBlobs } from "./git/checkpoint-files.ts";
 import { HistoryService } from "./history/history-service.ts";
 import { CopyRemover } from "./homes/copy-remover.ts";
 import { OwnMachine } from "./homes/own-machine.ts";
@@ -146,7 +147,7 @@ export function sessionsModule({ storage, gateways, config, logger, now }: Modul
   const turns = new TurnsService(sessions);
   const history = new HistoryService(storage);
   const streams = new EventStreams(broadcaster, storage.sessionEvents);
-  const files = new FilesService(storage);
+  const files = new FilesService(storage, (sessionId) => versionBlobs(storage.layout, sessionId));
   const rewinds = new RewindService({ storage, checkpoints: parts.git.checkpoints, copies, logger });
   const restoring = new RestoreService({ storage, files, rewinds, logger });
   const { approvers, git } = parts;

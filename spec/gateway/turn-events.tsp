@@ -606,6 +606,14 @@ model FileChanged {
    * - `unknown`: the file may have existed without a version, for example in an ignored folder. A rewind keeps it.
    */
   earlier?: "absent" | "unknown";
+
+  /**
+   * Permission bits that the file had before the turn, such as 384 for `0600`. Present if not everybody could read it. A rewind restores
+   * them. Such a file is also modified if it has only become accessible to more users.
+   */
+  @minValue(0)
+  @maxValue(511)
+  formerPermissions?: int32;
 }
 
 /** Any event of a session's log. */

@@ -126,7 +126,7 @@ async function exportSessions({ sessionId }: ExportInput, context: Omit<ExportCo
     const records = (await readSessions(storage, tenantId, ids)).filter((record) => maySee(membership.userId, record));
     const permitted = records.map((record) => (denied.has(record.id) ? { ...record, inPlaceFolder: null } : record));
     const added = await thread("addSessions", permitted, packs);
-    for (const { path } of packs.values()) await rm(path);
+    for (const { path, versions } of packs.values()) await Promise.all([rm(path), rm(versions, { recursive: true, force: true })]);
     return added;
   };
   /** A helper writes every second batch to its own file. The archive is the same as without it. */

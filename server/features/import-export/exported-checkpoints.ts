@@ -2,6 +2,7 @@ import { createWriteStream, existsSync } from "node:fs";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { versionBlobs } from "../../sessions/git/checkpoint-files.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
 import { expectSuccess, Git, GitError } from "../../sessions/git/git.ts";
 import { mirroredRef, sessionBase } from "../../sessions/git/session-base.ts";
@@ -59,7 +60,9 @@ export async function packCheckpoints(record: SessionRecord, run: TransferRun): 
     const input = `${[...ids, ...(base === null ? [] : [base])].join("\n")}\n`;
     const pack = ["pack-objects", "--revs", "--stdout", "--delta-base-offset", "--quiet"];
     expectSuccess(await store.git.read(pack, { input, signal }, (output) => pipeline(output, createWriteStream(path))));
-    return { path, otherRefs, described: { ids, ...(current === null ? {} : { current }), ...(base === null ? {} : { base }) } };
+    const [blobs, versions] = [versionBlobs(layout, sessionId), join(folder, `${sessionId}.versions`)];
+    await blobs.extract((await blobs.references()).keys(), versions);
+    return { path, versions, otherRefs, described: { ids, ...(current === null ? {} : { current }), ...(base === null ? {} : { base }) } };
   } catch (error) {
     if (!(error instanceof GitError || error instanceof GatewayError)) throw error;
     tally.error({ entry: sessionEntries(sessionId).checkpoints }, `The checkpoints are not exported. ${error.message}`);

@@ -12,6 +12,7 @@ import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { visitWorkspace } from "../../features/import-export/archive/workspace-export.ts";
+import { CheckpointFiles } from "../../sessions/git/checkpoint-files.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { IgnoredFolders } from "./ignored-folders.ts";
 import { OpenFile } from "./open-file.ts";
@@ -90,7 +91,7 @@ const OPERATIONS: Record<string, (workspace: string, base: string, round: number
   scanning: async (workspace) => [...(await listPresentFiles(workspace, new IgnoredFolders(workspace, []))).present.keys()],
   async "storing versions"(workspace, base, round) {
     const layout = Object.assign(new Layout(join(base, "data")), { workspace: () => workspace });
-    const versions = new FileVersions({ layout } as unknown as Storage, "session", { isNew: true, hasRunTurns: true });
+    const versions = versionsIn(layout);
     const hashes: string[] = [];
     if (round % 3 === 0)
       await versions.captureAll(new AbortController().signal, { changed: ({ hash }) => hashes.push(hash), skipped() {} });
@@ -179,7 +180,7 @@ test("a file of a terabyte of holes is reported as skipped, and is not read", as
   await writeWorkspaceFile(layout.workspace("session"), "holes", "");
   await truncate(join(layout.workspace("session"), "holes"), 1024 ** 4);
   const reported: unknown[] = [];
-  const versions = new FileVersions({ layout } as unknown as Storage, "session", { isNew: true, hasRunTurns: true });
+  const versions = versionsIn(layout);
   await versions.captureAll(new AbortController().signal, {
     changed: (file) => reported.push(file),
     skipped: (files) => reported.push(files),
@@ -203,7 +204,7 @@ test("a file without a version is found without being read", async () => {
   await writeWorkspaceFile(layout.workspace("session"), "new", "x");
   const pieces = vi.spyOn(OpenFile.prototype, "pieces");
   onTestFinished(() => pieces.mockRestore());
-  const versions = new FileVersions({ layout } as unknown as Storage, "session", { isNew: true, hasRunTurns: true });
+  const versions = versionsIn(layout);
   expect(await versions.unrecordedPaths()).toEqual(["new"]);
   expect(pieces).not.toHaveBeenCalled();
 });
@@ -226,3 +227,8 @@ test("a named pipe blocks no operation, as a file, as a folder or as a .gitignor
   await writeWorkspaceFile(workspace, "pipe", "a file");
   expect(await readFile(join(workspace, "pipe"), "utf8")).toBe("a file");
 });
+
+function versionsIn(layout: Layout): FileVersions {
+  const options = { isNew: true, hasRunTurns: true, checkpoints: new CheckpointFiles(layout, "session") };
+  return new FileVersions({ layout } as unknown as Storage, "session", options);
+}

@@ -2,6 +2,7 @@ import type { Stats } from "node:fs";
 import type { FileMode } from "../../../generated/gateway/types.ts";
 
 const EXECUTABLE = 0o100;
+const READ_BY_OTHERS = 0o004;
 
 /** Whether an entry is of a kind that has versions: a regular file or a link. */
 export function isVersioned(facts: Stats | null | undefined): facts is Stats {
@@ -12,6 +13,11 @@ export function isVersioned(facts: Stats | null | undefined): facts is Stats {
 export function modeOf(facts: Stats): FileMode {
   if (facts.isSymbolicLink()) return "link";
   return (facts.mode & EXECUTABLE) === 0 ? "file" : "executable";
+}
+
+/** Returns the permissions of a regular file that not everybody may read; otherwise undefined. */
+export function privatePermissions(facts: Stats): number | undefined {
+  return facts.isFile() && (facts.mode & READ_BY_OTHERS) === 0 ? facts.mode & 0o777 : undefined;
 }
 
 /** Whether two versions may have the same mode. A version whose mode was not recorded is a regular file, executable or not. */

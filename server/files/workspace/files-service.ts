@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { buffer } from "node:stream/consumers";
 import type {
   FilesHandlers,
   GetFileAtIterationReceived,
@@ -17,11 +18,10 @@ import { decodeCursor, encodeCursor, limitPageBytes, paginate } from "../../core
 import type { Storage } from "../../core/storage/storage.ts";
 import { SAFE_FILE_HEADERS } from "../../core/util/http-headers.ts";
 import { type Download, openDownload } from "./download.ts";
-import { readKeptFile } from "./kept-files.ts";
 import { listPaths, PathSearch } from "./path-search.ts";
 import { projectFolder } from "./project-folder.ts";
-import { readVersion } from "./versions/file-versions.ts";
-import { listFolder, readWorkspaceFile } from "./workspace.ts";
+import type { VersionBlobs } from "./versions/version-blobs.ts";
+import { fileContents, listFolder, readWorkspaceFile } from "./workspace.ts";
 import { normalizePath, openInside, resolveInside } from "./workspace-path.ts";
 
 /** The event that has stored a version has its mode, either as its own or as that of its baseline. */
@@ -33,10 +33,12 @@ const MODE = `
 /** Reads the workspace files of a session: the current ones and earlier versions. */
 export class FilesService implements FilesHandlers<Call> {
   readonly #storage: Storage;
+  readonly #blobsOf: (sessionId: string) => VersionBlobs;
   readonly #paths = new PathSearch();
 
-  constructor(storage: Storage) {
+  constructor(storage: Storage, blobsOf: (sessionId: string) => VersionBlobs) {
     this.#storage = storage;
+    this.#blobsOf = blobsOf;
   }
 
   async listFiles({ sessionId, path, depth }: ListFilesReceived, call: Call) {
@@ -108,9 +110,9 @@ export class FilesService implements FilesHandlers<Call> {
     }
     const version = rows.find((row) => row.iteration === iteration);
     if (version === undefined) throw new GatewayError("ITERATION_NOT_FOUND", `The file has no iteration ${iteration}.`);
-    const contents = version.size > LIMITS.fileBytes ? null : await readVersion(this.#storage, session.record.id, path, version.hash);
-    if (contents === null) throw new GatewayError("FILE_TOO_LARGE", `The file exceeds the maximum size of ${LIMITS.fileBytes} bytes.`);
-    return { ...contents, iteration };
+    const content = version.size > LIMITS.fileBytes ? null : await this.#blobsOf(session.record.id).open(version.hash);
+    if (content === null) throw new GatewayError("FILE_TOO_LARGE", `The file exceeds the maximum size of ${LIMITS.fileBytes} bytes.`);
+    return { ...fileContents(path, await buffer(content)), iteration };
   }
 
   /** Returns the mode of a version; null if it was not recorded. */
@@ -125,7 +127,7 @@ export class FilesService implements FilesHandlers<Call> {
    * @throws GatewayError FILE_NOT_FOUND
    */
   async kept(session: SessionRef, hash: string): Promise<AsyncIterable<Uint8Array>> {
-    const bytes = await readKeptFile(this.#storage.layout, session.record.id, hash);
+    const bytes = await this.#blobsOf(session.record.id).open(hash);
     if (bytes === null) throw new GatewayError("FILE_NOT_FOUND", "The session has no stored file with this hash.");
     return bytes;
   }

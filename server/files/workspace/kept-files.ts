@@ -57,12 +57,6 @@ async function place(layout: Layout, sessionId: string, hash: string, write: (te
   return keptPath(sessionId, hash);
 }
 
-/** Opens a stored file by its hash; null if there is none. */
-export async function readKeptFile(layout: Layout, sessionId: string, hash: string): Promise<AsyncIterable<Uint8Array> | null> {
-  const file = await open(layout.blob(sessionId, hash)).catch(nullIfMissing);
-  return file === null ? null : file.createReadStream();
-}
-
 /** Reads the stored file that an event links to by its URL path; null if the path is not that of a stored file of the session. */
 export async function readLinkedFile(layout: Layout, sessionId: string, url: string): Promise<Buffer | null> {
   const start = keptPath(sessionId, "");

@@ -109,11 +109,17 @@ export class Checkpoints {
   }
 
   /**
-   * Takes the checkpoint before a turn. Resolves when the turn may begin, and never rejects. Returns null if it may begin at once.
+   * Takes the checkpoint before a turn. Resolves when the turn may begin, and never rejects: to the checkpoint, or to null if it is not
+   * stored by then. Returns null if the turn may begin at once.
    *
    * @param stop ends the waiting
    */
-  beforeTurn(tenantId: string, session: CheckpointedSession, { turnId, startedBy }: AcceptedTurn, stop: AbortSignal): Promise<void> | null {
+  beforeTurn(
+    tenantId: string,
+    session: CheckpointedSession,
+    { turnId, startedBy }: AcceptedTurn,
+    stop: AbortSignal,
+  ): Promise<TakenCheckpoint | null> | null {
     if (!this.#hasRepository(session)) return null;
     if (startedBy === "agent") {
       // The agent is already at work.
@@ -123,15 +129,15 @@ export class Checkpoints {
     }
     const read = Promise.withResolvers<void>();
     const taken = this.#takeForTurn(tenantId, session, { moment: "before_turn", turnId, onRead: read.resolve });
-    const ready = Promise.race([taken, read.promise.then(() => waitAtMost(taken, STORE_GRACE_MS))]);
-    return untilAborted(ready, stop).catch(() => undefined);
+    const late = read.promise.then(() => waitAtMost(taken, STORE_GRACE_MS)).then(() => null);
+    return untilAborted(Promise.race([taken, late]), stop).catch(() => null);
   }
 
-  /** Takes the checkpoint at the end of the running turn. Never rejects. */
-  async afterTurn(tenantId: string, session: CheckpointedSession, stop: AbortSignal): Promise<void> {
+  /** Takes the checkpoint at the end of the running turn. Never rejects; resolves to null if there is none. */
+  async afterTurn(tenantId: string, session: CheckpointedSession, stop: AbortSignal): Promise<TakenCheckpoint | null> {
     const turnId = session.state.active?.turn.turnId;
-    if (turnId === undefined || !this.#hasRepository(session)) return;
-    await untilAborted(this.#takeForTurn(tenantId, session, { moment: "after_turn", turnId, signal: stop }), stop).catch(() => undefined);
+    if (turnId === undefined || !this.#hasRepository(session)) return null;
+    return untilAborted(this.#takeForTurn(tenantId, session, { moment: "after_turn", turnId, signal: stop }), stop).catch(() => null);
   }
 
   /**
@@ -217,14 +223,15 @@ export class Checkpoints {
     return known;
   }
 
-  async #takeForTurn(tenantId: string, session: CheckpointedSession, occasion: Occasion & { turnId: string }): Promise<void> {
+  #takeForTurn(tenantId: string, session: CheckpointedSession, occasion: Occasion & { turnId: string }): Promise<TakenCheckpoint | null> {
     const { signal: closed } = this.#knownOf(session).stop;
-    await this.#take(tenantId, session, occasion).catch((error: unknown) => {
-      if (closed.aborted || session.deletion !== null) return;
+    return this.#take(tenantId, session, occasion).catch((error: unknown) => {
+      if (closed.aborted || session.deletion !== null) return null;
       const isExplained = error instanceof GitError;
       if (!isExplained) this.#options.logger.warn({ tenantId, sessionId: session.record.id, error }, "taking a checkpoint failed");
       const message = isExplained ? error.message : "The checkpoint could not be taken. The gateway's log has the reason.";
       session.append([{ type: "checkpoint.failed", turnId: occasion.turnId, message }]);
+      return null;
     });
   }
 

@@ -54,7 +54,8 @@ export async function restoreLfsContent(workspace: string, store: CheckpointStor
   return hashes.length > 0;
 }
 
-function contentPath(hash: string): string {
+/** Returns the path at which a workspace has the content of an LFS pointer. */
+export function contentPath(hash: string): string {
   return `${CONTENT}/${hash.slice(0, 2)}/${hash.slice(2, 4)}/${hash}`;
 }
 

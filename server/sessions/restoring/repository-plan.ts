@@ -1,7 +1,7 @@
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { presentFile } from "../../files/workspace/versions/present-files.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
-import type { Checkpoint } from "../git/checkpoint.ts";
+import type { Checkpoint, TakenCheckpoint } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
 import { GitError } from "../git/git.ts";
@@ -25,7 +25,7 @@ export interface RepositoryPlan {
   readonly store: CheckpointStore;
   readonly target: RepositoryTarget;
   /** State of the workspace now; null if its repository is missing or damaged. */
-  readonly present: Checkpoint | null;
+  readonly present: TakenCheckpoint | null;
   /** Reason why `present` could not be taken; null if it was, or if there is no repository. */
   readonly failure: GitError | null;
 }

@@ -1,6 +1,7 @@
 import { readFile, rm } from "node:fs/promises";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { replaceFile } from "../../core/util/durable-files.ts";
+import { type PathPermissions, restorePermissions } from "../../files/workspace/versions/write-version.ts";
 import { removeTreeInside } from "../../files/workspace/workspace.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
@@ -21,6 +22,8 @@ export interface RepositoryStep {
   readonly branch?: string;
   /** Files that stay although the checkpoint lacks them. */
   readonly kept: readonly string[];
+  /** Permissions that files get after git has written them. */
+  readonly permissions?: PathPermissions;
   /** Whether `.git` is deleted. */
   readonly removes: boolean;
 }
@@ -78,7 +81,7 @@ export class RepositoryRewinder {
   }
 
   async #run(tenantId: string, session: SessionRuntime, step: RepositoryStep): Promise<string | null> {
-    const { afterSeq, checkpoint, branch, kept, removes } = step;
+    const { afterSeq, checkpoint, branch, kept, permissions = [], removes } = step;
     const { storage, checkpoints } = this.#options;
     const { record } = session;
     const logger = this.#options.logger.child({ tenantId, sessionId: record.id });
@@ -96,6 +99,7 @@ export class RepositoryRewinder {
     const rewound = "The conversation and the file versions were rewound, but the repository was not.";
     const failure = await attempt(afterSeq === undefined ? "Writing the files has failed." : rewound, async () => {
       const damaged = checkpoint === undefined ? null : await checkpoints.restore(tenantId, record, checkpoint, undefined, kept, branch);
+      await restorePermissions(workspaceOf(storage.layout, record), permissions);
       if (damaged !== null) {
         const message = `The repository was damaged, so the checkpoint was restored in a new one. Other branches and the stash are in ${damaged}.`;
         session.append([{ type: "checkpoint.failed", message }]);

@@ -1,5 +1,4 @@
 import type { RestoreFileReceived, RestoringHandlers, RewindSessionReceived } from "../../../generated/gateway/handlers.ts";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type KeepAnswer, keepNothing } from "../../core/storage/kept-answer.ts";
@@ -7,11 +6,14 @@ import { modeField } from "../../files/workspace/file-mode.ts";
 import type { FilesService } from "../../files/workspace/files-service.ts";
 import type { RestoreTarget } from "../../files/workspace/versions/staged-restore.ts";
 import { findObstacles } from "../../files/workspace/versions/staged-restore.ts";
+import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { normalizePath } from "../../files/workspace/workspace-path.ts";
+import { upToDateQuery } from "../history/history.ts";
 import type { SessionCall } from "../session-call.ts";
 import { workspaceOf } from "../session-record.ts";
 import type { SessionServices } from "../session-services.ts";
 import { persisted } from "./persisted.ts";
+import { formerPermissions } from "./rewind-queries.ts";
 import type { RewindService } from "./rewind-service.ts";
 
 export interface RestoreServiceOptions extends Pick<SessionServices, "storage" | "logger"> {
@@ -56,17 +58,22 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
         const versions = await this.#options.files.iterations(session, path);
         const version = versions.find((one) => one.iteration === iteration);
         if (version === undefined) throw new GatewayError("ITERATION_NOT_FOUND", `The file has no iteration ${iteration}.`);
-        const obstacles = await findObstacles(workspaceOf(this.#options.storage.layout, session.record), path, new Set());
+        const { storage } = this.#options;
+        const workspace = workspaceOf(storage.layout, session.record);
+        const obstacles = await findObstacles(workspace, path, new Set());
         if (obstacles === null) throw new GatewayError("CONFLICT", "Another file is in the way of this one. Move or delete it first.");
         const mode = await this.#options.files.modeOf(session, path, iteration);
         newest = versions.at(-1)?.iteration ?? iteration;
         const target: RestoreTarget = { path, size: version.size, hash: version.hash, ...modeField(mode), obstacles };
+        // A file that exists keeps its permissions.
+        const isMissing = (await statWorkspaceEntry(workspace, path)) === null;
+        const bits = isMissing ? (await formerPermissions(await upToDateQuery(storage, session.record.id), 0)).get(path) : undefined;
         await session.restoreFiles(
           [target],
-          { afterSeq: session.log.lastSeq, forgetsAgent: false },
+          { afterSeq: session.log.lastSeq, forgetsAgent: false, permissions: bits === undefined ? [] : [[path, bits]] },
           async (files, left) => {
             if (left.length > 0) {
-              throw new GatewayError("FILE_TOO_LARGE", `The content is not stored: it exceeds ${LIMITS.iterationBytes} bytes.`);
+              throw new GatewayError("FILE_TOO_LARGE", `The content is not stored: with ${version.size} bytes, it is too large.`);
             }
             session.append(files.map((file) => ({ type: "file_restored" as const, ...file, userId: membership.userId })));
             newest = files[0]?.iteration ?? newest;

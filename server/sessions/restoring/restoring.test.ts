@@ -9,6 +9,7 @@ import { type SharedGatewayOptions, useGateway } from "../../test/fixtures/share
 import type { TestClient } from "../../test/fixtures/test-client.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { OfficialClient } from "../../transports/acp/testing/official-client.ts";
+import { versionBlobs } from "../git/checkpoint-files.ts";
 
 /** Contents by path; null deletes a file. */
 type Files = Readonly<Record<string, string | null>>;
@@ -161,7 +162,13 @@ test("a restore whose events are committed is completed after a crash, any other
     [seq, "2"],
   ] as const) {
     await writeFile(join(workspace, "a.txt"), "2");
-    await StagedRestore.stage(layout, { sessionId, workspace }, [target], { afterSeq, forgetsAgent: false });
+    await StagedRestore.stage(
+      layout,
+      { sessionId, workspace },
+      [target],
+      { afterSeq, forgetsAgent: false },
+      versionBlobs(layout, sessionId),
+    );
     const again = await startTestGateway({ dataDir: gateway.dataDir, catalogue: agents.catalogue });
     expect((await again.request("GET", `/api/v1/sessions/${sessionId}`)).status).toBe(200);
     expect(await filesIn(workspace)).toEqual({ "a.txt": content });

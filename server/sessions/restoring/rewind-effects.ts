@@ -1,7 +1,8 @@
 import { existsSync } from "node:fs";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AffectedFiles, RewindPreview } from "../../../generated/gateway/types.ts";
-import { isVersioned } from "../../files/workspace/file-mode.ts";
+import { isVersioned, privatePermissions } from "../../files/workspace/file-mode.ts";
+import type { PathPermissions } from "../../files/workspace/versions/write-version.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { Git } from "../git/git.ts";
 import { mirroredRef } from "../git/session-base.ts";
@@ -41,6 +42,21 @@ function newRepositories(plan: RepositoryPlan | null): string[] {
   if (plan === null || typeof plan.target !== "object") return [];
   const earlier = new Set(plan.target.skipped.map(({ path }) => path));
   return (plan.present?.skipped ?? []).filter(({ path, reason }) => reason === "repository" && !earlier.has(path)).map(({ path }) => path);
+}
+
+/**
+ * Returns the permissions of the files that are private after a rewind. Git writes files with the default ones.
+ *
+ * @param former those that the rewound turns have recorded
+ */
+export async function privateFiles({ workspace, scope }: WorkspacePlan, former: ReadonlyMap<string, number>): Promise<PathPermissions> {
+  const permissions = new Map(former);
+  for (const path of (await scope?.written()) ?? []) {
+    const facts = former.has(path) ? null : await statWorkspaceEntry(workspace, path);
+    const bits = facts === null ? undefined : privatePermissions(facts);
+    if (bits !== undefined) permissions.set(path, bits);
+  }
+  return [...permissions];
 }
 
 /** Returns the files that a rewind deletes, restores and leaves. */

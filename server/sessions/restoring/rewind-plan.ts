@@ -1,4 +1,4 @@
-import { readFile, stat } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { isSameMode, modeField } from "../../files/workspace/file-mode.ts";
 import { IgnoredFolders, readRules } from "../../files/workspace/ignored-folders.ts";
@@ -8,6 +8,7 @@ import { findObstacles } from "../../files/workspace/versions/staged-restore.ts"
 import { hashContent, openContent } from "../../files/workspace/versions/version-blobs.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
+import { versionBlobs } from "../git/checkpoint-files.ts";
 import type { Query } from "../history/history.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { workspaceOf } from "../session-record.ts";
@@ -30,7 +31,6 @@ export const CLOCK_LAG_MS = 30;
 export async function planRewind(layout: Layout, record: SessionRecord, query: Query, start: TurnStart): Promise<RewindPlan> {
   const workspace = workspaceOf(layout, record);
   const blobOf = (hash: string) => layout.blob(record.id, hash);
-  const isStored = async (hash: string) => (await stat(blobOf(hash)).catch(nullIfMissing)) !== null;
   const files = await filesChangedAfter(query, start.seq - 1);
   const mayHaveExisted = await unrecordedCheck(workspace, files, blobOf, query, start);
   const left = new Set<string>();
@@ -46,10 +46,11 @@ export async function planRewind(layout: Layout, record: SessionRecord, query: Q
       changes.push({ path, size: file.firstSize, hash: file.firstHash, ...modeField(file.firstMode), newest });
   }
 
+  const stored = await versionBlobs(layout, record.id).stored(changes.flatMap(({ hash, newest }) => [hash ?? [], newest ?? []].flat()));
   const targets: RestoreTarget[] = [];
   const ordinary: Change[] = [];
   const unstored: Change[] = [];
-  for (const change of changes) (change.hash === null || (await isStored(change.hash)) ? ordinary : unstored).push(change);
+  for (const change of changes) (change.hash === null || stored.has(change.hash) ? ordinary : unstored).push(change);
   // Content without a stored version returns only if a turn has moved it to a file that is deleted or replaced now.
   const sources = new Set<string>();
   for (const change of unstored) {
@@ -67,7 +68,7 @@ export async function planRewind(layout: Layout, record: SessionRecord, query: Q
 
   // A file without a stored version may be all that remains of the missing content, for example its archive.
   for (const { path, newest } of sources.size < unstored.length ? ordinary : []) {
-    if (newest !== null && !sources.has(path) && !(await isStored(newest))) left.add(path);
+    if (newest !== null && !sources.has(path) && !stored.has(newest)) left.add(path);
   }
   const remaining = ordinary.filter(({ path, newest }) => newest === null || !left.has(path));
   const deletions = new Set(remaining.flatMap(({ path, hash }) => (hash === null ? [path] : [])));

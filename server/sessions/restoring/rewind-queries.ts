@@ -68,6 +68,10 @@ const CHANGED = `
     json ->> '$.hash' AS firstHash, json ->> '$.size' AS firstSize, json ->> '$.mode' AS firstMode
   FROM later JOIN files USING (path) LEFT JOIN earlier USING (path) ORDER BY path`;
 
+const FORMER_PERMISSIONS = `
+  SELECT json ->> '$.path' AS path, json ->> '$.formerPermissions' AS bits, min(seq) AS seq FROM events
+  WHERE seq > ? AND type = 'file_changed' AND bits IS NOT NULL GROUP BY path`;
+
 /** The reports of skipped files from the last turn that starts before an event on. */
 const SKIPPED = `
   WITH earlier AS (SELECT seq FROM events WHERE seq <= ? AND type = 'turn_started' ORDER BY seq DESC LIMIT 1)
@@ -113,6 +117,11 @@ export async function startOfTurn(query: Query, turnId: string): Promise<TurnSta
 /** Returns the files that have changed after an event, by path. */
 export function filesChangedAfter(query: Query, seq: number): Promise<ChangedFile[]> {
   return query<ChangedFile>(CHANGED, [seq, seq]);
+}
+
+/** Returns the first permissions that the changes after an event have recorded of each private file, by path. */
+export async function formerPermissions(query: Query, seq: number): Promise<Map<string, number>> {
+  return new Map((await query<{ path: string; bits: number }>(FORMER_PERMISSIONS, [seq])).map(({ path, bits }) => [path, bits]));
 }
 
 /** Whether the workspace may have had files without a version at an event. */

@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -78,4 +79,23 @@ test("if the store lacks the checkpoint, the versions of files are restored", as
   sh(new Layout(work.gateway.dataDir).checkpoints(work.sessionId), `git update-ref -d refs/checkpoints/${checkpoint}`);
   expect(await session.rewind(turn)).not.toHaveProperty("checkpoint");
   expect(filesOf(workspace)).toEqual(before);
+});
+
+test("versions come from the checkpoints, with the bytes that the files had, and a rewind restores private permissions", async () => {
+  const attributes = "printf '*.bat eol=crlf\\nid ident\\n' > .gitattributes; echo one > x.bat; echo '$Id$' > id";
+  const session = await GitWork.begin(`${attributes}; ${FIRST_COMMIT}; rm x.bat id; git checkout -q .; chmod 600 .env`);
+  const { work, workspace } = session;
+  const stored = () => sh(join(workspace, ".."), "cat baseline/content blobs/??/*");
+  await session.turn("echo key > key; chmod 600 key");
+  const [before, id] = [session.state(), sh(workspace, "cat id")];
+  const turn = await session.turn("echo tracked > d/b; echo two >> x.bat; rm id key; chmod 644 .env; git mv a moved; echo x >> moved");
+  expect(turn.changed.sort()).toEqual([".env", "a", "d/b", "id", "key", "moved", "x.bat"]);
+  const read = async (path: string, iteration: number) => String(await work.version(path, iteration));
+  const versions = [await read("d/b", 1), await read("d/b", 2), await read("x.bat", 1), await read("x.bat", 2), await read("id", 1)];
+  expect(versions).toEqual(["b\n", "tracked\n", "one\r\n", "one\r\ntwo\n", id]);
+  const kept = await work.gateway.request("GET", `/api/v1/sessions/${work.sessionId}/files/kept/${hash("sha256", "tracked\n")}`);
+  expect(await kept.text()).toBe("tracked\n");
+  expect(stored()).not.toMatch(/tracked|key|run/);
+  await session.rewind(turn);
+  expect([session.state(), sh(workspace, "find .env key -perm 600")]).toEqual([before, ".env\nkey\n"]);
 });

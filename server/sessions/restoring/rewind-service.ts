@@ -18,9 +18,16 @@ import { CheckpointScope } from "./checkpoint-scope.ts";
 import { persisted } from "./persisted.ts";
 import { planRepository } from "./repository-plan.ts";
 import { RepositoryRewinder } from "./repository-rewinder.ts";
-import { affectedCommits, affectedFiles, changesRepository, leftFiles, type WorkspacePlan } from "./rewind-effects.ts";
+import { affectedCommits, affectedFiles, changesRepository, leftFiles, privateFiles, type WorkspacePlan } from "./rewind-effects.ts";
 import { CLOCK_LAG_MS, planRewind } from "./rewind-plan.ts";
-import { countUnversionedChanges, deliveredCommits, startOfTurn, type TurnStart, wasLastTurnInterrupted } from "./rewind-queries.ts";
+import {
+  countUnversionedChanges,
+  deliveredCommits,
+  formerPermissions,
+  startOfTurn,
+  type TurnStart,
+  wasLastTurnInterrupted,
+} from "./rewind-queries.ts";
 
 export interface RewindServiceOptions extends Pick<SessionServices, "storage" | "logger"> {
   readonly checkpoints: Pick<Checkpoints, "storeOf" | "take" | "restore">;
@@ -72,7 +79,7 @@ export class RewindService {
         await session.endProcesses();
         const whole = await this.#plan(call, query, start);
         const plan = isInPlace ? await permittedInPlace(whole, confirm) : whole;
-        await this.#apply(call, start, plan, () => {
+        await this.#apply(call, query, start, plan, () => {
           session.log.keepAnswer(keep(turnId));
           return onRecorded();
         });
@@ -89,7 +96,7 @@ export class RewindService {
     const files = await planRewind(layout, session.record, query, start);
     const restored = new Set(files.targets.map(({ path }) => path));
     if (await wasLastTurnInterrupted(query, start.seq - 1)) {
-      for (const path of await session.unrecordedFiles()) if (!restored.has(path)) files.left.add(path);
+      for (const path of await session.unrecordedFiles(repository?.present ?? null)) if (!restored.has(path)) files.left.add(path);
     }
     const workspace = workspaceOf(layout, session.record);
     const scope =
@@ -107,10 +114,11 @@ export class RewindService {
   }
 
   /** @param onAppended waits until the events are committed */
-  async #apply(call: SessionCall, start: TurnStart, plan: WorkspacePlan, onAppended: () => Promise<void>): Promise<void> {
+  async #apply(call: SessionCall, query: Query, start: TurnStart, plan: WorkspacePlan, onAppended: () => Promise<void>): Promise<void> {
     const { session } = call;
     const { tenantId, userId } = call.membership;
     const { paths, unnamed } = await leftFiles(plan);
+    const permissions = await privateFiles(plan, await formerPermissions(query, start.seq - 1));
     const target = plan.repository?.target;
     const checkpoint = typeof target === "object" ? { checkpoint: target.id } : {};
     const rewound = { type: "session_rewound", fromTurnId: start.turnId, afterSeq: start.seq - 1, userId, ...checkpoint } as const;
@@ -118,7 +126,7 @@ export class RewindService {
     const restoreFiles = () =>
       session.restoreFiles(
         plan.files.targets,
-        { afterSeq, forgetsAgent: true },
+        { afterSeq, forgetsAgent: true, permissions },
         (files, left) => {
           session.append([
             { ...rewound, ...leftFields([...paths, ...left], unnamed) },
@@ -131,7 +139,7 @@ export class RewindService {
     const rewind = () => this.#options.copies.after(call, "rewound", restoreFiles);
     if (target === undefined) return rewind();
     const branch = typeof target === "object" && target.branch !== null ? { branch: target.branch } : {};
-    const step = { afterSeq, ...checkpoint, ...branch, kept: [...(plan.scope?.kept ?? [])], removes: target === "remove" };
+    const step = { afterSeq, ...checkpoint, ...branch, kept: [...(plan.scope?.kept ?? [])], permissions, removes: target === "remove" };
     const failure = await this.repositories.after(tenantId, session, step, rewind);
     if (failure !== null) throw new GatewayError("CONFLICT", failure);
   }

@@ -18,6 +18,8 @@ import { LastSettings } from "../agent/settings/last-settings.ts";
 import { TurnHosts } from "../agent/turn-hosts.ts";
 import { CredentialScopeGuard } from "../credential-scope.ts";
 import { sessionArchived, sessionChanging, sessionNotFound, turnInProgress } from "../errors.ts";
+import type { TakenCheckpoint } from "../git/checkpoint.ts";
+import { CheckpointFiles, readingOf } from "../git/checkpoint-files.ts";
 import type { FormerAgent } from "../hosting/agent-hosts.ts";
 import { type ContinuedTurn, continuedState, passOn } from "../hosting/continue-session.ts";
 import type { Subscriber } from "../log/broadcaster.ts";
@@ -118,7 +120,8 @@ export class SessionRuntime {
     // The agents of a tenant can change while a session is loaded. All of them outlive the gateway.
     const { operator } = catalogues;
     this.#localAgent = operator.entries.has(agentType) && operator.outliving(agentType) === null ? operator.driven(agentType) : null;
-    this.#files = new FileVersions(storage, sessionId, { isNew, hasRunTurns, project: record });
+    const checkpoints = new CheckpointFiles(storage.layout, sessionId);
+    this.#files = new FileVersions(storage, sessionId, { isNew, hasRunTurns, project: record, checkpoints });
     this.#telemetry = new SessionTelemetry(services, tenantId, record);
     this.#projection = new SessionProjection(record);
     this.lastSettings = new LastSettings({ storage, sessionId, isNew, logger });
@@ -402,9 +405,9 @@ export class SessionRuntime {
     });
   }
 
-  /** Returns the files of the workspace that differ from their newest version. */
-  unrecordedFiles(): Promise<string[]> {
-    return this.#files.unrecordedPaths();
+  /** Returns the files of the workspace that differ from their newest version. @param present a checkpoint of its present state */
+  unrecordedFiles(present: TakenCheckpoint | null): Promise<string[]> {
+    return this.#files.unrecordedPaths(readingOf(present));
   }
 
   /** Shuts down an idle agent. No-op while the agent is starting or a turn is running or queued. */

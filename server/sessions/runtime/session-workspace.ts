@@ -9,6 +9,7 @@ import { MemoryFile, transcriptFiles } from "../agent/agent-files.ts";
 import { NO_CHOICES, type WantedSetting, wantedSettings } from "../agent/settings/chosen-settings.ts";
 import type { LastSettings } from "../agent/settings/last-settings.ts";
 import { readChoices } from "../agent/settings/read-choices.ts";
+import { readingOf } from "../git/checkpoint-files.ts";
 import type { CheckpointedSession } from "../git/checkpoints.ts";
 import { discardNote, unreportedDiscards } from "../history/discards.ts";
 import { EarlierConversation } from "../history/earlier-conversation.ts";
@@ -70,12 +71,16 @@ export class SessionWorkspace {
   beforeTurn(turn: AcceptedTurn, stop: AbortSignal): Promise<AcceptedTurn> | null {
     const { services, session, files, logger } = this.#options;
     const { record, log } = session;
-    const taken = services.checkpoints.beforeTurn(log.tenantId, session, turn, stop)?.then(() => this.#withDiscards(turn)) ?? null;
+    const taking = services.checkpoints.beforeTurn(log.tenantId, session, turn, stop);
+    if (turn.startedBy === "agent") return null;
     const hasProcesses = services.hosts.processesOf(record.id) !== undefined;
-    if ((record.inPlaceFolder === null && !hasProcesses && !session.hadProcesses) || turn.startedBy === "agent") return taken;
+    const hasUsersEdits = record.inPlaceFolder !== null || hasProcesses || session.hadProcesses;
+    if (taking === null && !hasUsersEdits) return null;
     session.hadProcesses = hasProcesses;
-    const stored = files.captureUsersEdits(stop).catch((error: unknown) => logger.warn({ error }, "storing the user's edits failed"));
-    return Promise.all([taken, stored]).then(([prepared]) => prepared ?? turn);
+    return Promise.resolve(taking)
+      .then((taken) => files.beforeTurn(readingOf(taken), hasUsersEdits, stop))
+      .catch((error: unknown) => logger.warn({ error }, "storing the versions before a turn failed"))
+      .then(() => (taking === null ? turn : this.#withDiscards(turn)));
   }
 
   /** Informs the agent of the changes that users have discarded since its last prompt. Never rejects. */
@@ -98,11 +103,11 @@ export class SessionWorkspace {
     return this.#options.files.captureOne(path);
   }
 
-  /** Stores the versions of all files that a turn has changed, and takes the checkpoint at its end. */
+  /** Takes the checkpoint at the end of a turn, and stores the versions of all files that the turn has changed. */
   async captureAll(stop: AbortSignal, report: CaptureReport): Promise<void> {
     const { services, session, files } = this.#options;
     const checkpoint = services.checkpoints.afterTurn(session.log.tenantId, session, stop);
-    const capturing = files.captureAll(stop, report).finally(() => checkpoint);
+    const capturing = files.captureAll(stop, report, checkpoint.then(readingOf)).finally(() => checkpoint);
     // The end of the turn follows.
     session.log.deferCommit(capturing);
     await capturing;

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { logHead, serializeDurable } from "../../../../generated/gateway/serializers.ts";
@@ -33,6 +33,8 @@ import { visitWorkspace } from "./workspace-export.ts";
 /** A file with the checkpoints of a session. */
 export interface PackedCheckpoints {
   readonly path: string;
+  /** Folder with the file versions whose content the checkpoints have, by hash. Missing if there are none. */
+  readonly versions: string;
   readonly described: ArchivedCheckpoints;
   /** Branches and stash of the workspace that the checkpoints may lack. */
   readonly otherRefs: readonly string[];
@@ -70,7 +72,7 @@ export async function exportSession(record: SessionRecord, options: SessionExpor
   const { id } = record;
   const names = sessionEntries(id);
   add(names.events, logPieces(layout, id));
-  for (const hash of versionsOf(layout, id)) add(names.versions + hash, readFilePieces(layout.blob(id, hash)));
+  for (const [hash, files] of versionsOf(layout, id, packed)) add(names.versions + hash, joinedPieces(files));
   const baseline = await baselineOf(layout, id);
   const content = join(layout.baseline(id), "content");
   if (baseline.length > 0 && existsSync(content)) add(names.baseline, readFilePieces(content));
@@ -160,11 +162,25 @@ function* logPieces(layout: Layout, sessionId: string): Generator<Buffer> {
   }
 }
 
-/** Lists the hashes of the stored versions and media of a session. */
-function versionsOf(layout: Layout, sessionId: string): string[] {
+/** Lists the stored versions and media of a session by hash, each with the files that make up its content. See `VersionBlobs`. */
+function versionsOf(layout: Layout, sessionId: string, packed: PackedCheckpoints | undefined): [hash: string, files: string[]][] {
   const blobs = join(layout.session(sessionId), "blobs");
-  const folders = existsSync(blobs) ? readdirSync(blobs).filter((name) => name.length === 2) : [];
-  return folders.flatMap((folder) => readdirSync(join(blobs, folder)).filter((name) => isHash(name))).sort();
+  const namesIn = (folder: string) => (existsSync(folder) ? readdirSync(folder) : []);
+  const versions = new Map<string, string[]>();
+  for (const hash of namesIn(join(blobs, "lists"))) {
+    const pieces = readFileSync(join(blobs, "lists", hash), "latin1").split("\n");
+    const files = pieces.map((piece) => join(blobs, "pieces", piece));
+    if (pieces.every((piece) => isHash(piece)) && files.every((file) => existsSync(file))) versions.set(hash, files);
+  }
+  const folders = namesIn(blobs).flatMap((name) => (name.length === 2 ? [join(blobs, name)] : []));
+  for (const folder of packed === undefined ? folders : [packed.versions, ...folders]) {
+    for (const name of namesIn(folder)) versions.set(name, [join(folder, name)]);
+  }
+  return [...versions].filter(([name]) => isHash(name)).sort(([one], [other]) => (one < other ? -1 : 1));
+}
+
+function* joinedPieces(files: readonly string[]): Generator<Buffer> {
+  for (const file of files) yield* readFilePieces(file);
 }
 
 async function baselineOf(layout: Layout, sessionId: string): Promise<ArchivedBaselineFile[]> {

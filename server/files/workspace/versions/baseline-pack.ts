@@ -5,16 +5,14 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { replaceFile } from "../../../core/util/durable-files.ts";
 import { nullIfMissing } from "../workspace-path.ts";
-import type { OpenVersion, Version } from "./version-blobs.ts";
+import { type OpenVersion, type Version, WHOLE_BYTES } from "./version-blobs.ts";
 
-/** Maximum size of a file that is read into memory, in bytes. Larger ones are streamed. */
-const WHOLE_BYTES = 256 * 1024;
 /** Number of files that are read concurrently. */
 const CONCURRENCY = 16;
 
 /** A file version in a pack. */
 export interface PackedVersion extends Version {
-  /** Position of the content in the pack; null if the content is not stored. */
+  /** Position of the content in the pack; null if the pack lacks it. `VersionBlobs` may have it then. */
   readonly offset: number | null;
 }
 
@@ -26,7 +24,7 @@ export interface PackEntry extends PackedVersion {
 }
 
 /** Size of the files after which `add` stops. A command can create terabytes of holes or hard links at no cost. */
-const MAX_READ_BYTES = 8 * LIMITS.turnVersionBytes;
+export const MAX_READ_BYTES = 8 * LIMITS.turnVersionBytes;
 
 /** Parameters of `BaselinePack.add`. */
 export interface AddOptions {

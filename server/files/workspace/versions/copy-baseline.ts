@@ -8,6 +8,7 @@ import { statWorkspaceEntry } from "../workspace.ts";
 import { nullIfMissing } from "../workspace-path.ts";
 import { BaselinePack } from "./baseline-pack.ts";
 import { isUnreported } from "./known-file.ts";
+import type { Version } from "./version-blobs.ts";
 import { writeVersion } from "./write-version.ts";
 
 /**
@@ -15,6 +16,7 @@ import { writeVersion } from "./write-version.ts";
  *
  * @param reported returns the newest version of a file in the log of the other session
  * @param isWanted whether to write a file
+ * @returns the wanted files whose content the pack lacks
  */
 export async function copyBaseline(
   layout: Layout,
@@ -22,21 +24,24 @@ export async function copyBaseline(
   to: string,
   reported: (path: string) => { iteration: number } | undefined,
   isWanted: (path: string) => boolean = () => true,
-): Promise<void> {
+): Promise<(Version & { path: string })[]> {
   const pack = new BaselinePack(layout, from);
   const index = await pack.readIndex();
-  if (index.size === 0) return;
+  const unpacked: (Version & { path: string })[] = [];
+  if (index.size === 0) return unpacked;
   await mkdir(layout.baseline(to), { recursive: true });
   const [source, target] = [layout.baseline(from), layout.baseline(to)];
   await copyFile(join(source, "content"), join(target, "content"), constants.COPYFILE_FICLONE).catch(nullIfMissing);
   await new BaselinePack(layout, to).writeIndex([...index]);
   await mkdir(layout.workspace(to), { recursive: true });
   for (const [path, entry] of index) {
-    const content = entry.deleted || !isWanted(path) || !isUnreported(entry, reported(path)) ? null : await pack.read(entry);
-    if (content === null) continue;
+    if (entry.deleted || !isWanted(path) || !isUnreported(entry, reported(path))) continue;
+    const content = await pack.read(entry);
     const mode = entry.mode ?? (await presentMode(layout.workspace(from), path));
-    await writeVersion(layout.workspace(to), path, content, mode).catch(nullIfMissing);
+    if (content === null) unpacked.push({ path, ...entry });
+    else await writeVersion(layout.workspace(to), path, content, mode).catch(nullIfMissing);
   }
+  return unpacked;
 }
 
 /** Returns the mode of a regular file of a workspace, for a version of it whose mode was not recorded. */

@@ -34,10 +34,37 @@ export class EarlierState {
     return this.isUntouched(file) && unlistedReason(this.#listing, path) === "excluded";
   }
 
-  /** Returns the `earlier` of a file that has no version yet. */
-  earlierOf(path: string, file: PresentFile, known: ReadonlyMap<string, KnownFile>): NonNullable<FileChanged["earlier"]> {
+  /** Whether a private file has become accessible to more users. */
+  isExposed(path: string, { permissions = 0o666 }: PresentFile): boolean {
+    const former = this.#listing.present.get(path)?.permissions;
+    return former !== undefined && (permissions & ~former & 0o066) !== 0;
+  }
+
+  /**
+   * Returns the `formerPermissions` for the event of a change, and records the present ones.
+   *
+   * @param file undefined if it was deleted
+   */
+  notePermissions(path: string, file: PresentFile | undefined): Pick<FileChanged, "formerPermissions"> {
+    const listed = this.#listing.present.get(path);
+    if (listed?.permissions === undefined) return {};
+    this.#listing.present.set(path, { ...listed, permissions: file?.permissions });
+    return { formerPermissions: listed.permissions };
+  }
+
+  /** Whether a file existed under any name when the turn started. */
+  isOlder({ createdAt }: PresentFile): boolean {
+    return createdAt !== null && createdAt < this.#startedAt;
+  }
+
+  /**
+   * Returns the `earlier` of a file that has no version yet.
+   *
+   * @param isMoved see `TreeDifference`
+   */
+  earlierOf(path: string, file: PresentFile, known: ReadonlyMap<string, KnownFile>, isMoved = false): NonNullable<FileChanged["earlier"]> {
     if (this.#listing.present.has(path) || unlistedReason(this.#listing, path) !== undefined) return "unknown";
-    if (file.createdAt === null || file.createdAt >= this.#startedAt) return "absent";
+    if (isMoved || !this.isOlder(file)) return "absent";
     // The file is older than the turn, so it was moved here. It counts as new only if a rewind can put it back.
     this.#pathsByInode ??= new Map([...this.#listing.present].map(([from, { inode }]) => [inode, from]));
     const from = this.#pathsByInode.get(file.inode) ?? "";

@@ -9,7 +9,7 @@ export interface KnownFile extends Version {
   deleted: boolean;
   /** `PresentFile.stamp` when the hash was computed. The file is read again if its stamp differs; null: read it in any case. */
   stamp: string | null;
-  /** Present if no event has reported this version: the position of its content in the pack; null if it is not stored. */
+  /** Present if no event has reported this version: the position of its content in the pack; null if the pack lacks it. */
   offset?: number | null;
 }
 

@@ -3,8 +3,9 @@ import { join } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { FileMode } from "../../../../generated/gateway/types.ts";
 import type { OpenFolder } from "../../../core/util/open-folder.ts";
-import { isVersioned, modeOf } from "../file-mode.ts";
+import { isVersioned, modeOf, privatePermissions } from "../file-mode.ts";
 import type { IgnoredFolders } from "../ignored-folders.ts";
+import { foldCase } from "../spellings.ts";
 import { isWithin, nullIfMissing } from "../workspace-path.ts";
 import { FolderReader } from "./folder-reader.ts";
 
@@ -22,6 +23,8 @@ export interface PresentFile {
   /** Value that changes when the file changes; null if the last change is so recent that another one could have the same timestamp. */
   readonly stamp: string | null;
   readonly mode: FileMode;
+  /** See `privatePermissions`. */
+  readonly permissions?: number | undefined;
   readonly inode: number;
   /** Size in bytes. */
   readonly size: number;
@@ -40,7 +43,7 @@ export interface PresentFile {
  */
 export type UnlistedReason = "excluded" | "special" | "unreadable";
 
-/** Listing of a workspace. A path that neither map covers does not exist. */
+/** Listing of a workspace, or of a `Selection` of it. A selected path that neither map covers does not exist. */
 export interface PresentFiles {
   readonly present: Map<string, PresentFile>;
   readonly unlisted: Map<string, UnlistedReason>;
@@ -48,14 +51,43 @@ export interface PresentFiles {
   isWhole: boolean;
 }
 
+/** A part of a workspace: some files, and some folders with all that is in them. Ignores case, as the file system may. */
+export class Selection {
+  readonly #paths = new Set<string>();
+  /** The folders above the paths. */
+  readonly #ways = new Set<string>();
+
+  /** @param paths those of folders may end with a slash */
+  constructor(paths: Iterable<string>) {
+    for (const given of paths) {
+      const path = foldCase(given.endsWith("/") ? given.slice(0, -1) : given);
+      this.#paths.add(path);
+      for (let end = path.lastIndexOf("/"); end > 0; end = path.lastIndexOf("/", end - 1)) this.#ways.add(path.slice(0, end));
+    }
+  }
+
+  /** Whether a path is selected, or is a folder above one that is. */
+  includes(given: string): boolean {
+    const path = foldCase(given);
+    for (let end = path.length; end > 0; end = path.lastIndexOf("/", end - 1)) if (this.#paths.has(path.slice(0, end))) return true;
+    return this.#ways.has(path);
+  }
+}
+
 /**
  * Lists the files and links of a workspace, except those in ignored folders. Shallow files come first.
  *
- * @param start folder to list, relative to the workspace
+ * @param part a selection, or the path of a folder
  * @param blockingMs see `FolderReader`
  * @throws GatewayError PATH_OUTSIDE_WORKSPACE if the workspace was replaced by a link
  */
-export async function listPresentFiles(workspace: string, ignored: IgnoredFolders, start = "", blockingMs = 0): Promise<PresentFiles> {
+export async function listPresentFiles(
+  workspace: string,
+  ignored: IgnoredFolders,
+  part: Selection | string = "",
+  blockingMs = 0,
+): Promise<PresentFiles> {
+  const [start, selection] = typeof part === "string" ? [part, undefined] : ["", part];
   const listing: PresentFiles = { present: new Map(), unlisted: new Map(), isWhole: true };
   if (start !== "" && (await ignored.containsFile(`${start}/file`))) {
     listing.unlisted.set(start, "excluded");
@@ -64,7 +96,7 @@ export async function listPresentFiles(workspace: string, ignored: IgnoredFolder
   const reader = new FolderReader(blockingMs);
   const listed = await reader.withRoot(workspace, async (root) => {
     const folders = [start];
-    const scan = { listing, ignored, reader, folders };
+    const scan = { listing, ignored, reader, folders, selection };
     const add = async (path: string) => {
       if (path === "") return addFolder(scan, root, path);
       const folder = await reader.open(join(root.path, path));
@@ -88,17 +120,18 @@ interface Scan {
   readonly ignored: IgnoredFolders;
   readonly reader: FolderReader;
   readonly folders: string[];
+  readonly selection: Selection | undefined;
 }
 
 /** Adds the entries of a folder to a listing, and its folders to `folders`. */
-async function addFolder({ listing, ignored, reader, folders }: Scan, folder: OpenFolder, at: string): Promise<void> {
+async function addFolder({ listing, ignored, reader, folders, selection }: Scan, folder: OpenFolder, at: string): Promise<void> {
   const { present, unlisted } = listing;
   const children = await reader.children(folder);
   ignored.noteListing(at, children);
   const pathOf = (name: string) => (at === "" ? name : `${at}/${name}`);
   const nameBytes = PATH_BYTES - Buffer.byteLength(folder.path) - 1;
   const files: string[] = [];
-  for (const child of children) {
+  for (const child of selection ? children.filter(({ name }) => selection.includes(pathOf(name))) : children) {
     const path = pathOf(child.name);
     if (Buffer.byteLength(child.name) > nameBytes) unlisted.set(path, "unreadable");
     else if (child.isFile() || child.isSymbolicLink()) files.push(child.name);
@@ -150,6 +183,7 @@ export function presentFile(facts: Stats): PresentFile {
   return {
     stamp: isRecent ? null : `${ino}:${size}:${mtimeMs}:${ctimeMs}`,
     mode: modeOf(facts),
+    permissions: privatePermissions(facts),
     inode: ino,
     size,
     createdAt: birthtimeMs > 0 && !isBackdated ? birthtimeMs : null,

@@ -12,7 +12,8 @@ import { whenNotHeld } from "../../../core/util/work-guard.ts";
 import { Spellings } from "../spellings.ts";
 import { listFolder, removeFromWorkspace } from "../workspace.ts";
 import { nullIfMissing, nullIfOutside, openInside, resolveInside, withEntry } from "../workspace-path.ts";
-import { createVersion, moveVersion } from "./write-version.ts";
+import type { VersionBlobs } from "./version-blobs.ts";
+import { createVersion, moveVersion, type PathPermissions, restorePermissions } from "./write-version.ts";
 
 /** State of a file after a restore. */
 export interface RestoreTarget {
@@ -35,6 +36,8 @@ export interface RestoreOptions {
   readonly afterSeq: number;
   /** Whether the agent loses its memory of the session. */
   readonly forgetsAgent: boolean;
+  /** Permissions that files get afterwards, whether they are targets or not. */
+  readonly permissions?: PathPermissions;
 }
 
 /** The session whose files are restored. */
@@ -76,20 +79,23 @@ export class StagedRestore {
     place: RestorePlace,
     given: readonly RestoreTarget[],
     options: RestoreOptions,
+    blobs: VersionBlobs,
   ): Promise<StagedRestore> {
     const { sessionId, workspace } = place;
     const folder = layout.restoring(sessionId);
     await rm(folder, { recursive: true, force: true });
     await mkdir(folder, { recursive: true });
+    const contents = await blobs.extract(
+      given.flatMap(({ hash }) => hash ?? []),
+      folder,
+    );
     const targets: RestoreTarget[] = [];
     for (const target of given) {
       const copy = join(folder, String(targets.length));
       if (target.source !== undefined) await stageWorkspaceFile(workspace, target.source, copy);
-      const copied =
-        target.hash === null ||
-        target.source !== undefined ||
-        (await createVersion(copy, layout.blob(sessionId, target.hash), target.mode).catch(nullIfMissing)) !== null;
-      if (copied) targets.push(target);
+      const content = target.hash === null || target.source !== undefined ? null : contents.get(target.hash);
+      if (typeof content === "string") await createVersion(copy, content, target.mode);
+      if (content !== undefined) targets.push(target);
     }
     const plan = { ...options, targets };
     await writeFile(join(folder, `${PLAN}.new`), JSON.stringify(plan));
@@ -142,6 +148,7 @@ export class StagedRestore {
     }
     const after = new Spellings(workspace);
     for (const { path, hash } of this.targets) if (hash !== null) await attempt(after.restore(path));
+    await attempt(restorePermissions(workspace, this.#plan.permissions ?? []));
     await this.discard();
   }
 

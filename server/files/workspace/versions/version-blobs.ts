@@ -1,6 +1,6 @@
 import { createHash, randomUUID } from "node:crypto";
-import { createWriteStream } from "node:fs";
-import { mkdir, readlink, rename, rm, stat, writeFile } from "node:fs/promises";
+import { constants, createWriteStream, existsSync } from "node:fs";
+import { appendFile, copyFile, link, mkdir, open, readFile, readlink, rename, rm, stat, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
@@ -12,7 +12,9 @@ import type { OpenFile } from "../open-file.ts";
 import { type EntryOptions, nullIfMissing, nullIfOutside, openInFolder, openInside, withEntry } from "../workspace-path.ts";
 
 /** Maximum size of a file that is read into memory, in bytes. Larger ones are streamed. */
-const WHOLE_BYTES = 256 * 1024;
+export const WHOLE_BYTES = 256 * 1024;
+/** An entry of the file `objects`: the hash of a version, and the git object that has its content. */
+const OBJECT_ENTRY = /^([0-9a-f]{64}) ([0-9a-f]{40})$/gm;
 
 /** Size and SHA-256 hash of the content of a file. */
 export interface Content {
@@ -23,6 +25,24 @@ export interface Content {
 /** A content with its mode, unless that was not recorded. */
 export interface Version extends Content {
   mode?: FileMode;
+}
+
+/** The git objects of the checkpoints of a session. */
+export interface StoredObjects {
+  /** Passes the content of objects to a function, which has to read all of it. Skips missing objects. */
+  read(objects: readonly string[], use: (index: number, pieces: AsyncIterable<Buffer>, size: number) => Promise<void>): Promise<void>;
+  /** Returns the file in which the checkpoints have the content of a Git LFS pointer, if they have it. */
+  lfsFile(hash: string): string;
+}
+
+/** Parameters of `VersionBlobs.keepFile`. */
+export interface KeepOptions {
+  /** Hash of the version that the file had before. */
+  readonly last: string | undefined;
+  /** ID of the object that the newest checkpoint has for the file. */
+  readonly object: string | undefined;
+  /** Size above which only size and hash are computed. */
+  readonly maxBytes: number;
 }
 
 /** An open file, or the target of a link. */
@@ -86,14 +106,139 @@ export async function hashContent(file: OpenVersion): Promise<string> {
   return hash.digest("hex");
 }
 
-/** Stores the file versions of a session by the hash of their content. */
+/**
+ * Stores the file versions of a session by the hash of their content, each in one of three forms: as a file, as a reference to an object of
+ * the checkpoints, or as a list of pieces, which the versions of a large file share.
+ */
 export class VersionBlobs {
   readonly #layout: Layout;
   readonly #sessionId: string;
+  readonly #objects: StoredObjects;
 
-  constructor(layout: Layout, sessionId: string) {
+  constructor(layout: Layout, sessionId: string, objects: StoredObjects) {
     this.#layout = layout;
     this.#sessionId = sessionId;
+    this.#objects = objects;
+  }
+
+  /** Stores a file or link of a workspace in the form that takes the least space. Returns null if it cannot be opened. */
+  async keepFile(workspace: string, path: string, { last, object, maxBytes }: KeepOptions): Promise<Required<Version> | null> {
+    let file = await openVersion(workspace, path);
+    if (file === null) return null;
+    const isLargeChange = last !== undefined && file.size > WHOLE_BYTES;
+    if (object !== undefined || isLargeChange || file.size > maxBytes) {
+      const measured = await measure(file, object !== undefined);
+      const { version } = measured;
+      if (version.hash === last || version.size > maxBytes) return version;
+      if (object !== undefined && measured.object === object) return this.refer([[version.hash, object]]).then(() => version);
+      if (object !== undefined && (await this.shareLfsContent(version.hash))) return version;
+      file = await openVersion(workspace, path);
+      if (file === null) return null;
+    }
+    return isLargeChange && file.size <= maxBytes ? this.#keepPieces(file) : this.keep(file, last);
+  }
+
+  /** Records that objects of the checkpoints have the content of versions. */
+  async refer(entries: readonly (readonly [hash: string, object: string])[]): Promise<void> {
+    const file = this.#pathIn("objects");
+    // An entry starts with the line feed, because a power cut can leave the one before it incomplete.
+    if (entries.length > 0) await withFolder(file, () => appendFile(file, entries.map((entry) => `\n${entry.join(" ")}`).join("")));
+  }
+
+  /** Makes content of Git LFS that the checkpoints have a version, by a hard link. Returns false if that is impossible. */
+  async shareLfsContent(hash: string): Promise<boolean> {
+    const [source, blob] = [this.#objects.lfsFile(hash), this.fileOf(hash)];
+    if (existsSync(source)) await withFolder(blob, () => link(source, blob)).catch(() => undefined);
+    return existsSync(blob);
+  }
+
+  /** Returns the path of a version that is stored as a file. */
+  fileOf(hash: string): string {
+    return this.#layout.blob(this.#sessionId, hash);
+  }
+
+  /** Returns the IDs of the objects that versions refer to, by hash. */
+  async references(): Promise<Map<string, string>> {
+    const text = (await readFile(this.#pathIn("objects"), "latin1").catch(nullIfMissing)) ?? "";
+    return new Map([...text.matchAll(OBJECT_ENTRY)].map(([, hash = "", object = ""]) => [hash, object]));
+  }
+
+  /** Returns those of some hashes whose content is stored. */
+  async stored(hashes: Iterable<string>): Promise<Set<string>> {
+    const references = await this.references();
+    const stored = new Set<string>();
+    for (const hash of new Set(hashes)) {
+      if (references.has(hash) || (await exists(this.fileOf(hash))) || (await exists(this.#listOf(hash)))) stored.add(hash);
+    }
+    return stored;
+  }
+
+  /**
+   * Returns the path of a file with the content of each stored version, by hash.
+   *
+   * @param folder receives the versions that are not stored as files; created if necessary
+   */
+  async extract(hashes: Iterable<string>, folder: string): Promise<Map<string, string>> {
+    const paths = new Map<string, string>();
+    const write = async (hash: string, pieces: AsyncIterable<Buffer>) => {
+      await mkdir(folder, { recursive: true });
+      await pipeline(pieces, createWriteStream(join(folder, hash)));
+      paths.set(hash, join(folder, hash));
+    };
+    const others: string[] = [];
+    for (const hash of new Set(hashes)) {
+      const list = await this.#piecesOf(hash);
+      if (await exists(this.fileOf(hash))) paths.set(hash, this.fileOf(hash));
+      else if (list === null) others.push(hash);
+      else await write(hash, readFiles(list.map((piece) => this.#pathIn("pieces", piece)))).catch(nullIfMissing);
+    }
+    const references = others.length === 0 ? undefined : await this.references();
+    const referred = others.filter((hash) => references?.has(hash));
+    const objects = referred.map((hash) => references?.get(hash) ?? "");
+    await this.#objects.read(objects, (index, pieces) => write(referred[index] ?? "", pieces));
+    return paths;
+  }
+
+  /** Like `extract`, with files that exist while a function runs. */
+  async withFiles<Result>(hashes: Iterable<string>, use: (paths: ReadonlyMap<string, string>) => Promise<Result>): Promise<Result> {
+    const folder = join(this.#layout.incoming, randomUUID());
+    try {
+      return await use(await this.extract(hashes, folder));
+    } finally {
+      await rm(folder, { recursive: true, force: true });
+    }
+  }
+
+  /** Opens the content of a version; null if it is not stored. */
+  open(hash: string): Promise<AsyncIterable<Uint8Array> | null> {
+    return this.withFiles([hash], async (paths) => {
+      const path = paths.get(hash);
+      return (path === undefined ? null : await open(path).catch(nullIfMissing))?.createReadStream() ?? null;
+    });
+  }
+
+  /**
+   * Copies versions to another session, sharing their blocks if the file system supports it. Skips those that are not stored.
+   *
+   * @param hasObjects whether the other session has the objects of the checkpoints
+   */
+  async copyTo(other: VersionBlobs, hashes: ReadonlySet<string>, hasObjects: boolean): Promise<void> {
+    const copy = (from: string, to: string) => withFolder(to, () => copyFile(from, to, constants.COPYFILE_FICLONE)).catch(nullIfMissing);
+    const pieces = new Set<string>();
+    for (const hash of hashes) {
+      if (await exists(this.fileOf(hash))) await copy(this.fileOf(hash), other.fileOf(hash));
+      const list = await this.#piecesOf(hash);
+      for (const piece of list ?? []) pieces.add(piece);
+      if (list !== null) await copy(this.#listOf(hash), other.#listOf(hash));
+    }
+    for (const piece of pieces) await copy(this.#pathIn("pieces", piece), other.#pathIn("pieces", piece));
+    const references = [...(await this.references())].filter(([hash]) => hashes.has(hash));
+    if (hasObjects) return other.refer(references);
+    const objects = references.map(([, object]) => object);
+    await this.#objects.read(
+      objects,
+      async (_index, content, size) => void (await other.#copy({ size, pieces: () => content }, undefined)),
+    );
   }
 
   /**
@@ -112,21 +257,56 @@ export class VersionBlobs {
   /** Stores a content, unless it has the known hash. */
   async keepBytes(bytes: Buffer, knownHash?: string): Promise<Content> {
     const hash = createHash("sha256").update(bytes).digest("hex");
-    if (hash !== knownHash && !(await this.#has(hash, bytes.length))) {
-      await this.#throughTemporary(async (temporary) => {
-        await writeFile(temporary, bytes, { flag: "wx" });
-        return hash;
-      });
-    }
+    if (hash !== knownHash) await this.#write(this.fileOf(hash), bytes);
     return { size: bytes.length, hash };
   }
 
   /** Waits until a version is on the disk, if it is stored. */
-  sync(hash: string): Promise<void> {
-    return syncUpTo(this.#layout.blob(this.#sessionId, hash), this.#layout.files);
+  async sync(hash: string): Promise<void> {
+    const pieces = (await this.#piecesOf(hash))?.map((piece) => this.#pathIn("pieces", piece)) ?? [];
+    const paths = [this.fileOf(hash), ...pieces, this.#listOf(hash), this.#pathIn("objects")];
+    for (const path of paths) if (await exists(path)) await syncUpTo(path, this.#layout.files);
   }
 
-  async #copy(file: OpenVersion, knownHash: string | undefined): Promise<Content> {
+  /** Stores those pieces of a file that no other version has, and closes it. */
+  async #keepPieces(file: OpenVersion): Promise<Required<Version>> {
+    const whole = createHash("sha256");
+    const list: string[] = [];
+    let size = 0;
+    for await (const bytes of file.pieces()) {
+      const piece = createHash("sha256").update(bytes).digest("hex");
+      await this.#write(this.#pathIn("pieces", piece), bytes);
+      list.push(piece);
+      whole.update(bytes);
+      size += bytes.length;
+    }
+    const hash = whole.digest("hex");
+    await this.#write(this.#listOf(hash), Buffer.from(list.join("\n")));
+    return { size, hash, mode: file.mode };
+  }
+
+  async #piecesOf(hash: string): Promise<string[] | null> {
+    return (await readFile(this.#listOf(hash), "latin1").catch(nullIfMissing))?.match(/[0-9a-f]{64}/g) ?? null;
+  }
+
+  #listOf(hash: string): string {
+    return this.#pathIn("lists", hash);
+  }
+
+  #pathIn(...names: string[]): string {
+    return join(this.#layout.session(this.#sessionId), "blobs", ...names);
+  }
+
+  /** Creates a file unless it exists. */
+  async #write(path: string, bytes: Buffer): Promise<void> {
+    if (await hasSize(path, bytes.length)) return;
+    await this.#throughTemporary(async (temporary) => {
+      await writeFile(temporary, bytes, { flag: "wx" });
+      return path;
+    });
+  }
+
+  async #copy(file: { size: number; pieces(): AsyncIterable<Buffer> }, knownHash: string | undefined): Promise<Content> {
     const hash = createHash("sha256");
     let size = 0;
     const isTooLarge = file.size > LIMITS.iterationBytes;
@@ -143,33 +323,53 @@ export class VersionBlobs {
       await mkdir(dirname(temporary), { recursive: true });
       await pipeline(measured(), createWriteStream(temporary, { flags: "wx" }));
       digest = hash.digest("hex");
-      return isTooLarge || digest === knownHash || (await this.#has(digest, size)) ? null : digest;
+      return isTooLarge || digest === knownHash || (await hasSize(this.fileOf(digest), size)) ? null : this.fileOf(digest);
     });
     return { size, hash: digest };
   }
 
   /**
-   * Calls `write` with the path of a temporary file, and then moves the file to the path of the returned hash. Removes it if `write`
+   * Calls `write` with the path of a temporary file, and then moves the file to the returned path. Removes it if `write`
    * returns null.
    */
   async #throughTemporary(write: (path: string) => Promise<string | null>): Promise<void> {
-    const temporary = join(this.#layout.session(this.#sessionId), "blobs", `${randomUUID()}.tmp`);
+    const temporary = this.#pathIn(`${randomUUID()}.tmp`);
     let isPlaced = false;
     try {
-      const hash = await withFolder(temporary, () => write(temporary));
-      if (hash === null) return;
-      const blob = this.#layout.blob(this.#sessionId, hash);
+      const blob = await withFolder(temporary, () => write(temporary));
+      if (blob === null) return;
       await withFolder(blob, () => rename(temporary, blob));
       isPlaced = true;
     } finally {
       if (!isPlaced) await rm(temporary, { force: true });
     }
   }
+}
 
-  /** Compares the size, because a power cut can leave a version truncated. */
-  async #has(hash: string, size: number): Promise<boolean> {
-    return (await stat(this.#layout.blob(this.#sessionId, hash)).catch(nullIfMissing))?.size === size;
+/** Computes the version of an open file, and if wanted the ID that it has as a git object. Closes the file. */
+async function measure(file: OpenVersion, needsObject: boolean): Promise<{ version: Required<Version>; object: string | undefined }> {
+  const hash = createHash("sha256");
+  const object = needsObject ? createHash("sha1").update(`blob ${file.size}\0`) : undefined;
+  let size = 0;
+  for await (const piece of file.pieces()) {
+    hash.update(piece);
+    object?.update(piece);
+    size += piece.length;
   }
+  return { version: { size, hash: hash.digest("hex"), mode: file.mode }, object: object?.digest("hex") };
+}
+
+async function* readFiles(paths: readonly string[]): AsyncGenerator<Buffer> {
+  for (const path of paths) yield await readFile(path);
+}
+
+async function exists(path: string): Promise<boolean> {
+  return (await stat(path).catch(nullIfMissing)) !== null;
+}
+
+/** Whether a file exists completely. A power cut can leave one truncated. */
+async function hasSize(path: string, size: number): Promise<boolean> {
+  return (await stat(path).catch(nullIfMissing))?.size === size;
 }
 
 /** Runs a function. If the folder of the path is missing, creates it and runs the function again. */

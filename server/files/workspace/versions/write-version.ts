@@ -9,10 +9,13 @@ import { whenNotHeld } from "../../../core/util/work-guard.ts";
 import { modeOf } from "../file-mode.ts";
 import type { WorkspaceEntry } from "../path-walk.ts";
 import { PERMISSIONS } from "../workspace.ts";
-import { normalizePath, nullIfMissing, READ_ENTRY, withEntry } from "../workspace-path.ts";
+import { normalizePath, nullIfMissing, nullIfOutside, READ_ENTRY, withEntry } from "../workspace-path.ts";
 
 /** Path of a stored version outside of every workspace, or its bytes. */
 type VersionContent = string | Buffer;
+
+/** Permission bits of files, by path. */
+export type PathPermissions = readonly (readonly [path: string, bits: number])[];
 
 interface WriteOptions {
   /** Called with the present file just before it is replaced. If it throws, the file stays. */
@@ -71,6 +74,23 @@ export async function moveVersion(workspace: string, path: string, source: strin
     const content = (await lstat(source)).isSymbolicLink() ? await readlink(source, "buffer") : source;
     await writeVersion(workspace, path, content, mode);
     await unlink(source);
+  }
+}
+
+/** Gives regular files the permissions to read and write that they once had. They stay executable or not. Follows no link. */
+export async function restorePermissions(workspace: string, permissions: PathPermissions): Promise<void> {
+  for (const [path, bits] of permissions) {
+    await whenNotHeld();
+    await withEntry(workspace, path, { follows: "none" }, async ({ folder, location, facts }) => {
+      const file = facts?.isFile() ? await open(location, READ_ENTRY).catch(nullIfMissing) : null;
+      if (facts === null || file === null) return;
+      try {
+        folder.assertInPlace();
+        await file.chmod((bits & 0o666) | (modeOf(facts) === "executable" ? 0o100 | ((bits & 0o044) >> 2) : 0));
+      } finally {
+        await file.close();
+      }
+    }).catch(nullIfOutside);
   }
 }
 

@@ -19,6 +19,10 @@ const AGENT_CHANGE = `
     AND next.type = 'commands.updated'
   LIMIT 1`;
 
+const FIRST_CHECKPOINT = `
+  SELECT json ->> '$.checkpoint' AS id, json ->> '$.moment' AS moment FROM events
+  WHERE type IN ('checkpoint.created', 'file_changed', 'turn_complete', 'turn_stopped', 'turn_error') ORDER BY seq LIMIT 1`;
+
 export type FileEvent = FileChanged | FileRestored | FileSaved;
 
 /** The checkpoint that a workspace had last, and the paths that it does not describe. */
@@ -46,6 +50,8 @@ export class ForkedLog {
   /** Time whose files the workspace has, in Unix milliseconds; 0 before the first turn. */
   time = 0;
   readonly #startTimes = new Map<string, number>();
+  /** The turn whose last checkpoint was taken. That has the changes which the turn reports afterwards. */
+  #checkedTurnId: string | undefined;
 
   add(event: DurableEvent): void {
     if (event.type === "turn_started") this.#startTimes.set(event.turnId, event.ts);
@@ -57,8 +63,9 @@ export class ForkedLog {
     if (event.type === "turn_started") this.turnIds.push(event.turnId);
     if (event.type === "file_changed" || event.type === "file_restored" || event.type === "file_saved") {
       this.files.push(event);
-      this.newest?.changed.add(event.path);
+      if (event.type !== "file_changed" || event.turnId !== this.#checkedTurnId) this.newest?.changed.add(event.path);
     }
+    if (event.type === "checkpoint.created" && event.moment === "after_turn") this.#checkedTurnId = event.turnId;
     if (event.type === "checkpoint.created") this.checkpoints.set(event.checkpoint, absentPaths(event.skipped ?? []));
     if (event.type === "checkpoint.created" || event.type === "session_rewound") this.setNewest(event.checkpoint);
   }
@@ -67,6 +74,13 @@ export class ForkedLog {
   setNewest(id: string | undefined): void {
     this.newest = id === undefined ? null : { id, skipped: this.checkpoints.get(id) ?? [], changed: new Set() };
   }
+}
+
+/** Returns the ID of the checkpoint with the files that a workspace had before its first turn; undefined if there is none. */
+export async function firstCheckpoint(storage: Storage, sessionId: string): Promise<string | undefined> {
+  const query = await upToDateQuery(storage, sessionId);
+  const [row] = await query<{ id: string | null; moment: string | null }>(FIRST_CHECKPOINT, []);
+  return row?.moment === "after_turn" ? undefined : (row?.id ?? undefined);
 }
 
 /** Whether an event of a fork was copied from a session with another agent. */

@@ -1,7 +1,6 @@
 import { randomUUID } from "node:crypto";
-import { constants } from "node:fs";
-import { copyFile, mkdir, readdir } from "node:fs/promises";
-import { dirname } from "node:path";
+import { existsSync } from "node:fs";
+import { readdir } from "node:fs/promises";
 import { isDeepStrictEqual } from "node:util";
 import type { DurableEventBody } from "../../../../generated/gateway/serializers.ts";
 import type {
@@ -21,6 +20,7 @@ import { keptFileHashes, relinkKeptFiles } from "../../../files/workspace/kept-f
 import { BaselinePack } from "../../../files/workspace/versions/baseline-pack.ts";
 import { copyBaseline, presentMode } from "../../../files/workspace/versions/copy-baseline.ts";
 import { removeFile } from "../../../files/workspace/versions/staged-restore.ts";
+import type { Version } from "../../../files/workspace/versions/version-blobs.ts";
 import { writeVersion } from "../../../files/workspace/versions/write-version.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
@@ -32,6 +32,7 @@ import { creationEntry } from "../../audited-session.ts";
 import type { InitialScope } from "../../credential-scope.ts";
 import type { SessionDirectory } from "../../directory/session-directory.ts";
 import { sessionNotFound } from "../../errors.ts";
+import { versionBlobs } from "../../git/checkpoint-files.ts";
 import { GitError } from "../../git/git.ts";
 import type { HistoryService } from "../../history/history-service.ts";
 import type { SessionLog } from "../../log/session-log.ts";
@@ -47,7 +48,7 @@ import { forkSettingsEvents } from "../initial-settings.ts";
 import type { SessionsService, SessionsServiceOptions } from "../sessions-service.ts";
 import type { AttemptAccess } from "../sharing/attempt-access.ts";
 import { inheritedAccess } from "../sharing/attempt-access.ts";
-import { ForkedLog, isOfFormerAgent } from "./forked-log.ts";
+import { ForkedLog, firstCheckpoint, isOfFormerAgent } from "./forked-log.ts";
 import { forkEarlierRepository, forkedSource, forkRepository } from "./forked-repository.ts";
 
 export interface SessionForkerOptions
@@ -244,6 +245,11 @@ export class SessionForker {
     const { status, inputTokens, outputTokens, cost } = copied.totals;
     Object.assign(record, { status, inputTokens, outputTokens, cost, lastSeq: log.lastSeq });
     if (present !== null && (copied.newest?.id ?? present) === present) copied.setNewest(present);
+    // Before the first turn, a workspace that is no clone has its files, but no checkpoint yet.
+    const isEarly = copied.newest === null && copied.turnIds.length <= 1 && copied.files.length === 0 && untilSeq < source.log.committedSeq;
+    if (isEarly && (source.record.source ?? source.record.repository) === null) {
+      copied.setNewest(await firstCheckpoint(this.#options.storage, source.record.id));
+    }
     const left = await this.#restoreCheckpoint(tenantId, source, record, copied);
     await this.#copyFiles(source.record, record.id, copied, (path) => left?.has(path) ?? true);
     // Another agent reads the conversation from the log.
@@ -315,19 +321,26 @@ export class SessionForker {
     const { layout } = this.#options.storage;
     const [from, workspace] = [original.id, workspaceOf(layout, original)];
     const hashes = versions.flatMap(({ hash, baseline }) => (baseline === undefined ? [hash] : [hash, baseline.hash]));
-    for (const hash of new Set([...hashes, ...kept])) {
-      await copy(layout.blob(from, hash), layout.blob(to, hash));
-    }
+    const unpacked = [...(await new BaselinePack(layout, from).readIndex()).values()].filter(({ offset }) => offset === null);
+    const blobs = versionBlobs(layout, to);
+    const copied = new Set([...hashes, ...kept, ...unpacked.map(({ hash }) => hash)]);
+    await versionBlobs(layout, from).copyTo(blobs, copied, existsSync(layout.checkpoints(to)));
     const newest = new Map(versions.map((version) => [version.path, version]));
     const wanted = [...newest.values()].filter(({ path }) => isWanted(path));
     // Deletions come first, because a folder may have taken the place of a file.
     for (const { path, change } of wanted) if (change === "deleted") await removeFile(layout.workspace(to), path);
-    for (const { path, hash, mode, change } of wanted) {
-      if (change === "deleted") continue;
-      const known = mode ?? (await presentMode(workspace, path));
-      await writeVersion(layout.workspace(to), path, layout.blob(from, hash), known).catch(nullIfMissing);
-    }
-    await copyBaseline(layout, from, to, (path) => newest.get(path), isWanted);
+    const write = (files: readonly (Version & { path: string })[]) =>
+      blobs.withFiles(
+        files.map(({ hash }) => hash),
+        async (contents) => {
+          for (const { path, hash, mode } of files) {
+            const [content, known] = [contents.get(hash), mode ?? (await presentMode(workspace, path))];
+            if (content !== undefined) await writeVersion(layout.workspace(to), path, content, known).catch(nullIfMissing);
+          }
+        },
+      );
+    await write(wanted.filter(({ change }) => change !== "deleted"));
+    await write(await copyBaseline(layout, from, to, (path) => newest.get(path), isWanted));
   }
 }
 
@@ -344,10 +357,4 @@ function unclonedRepository({ owner, name, ref }: SessionRepository): SessionRep
 /** Replaces the session ID in an event: in its header, and in links to stored files. */
 function withSessionId(json: string, from: string, to: string): string {
   return relinkKeptFiles(json.replace(`"sessionId":"${from}"`, `"sessionId":"${to}"`), from, to);
-}
-
-/** Copies a file, sharing its blocks if the file system supports it. Skips a missing file: versions that are too large are not stored. */
-async function copy(from: string, to: string): Promise<void> {
-  await mkdir(dirname(to), { recursive: true });
-  await copyFile(from, to, constants.COPYFILE_FICLONE).catch(nullIfMissing);
 }

@@ -4377,6 +4377,10 @@ class FileChanged(TypedDict):
     - `absent`: the file did not exist. A rewind deletes it.
     - `unknown`: the file may have existed without a version, for example in an ignored folder. A rewind keeps it.
     """
+    formerPermissions: NotRequired[int]
+    """Permission bits that the file had before the turn, such as 384 for `0600`. Present if not everybody could read it. A rewind restores
+    them. Such a file is also modified if it has only become accessible to more users.
+    """
 
 
 class QueueUpdated(TypedDict):
