@@ -50,6 +50,7 @@ test("a session moves with its repository, and its next turn has the remote, the
   const imported = await there.ada.import(archive);
   expect([imported.problems, countsOf(imported)]).toEqual([[], { sessions: "1 done", repositories: "1 done" }]);
   expect(await there.ada.call("GET", `repositories/${repositoryId}`)).toMatchObject(tests);
+  expect(Object.keys(await entriesOf(archive))).toContain(`sessions/${id}/versions/${createHash("sha256").update("a\n").digest("hex")}`);
   expect((await there.ada.export()).report?.contentHash).toBe(report?.contentHash);
   const more = `cat .cache/setup .git/lfs/objects/*/*/${hash}; git fetch -q origin && git commit -qm More && git rev-list --count HEAD`;
   expect(await there.shell(id, `${STATE}; ${more}`)).toBe(`${state}\ndone\nlarge3`);

@@ -56,6 +56,8 @@ interface Known {
   newest: Checkpoint | null;
   /** The last reading of the working files. */
   snapshot?: Snapshot | undefined;
+  /** The `touched` files of the checkpoints since the last start or end of a turn. The next one passes them on. */
+  touched?: readonly string[];
   /** Stops the checkpoints that have begun. */
   stop: AbortController;
 }
@@ -261,7 +263,9 @@ export class Checkpoints {
       if (occasion.moment !== "other" || checkpoint.id !== logged)
         this.#announce(tenantId, session, checkpoint, { ...occasion, changedPaths });
       if (occasion.moment === "after_turn") this.#compact(record, store, closed);
-      return { ...checkpoint, ...paths };
+      const touched = [...new Set([...(known.touched ?? []), ...paths.touched])];
+      known.touched = occasion.moment === "other" ? touched : [];
+      return { ...checkpoint, ...paths, touched };
     };
     // The session stays with this gateway meanwhile.
     session.runningRequests++;
