@@ -134,6 +134,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/history/history.ts: WHERE type = 'session_rewound'",
       "server/sessions/restoring/rewind-queries.ts: WITH earlier",
       "server/sessions/restoring/rewind-queries.ts: GROUP BY kind",
+      "server/sessions/restoring/rewind-queries.ts: '$.formerPermissions'",
       "server/sessions/restoring/rewind-queries.ts: 'commit.delivered'",
       "server/sessions/session-store.ts: WHERE is_copying = 0 ORDER BY id",
       "server/files/workspace/versions/file-versions.ts: deleted FROM files",
@@ -148,6 +149,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     statements: [
       "server/sessions/changes/checkpoint-history.ts: 'checkpoint.created' ORDER BY seq",
       "server/sessions/git/checkpoints.ts: FROM events",
+      "server/files/workspace/versions/tracked-files.ts: FROM events",
     ],
   },
   {
@@ -185,6 +187,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/history/history.ts: json ->> '$.turnId' = ?",
       "server/sessions/restoring/rewind-queries.ts: json ->> '$.turnId' = ?",
       "server/sessions/restoring/rewind-queries.ts: AS code FROM events",
+      "server/files/workspace/versions/file-versions.ts: AS code FROM events",
       "server/sessions/agent/settings/last-settings.ts: WHERE type IN (?, ?) ORDER BY seq DESC LIMIT 1",
     ],
   },
