@@ -75,7 +75,11 @@ export async function snapshot(request: SnapshotRequest, git: Git): Promise<Snap
   return { checkpoint, copy, stamps, base, paths };
 }
 
-/** Returns the tree of the working files, and git with an index that has the present commits of the submodules. @param same see `unchangedPaths` */
+/**
+ * Returns the tree of the working files, and git with an index that has the present commits of the submodules.
+ *
+ * @param same see `unchangedPaths`
+ */
 async function workingTree(
   request: SnapshotRequest,
   git: Git,
