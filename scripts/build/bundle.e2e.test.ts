@@ -45,13 +45,12 @@ test("a copy of a bundled node serves calls and documents, and its stack traces 
 
 test("the gateway starts from files of one byte per character, which import no package and name no folder of the checkout", async () => {
   await updateBundle(GATEWAY);
-  const stages = (await bundleFiles(GATEWAY)).filter((file) => /^script-.*\.js$/.test(file));
+  const stages = (await bundleFiles(GATEWAY)).filter((file) => /^stage-.*\.js$/.test(file));
   expect(stages).toHaveLength(GATEWAY.stages.length);
   for (const file of stages) {
     const code = await readFile(new URL(file, GATEWAY.folder), "utf8");
     expect(code.match(/[\u0100-\uffff].*|LONG_PREFIX_MIN_LENGTH = (?!2;).*\s+function match/g)).toBeNull();
-    const module = await readFile(new URL(file.replace("script", "stage"), GATEWAY.folder), "utf8");
-    expect(module.match(/^import .* from "[^.].*/gm)).toBeNull();
+    expect(code.match(/^import .* from "[^.].*/gm)).toBeNull();
     expect(code.includes(pathToFileURL(ROOT).href)).toBe(false);
     const { sources } = JSON.parse(await readFile(new URL(`${file}.map`, GATEWAY.folder), "utf8")) as { sources: string[] };
     expect(

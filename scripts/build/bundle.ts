@@ -1,5 +1,5 @@
 import { globSync } from "node:fs";
-import { copyFile, mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { copyFile, mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { isBuiltin } from "node:module";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -11,7 +11,7 @@ import { type Bundle, fileOf, ROOT, relocate, tuned } from "./bundles.ts";
 const EXTERNAL = ["better-sqlite3", "bufferutil", "utf-8-validate"];
 const PACKAGE = /^.*\/node_modules\/(@[^/]+\/)?[^/]+\//;
 const TRACES = "packages/bundle/stack-traces.js";
-const BUILDERS = [TRACES, "scripts/build/bundle.ts", "scripts/build/bundles.ts", "scripts/build/cached-script.ts"];
+const BUILDERS = [TRACES, "scripts/build/bundle.ts", "scripts/build/bundles.ts"];
 /** With a hash, so that a running process never loads a file of another version. */
 const HASHED = "[name]-[hash].js";
 
@@ -65,19 +65,7 @@ async function writeModules(bundle: Bundle, read: Set<string>): Promise<string[]
     priority: bundle.stages.length - index,
   }));
   const output = await combine(bundle, bundle.modules, read, { entryFileNames: "[name].js", codeSplitting: { groups } });
-  const files = output.map(({ fileName }) => fileName);
-  const { splitScript } = await import("./cached-script.ts");
-  const urlOf = (file: string) => new URL(file, bundle.folder);
-  for (const part of output) {
-    if (part.type !== "chunk" || !groups.some(({ name }) => name === part.name)) continue;
-    const file = part.fileName.replace("stage", "script");
-    const { module, script } = splitScript(part.code, file);
-    await writeFile(urlOf(file), script);
-    await writeFile(urlOf(part.fileName), module);
-    await rename(urlOf(`${part.fileName}.map`), urlOf(`${file}.map`));
-    files.splice(files.indexOf(`${part.fileName}.map`), 1, file, `${file}.map`);
-  }
-  return files;
+  return output.map(({ fileName }) => fileName);
 }
 
 async function writePrograms(bundle: Bundle, read: Set<string>): Promise<string[]> {

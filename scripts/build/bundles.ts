@@ -9,7 +9,7 @@ export interface Bundle {
   readonly folder: URL;
   /** Modules for `useBundle`, which finds them by their file names. */
   readonly modules: readonly string[];
-  /** Modules that every start loads, in order. Each becomes one script, with all imports that no earlier one has. */
+  /** Modules that every start loads, in order. Each becomes one file, with all imports that no earlier one has. */
   readonly stages: readonly string[];
   /** Patterns of processes and threads. Those of a group share files; one that is alone loads faster. */
   readonly programs: readonly (readonly string[])[];
