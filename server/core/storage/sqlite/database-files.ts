@@ -79,11 +79,34 @@ export function createUnshared(path: string, source: OpenDatabase): OpenDatabase
   return new OpenDatabase(path, database);
 }
 
-function writeWithFormat(path: string, source: OpenDatabase, version: number): void {
+/** An empty session database in memory. Its schema is parsed and its statements are prepared once for all sessions. */
+let template: OpenDatabase | undefined;
+
+/**
+ * Creates the database of a session with its first content, atomically. That takes one write and one sync, instead of a connection, a
+ * write-ahead log and a checkpoint. The caller has to sync the folder.
+ *
+ * @param fill gets a database in memory, and the file that will hold it
+ */
+export function createFilled<T>(path: string, fill: (database: OpenDatabase, file: string) => T): T {
+  const unfinished = `${path}.new`;
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(unfinished, "");
+  template ??= openInMemory("");
+  const database = template;
+  return database.runAndRollBack(() => {
+    const result = fill(database, unfinished);
+    writeWithFormat(unfinished, database, WITH_WAL, true);
+    renameSync(unfinished, path);
+    return result;
+  });
+}
+
+function writeWithFormat(path: string, source: OpenDatabase, version: number, flush = false): void {
   const content = source.serialize();
   for (const offset of FORMAT_VERSIONS) content[offset] = version;
   // Truncating the file would make ext4 flush it when it is closed.
-  writeFileSync(path, content, { flag: "r+" });
+  writeFileSync(path, content, { flag: "r+", flush });
 }
 
 /** Closes a database of `createUnshared`, and enables its write-ahead log. */

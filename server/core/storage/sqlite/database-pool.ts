@@ -3,7 +3,7 @@ import { toStorageError } from "../../../../packages/event-log/storage-error.ts"
 import type { Layout } from "../data-folder/layout.ts";
 import type { Migrations } from "../schema/schema.ts";
 import { CopyWatch } from "./copy-watch.ts";
-import { createSynced, openExclusively, openForReading, openForWriting } from "./database-files.ts";
+import { createFilled, createSynced, openExclusively, openForReading, openForWriting } from "./database-files.ts";
 import type { DatabaseSyncer } from "./database-syncer.ts";
 import type { OpenDatabase } from "./open-database.ts";
 
@@ -92,6 +92,20 @@ export class DatabasePool {
     this.#watch?.opened(path, databaseLabel(name));
     if (this.#open.size > this.#options.capacity) this.#closeOldest(path);
     return opened;
+  }
+
+  /**
+   * Creates the database of a session with its first content, and leaves it closed.
+   *
+   * @param fill see `createFilled`
+   * @returns undefined if the database exists, or is a copy, which has to be watched from its start
+   */
+  create<T>(sessionId: string, fill: (database: OpenDatabase, file: string) => T): T | undefined {
+    if (this.hasCopies || this.exists({ kind: "session", sessionId })) return undefined;
+    const path = this.#options.layout.sessionDatabase(sessionId);
+    const result = createFilled(path, fill);
+    this.#options.syncer?.committed(path, true);
+    return result;
   }
 
   /** Opens a database like `get`, but never creates it. Returns undefined if it is missing. */

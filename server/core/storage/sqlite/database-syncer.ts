@@ -1,3 +1,4 @@
+import { dirname } from "node:path";
 import { type DataSync, SyncTimer } from "../../../../packages/event-log/data-sync.ts";
 import { namesIn, syncPath } from "../../util/files.ts";
 import { CoalescedTask } from "../../util/queues.ts";
@@ -56,7 +57,8 @@ export class DatabaseSyncer {
 
   /** Call after each transaction. Syncs it later, unless SQLite has done so. */
   committed(path: string, isSession: boolean): void {
-    if (isSession) this.#derived.paths.add(`${path}-wal`);
+    // The folder of a session has the entry of a database that `createFilled` has written, perhaps in an earlier process.
+    if (isSession) this.#derived.paths.add(`${path}-wal`).add(dirname(path));
     else if (this.#mode !== "commit") {
       this.#primary.paths.add(`${path}-wal`);
       this.#timer.start();

@@ -1,9 +1,10 @@
 import { existsSync } from "node:fs";
-import { mkdir, rm } from "node:fs/promises";
+import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { SECTION } from "../../../../packages/event-log/wal-format.ts";
 import { segmentName } from "../data-folder/layout.ts";
+import { registeredSession } from "../projections/registry-projection.ts";
 import { events, TENANT, WriterStage } from "../testing/writer-stage.ts";
 
 /** Events with which a turn of a session ends. */
@@ -39,6 +40,17 @@ test("the database of a session releases its cache after it is loaded, and after
   stage.applier.ingest(await stage.write(0, [events(sessionId, 1), events(sessionId, 2)]));
   expect(stage.applier.applyAll()).toEqual([]);
   expect(releases).toBe(2);
+});
+
+test("new databases are written whole, each with its own events, and keep their epoch when they are opened", async () => {
+  const stage = await WriterStage.set();
+  const [first, second] = [await stage.session(), await stage.session()];
+  const epoch = registeredSession(stage.pool, TENANT, second)?.epoch;
+  stage.applier.ingest(await stage.write(0, [turnEnd(first, 1), events(second, 1)]));
+  expect(stage.applier.applyAll()).toEqual([]);
+  expect(await readdir(stage.layout.sessionData(second))).toEqual(["session.db", "workspace"]);
+  expect(stage.applier.hydrate(TENANT, second)?.row).toMatchObject({ epoch, lastSeq: 1, inputTokens: 0 });
+  expect(stage.applier.hydrate(TENANT, first)?.row).toMatchObject({ lastSeq: 2, inputTokens: 3 });
 });
 
 test("a segment that cannot be removed is reported, and does not affect sessions", async () => {

@@ -299,7 +299,7 @@ export class LogApplier {
     const rolledBack = (this.#registered(tenantId, sessionId)?.lastSeq ?? 0) > row.lastSeq;
     if (mayHaveLostEvents || replaced || rolledBack) {
       row.epoch = renewEpoch(database, mayHaveLostEvents ? epochAfterLoss(row.epoch, row.lastSeq) : undefined);
-      projectSessions(this.#pool, tenantId, [this.#projected(sessionId, row)]);
+      projectSessions(this.#pool, tenantId, [projectionOf(database, sessionId, row)]);
     }
     const turns = readOpenTurns(database);
     database.releaseCache();
@@ -376,15 +376,16 @@ export class LogApplier {
   #write(sessionId: string, backlog: Backlog): ProjectedSession | undefined {
     const registered = this.#registered(backlog.tenantId, sessionId);
     if (registered === undefined) return undefined;
-    const database = this.#pool.get({ kind: "session", sessionId });
-    const row = applySections(
-      database,
-      () => this.#sessionRow(backlog.tenantId, sessionId),
-      backlog.sections.map(({ section }) => section),
-    );
-    const projected = this.#projected(sessionId, row);
-    // The next portion needs only a few of the pages, and hundreds of databases may be open.
-    database.releaseCache();
+    const sections = backlog.sections.map(({ section }) => section);
+    const write = (database: OpenDatabase, file?: string) => {
+      const rowOf = () => readSession(database) ?? createSession(database, sessionId, backlog.tenantId, registered.epoch, file);
+      const row = applySections(database, rowOf, sections);
+      // The next portion needs only a few of the pages, and hundreds of databases may be open.
+      database.releaseCache();
+      return projectionOf(database, sessionId, row);
+    };
+    const created = backlog.bytes < PORTION_BYTES ? this.#pool.create(sessionId, write) : undefined;
+    const projected = created ?? write(this.#pool.get({ kind: "session", sessionId }));
     return backlog.registered === backlog.sections.length && isDeepStrictEqual(projected, registered) ? undefined : projected;
   }
 
@@ -418,10 +419,6 @@ export class LogApplier {
     if (known !== undefined) return known;
     const epoch = this.#registered(tenantId, sessionId)?.epoch ?? "";
     return createSession(database, sessionId, tenantId, epoch);
-  }
-
-  #projected(sessionId: string, { fileIdentity: _, ...row }: SessionRow): ProjectedSession {
-    return { ...row, sessionId, queuedTurns: countQueuedTurns(this.#pool.get({ kind: "session", sessionId })) };
   }
 
   #add(placed: WalSection): void {
@@ -487,9 +484,14 @@ export class LogApplier {
     const path = join(this.#layout.sessionData(sessionId), PARKED);
     if (!existsSync(path)) return;
     const { sections } = decodeBatches(readFileSync(path));
-    const row = applySections(this.#pool.get({ kind: "session", sessionId }), () => this.#sessionRow(tenantId, sessionId), sections);
-    projectSessions(this.#pool, tenantId, [{ ...this.#projected(sessionId, row), sections }]);
+    const database = this.#pool.get({ kind: "session", sessionId });
+    const row = applySections(database, () => this.#sessionRow(tenantId, sessionId), sections);
+    projectSessions(this.#pool, tenantId, [{ ...projectionOf(database, sessionId, row), sections }]);
     syncUpToBlocking(`${this.#layout.sessionDatabase(sessionId)}-wal`, this.#layout.sessionData(sessionId));
     rmSync(path);
   }
+}
+
+function projectionOf(database: OpenDatabase, sessionId: string, { fileIdentity: _, ...row }: SessionRow): ProjectedSession {
+  return { ...row, sessionId, queuedTurns: countQueuedTurns(database) };
 }
