@@ -31,6 +31,8 @@ COPY --from=build /source/dist dist
 USER 1000:1000
 WORKDIR /data
 ENV NODE_ENV=production DATA_DIR=/data
+# These save memory.
+ENV NODE_OPTIONS=--max-semi-space-size=4 MALLOC_ARENA_MAX=2 MALLOC_MMAP_THRESHOLD_=1048576 MALLOC_TRIM_THRESHOLD_=1048576
 EXPOSE 8080
 HEALTHCHECK --interval=5s --timeout=5s --start-period=60s \
   CMD ["node", "-e", "fetch(`http://127.0.0.1:${process.env.PORT || 8080}/ready`).then(({ ok }) => process.exit(ok ? 0 : 1))"]

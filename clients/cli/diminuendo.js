@@ -15,7 +15,8 @@ const PROGRAMS = new Map([
   ["acp", "clients/cli/acp/main"],
   ["concordance", "concordance/main"],
 ]);
-const GATEWAY = "server/main";
+/** JavaScript also in a checkout, so that the gateway does not keep the type stripper in memory. */
+const GATEWAY = "server/serve";
 
 const ROOT = new URL("../../", import.meta.url);
 /** A checkout runs the TypeScript sources. A package runs compiled files, as Node.js runs no TypeScript below node_modules. */
@@ -50,7 +51,7 @@ function isTooOld() {
 
 async function run(program, args = []) {
   module.enableCompileCache?.();
-  const url = new URL(IS_CHECKOUT ? `${program}.ts` : `dist/${program}.js`, ROOT);
+  const url = new URL(IS_CHECKOUT ? `${program}.${program === GATEWAY ? "js" : "ts"}` : `dist/${program}.js`, ROOT);
   process.argv = [process.execPath, fileURLToPath(url), ...args];
   return import(url.href);
 }

@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
+import { ALLOCATOR, HEAP_FLAGS } from "../../server/core/config/memory.ts";
 import { killAfterFailure } from "./processes.ts";
 
 /** Root of this repository. */
@@ -22,8 +23,8 @@ export async function startGateway(
   environment: Record<string, string> = {},
   checkout = CHECKOUT,
 ): Promise<GatewayProcess> {
-  const child = spawn(process.execPath, [join(checkout, "server/serve.js")], {
-    env: { PATH: process.env["PATH"], PORT: String(port), DATA_DIR: dataDir, LOG_LEVEL: "error", ...environment },
+  const child = spawn(process.execPath, [...HEAP_FLAGS, join(checkout, "server/serve.js")], {
+    env: { ...ALLOCATOR, PATH: process.env["PATH"], PORT: String(port), DATA_DIR: dataDir, LOG_LEVEL: "error", ...environment },
     stdio: ["ignore", "pipe", "inherit"],
   });
   killAfterFailure(child);

@@ -1,6 +1,6 @@
 import { readdir, realpath, stat } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { envFilesOf, type Invocation } from "../core/config/env-files.js";
+import { envFilesOf, type Invocation } from "../core/config/env-files.ts";
 import type { Config } from "../core/config/environment.ts";
 import { splitPasswordFile } from "../core/util/postgres/database-url.ts";
 import { socketFolderOf } from "../sessions/hosting/host-sockets.ts";

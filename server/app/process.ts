@@ -2,7 +2,7 @@ import { fileURLToPath } from "node:url";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { AgentCatalogue } from "../agents/catalogue.ts";
 import type { Podium } from "../agents/podium/podium.ts";
-import { withoutPipes } from "../core/config/env-files.js";
+import { withoutPipes } from "../core/config/env-files.ts";
 import type { Config } from "../core/config/environment.ts";
 import { createLogger, type Logger, standardOutputAnd } from "../core/observability/logger.ts";
 import { Metrics } from "../core/observability/metrics.ts";

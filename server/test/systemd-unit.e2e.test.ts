@@ -32,7 +32,7 @@ class Service {
   /** @param environmentFile variables of the unit's `EnvironmentFile` */
   constructor(unit: string, environmentFile: Record<string, string>) {
     this.#unit = unit;
-    this.#env = { ...Object.fromEntries(this.#words("Environment").map((pair) => pair.split("="))), ...environmentFile };
+    this.#env = { ...Object.fromEntries(this.#words("Environment").map((pair) => pair.split(/=(.*)/))), ...environmentFile };
     onTestFinished(async () => void (await this.kill("SIGTERM")));
   }
 
@@ -74,7 +74,12 @@ class Service {
   }
 
   #words(key: string): string[] {
-    return new RegExp(`^${key}=(.*)$`, "m").exec(this.#unit)?.[1]?.split(" ") ?? expect.fail(`The unit has no ${key}.`);
+    return (
+      this.#unit
+        .match(new RegExp(`(?<=^${key}=).*`, "gm"))
+        ?.join(" ")
+        .split(" ") ?? expect.fail(`The unit has no ${key}.`)
+    );
   }
 
   async #nextAddress(): Promise<string> {

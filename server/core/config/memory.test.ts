@@ -1,45 +1,16 @@
 import { execFileSync } from "node:child_process";
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { envFilesOf, withoutPipes } from "./env-files.js";
-import { applyMemorySettings, HEAP_FLAGS } from "./memory.js";
-
-function replacementsOf(changes: object): unknown[] {
-  const calls: unknown[] = [];
-  const started = { argv: ["node", "/current/server/main.ts"], env: {}, execArgv: [], execPath: "node", platform: "linux" };
-  applyMemorySettings({ ...started, execve: (...call: unknown[]) => calls.push(call), ...changes } as unknown as NodeJS.Process);
-  return calls;
-}
-
-test("the new process keeps the operator's options, variables and path", () => {
-  const env = { MALLOC_ARENA_MAX: "8" };
-  expect(replacementsOf({ execArgv: ["--env-file-if-exists=a"], env })).toMatchObject([
-    ["node", ["node", "--env-file-if-exists=a", ...HEAP_FLAGS, "/current/server/serve.js"], env],
-  ]);
-});
+import { ALLOCATOR, HEAP_FLAGS } from "./memory.ts";
 
 test.each([
-  { execArgv: HEAP_FLAGS },
-  { execArgv: ["--inspect-brk"] },
-  { env: { NODE_OPTIONS: "--max_semi_space_size=32" } },
-  { channel: {} },
-  { argv: ["node", "/app/wrapper.js"] },
-  { platform: "win32" },
-])("a process with %j is not replaced", (changes) => {
-  expect(replacementsOf(changes)).toEqual([]);
-});
-
-test("the new process does not read a pipe again, but knows its path", async () => {
-  const pipe = join(await temporaryFolder(), "variables");
-  execFileSync("mkfifo", [pipe]);
-  expect(replacementsOf({ execArgv: [`--env-file=${pipe}`], env: { PORT: "1" } })).toMatchObject([
-    ["node", ["node", ...HEAP_FLAGS, "/current/server/serve.js"], { PORT: "1" }],
-  ]);
-  const kept = ["--env-file", process.execPath, "--no-warnings"];
-  const next = withoutPipes({ execArgv: ["--env-file-if-exists", pipe, ...kept, `--env-file=${pipe}-deleted`], env: {} });
-  expect(next.execArgv).toEqual(kept);
-  expect(envFilesOf(withoutPipes(next))).toEqual([process.execPath, pipe, `${pipe}-deleted`]);
+  ["package.json", HEAP_FLAGS],
+  ["deploy/diminuendo.service", HEAP_FLAGS],
+  // `NODE_OPTIONS` permits only the first flag.
+  ["deploy/Dockerfile", HEAP_FLAGS.slice(0, 1)],
+])("%s starts the gateway with the memory settings", (path, flags) => {
+  const text = readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
+  for (const setting of [...flags, ...Object.entries(ALLOCATOR).map((pair) => pair.join("="))]) expect(text).toContain(setting);
 });
 
 test("the heap flags keep the precompiled modules of Node.js valid, without which each thread starts more slowly", () => {

@@ -6,6 +6,8 @@ import type { TransferredError } from "./fault.ts";
 import type { CallMessage, ThreadMessage, ThreadOptions } from "./requests.ts";
 
 const ENTRY = new URL("./thread-entry.js", import.meta.url);
+/** The size that `HEAP_FLAGS` sets, for a gateway that was started without them. */
+const SMALL_HEAP = { maxYoungGenerationSizeMb: 12 };
 
 /** Receives errors that occurred in the background. */
 export type FaultListener = (fault: { sessionId: string; tenantId: string; error: TransferredError }) => void;
@@ -20,7 +22,7 @@ export type Thread = Pick<EventEmitter, "on"> & Pick<Worker, "postMessage" | "te
 export type StartThread = (options: ThreadOptions) => Thread;
 
 /** Starts a new worker thread. */
-export function startWorker(options: Pick<ThreadOptions, "module">, resourceLimits: ResourceLimits = {}): Worker {
+export function startWorker(options: Pick<ThreadOptions, "module">, resourceLimits: ResourceLimits = SMALL_HEAP): Worker {
   // Diagnostic reports have a part for each thread, with the keys in the environment. The flag also covers a thread that is starting.
   return new Worker(ENTRY, { workerData: options, resourceLimits, execArgv: ["--report-exclude-env"] });
 }

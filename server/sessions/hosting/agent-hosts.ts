@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import type { AgentConfig, HostedAgent, HostedProcesses } from "../../../generated/gateway/types.ts";
 import type { Podium } from "../../agents/podium/podium.ts";
 import type { Isolation } from "../../agents/process/isolation.ts";
-import { HEAP_FLAGS } from "../../core/config/memory.js";
+import { ALLOCATOR, HEAP_FLAGS } from "../../core/config/memory.ts";
 import { podiumVariables } from "../../core/config/podium.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { ownVersion } from "../../core/util/own-version.ts";
@@ -226,7 +226,7 @@ export class AgentHosts {
     if (kept !== null) return kept;
     const name = await this.#sockets.newName();
     const launch = this.#keeper?.launchOf(name) ?? { program: PROGRAM, args: [this.#dataDir], env: {} };
-    const env = { ...process.env, ...podiumVariables(this.podium?.config), ...launch.env };
+    const env = { ...ALLOCATOR, ...process.env, ...podiumVariables(this.podium?.config), ...launch.env };
     const args = [...HEAP_FLAGS, launch.program, this.#sockets.pathOf(name), ...launch.args];
     const host = spawn(process.execPath, args, { env, stdio: ["ignore", "pipe", "ignore"], detached: true });
     await new Promise<void>((listening, reject) => {

@@ -21,6 +21,6 @@ export const COMMANDS = [
     example: "diminuendo start --port 9000 --data-dir ~/diminuendo",
     details: "docs/reference/variables.md lists all settings, which are environment variables. Options take precedence over them.",
     options: START_OPTIONS,
-    program: () => "server/main",
+    program: () => "server/serve",
   }),
 ];

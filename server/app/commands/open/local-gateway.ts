@@ -13,6 +13,7 @@ import { recordOfferedAssistant } from "../../../agents/default-assistant.ts";
 import { type Environment, withUserEnvironment } from "../../../agents/process/process-environment.ts";
 import { KEY_PROVIDERS } from "../../../agents/sandbox/keys/key-providers.ts";
 import { readAssistant } from "../../../core/config/assistant.ts";
+import { ALLOCATOR, HEAP_FLAGS } from "../../../core/config/memory.ts";
 import { VARIABLES } from "../../../core/config/variable-definitions.ts";
 import type { Env } from "../../../core/config/variables.ts";
 import { isFolderLocked, lockFolder } from "../../../core/storage/data-folder/folder-lock.ts";
@@ -22,7 +23,7 @@ import { CommandFailure } from "../command-failure.ts";
 import { signalGateway } from "../signal-gateway.ts";
 import { ensurePrivateFolder, placeWorkspaces } from "./workspace-folder.ts";
 
-const GATEWAY = fileURLToPath(new URL("../../../main.ts", import.meta.url));
+const GATEWAY = fileURLToPath(new URL("../../../serve.js", import.meta.url));
 const DEFAULT_PORT = 8080;
 /** Time in which a gateway has to start, in ms. */
 const TIMEOUT_MS = 60_000;
@@ -67,7 +68,7 @@ async function start(dataDir: string, user: Environment): Promise<() => Promise<
   const env = withUserEnvironment(own, Object.fromEntries(Object.entries(user).filter(([name]) => !isGatewaySetting(name))));
   await forgetProcess(dataDir);
   const log = await open(logPath(dataDir), "w", 0o600);
-  const child = spawn(process.execPath, [GATEWAY], { cwd: dataDir, env, detached: true, stdio: ["ignore", log.fd, log.fd] });
+  const child = spawn(process.execPath, [...HEAP_FLAGS, GATEWAY], { cwd: dataDir, env, detached: true, stdio: ["ignore", log.fd, log.fd] });
   child.unref();
   await log.close();
   return async () => {
@@ -135,7 +136,7 @@ async function gatewayEnvironment(user: Env, dataDir: string): Promise<Env> {
   const isInherited = (name: string) =>
     INHERITED_VARIABLE.test(name) || !(name in VARIABLES || name.startsWith("OTEL_") || name === "NODE_ENV");
   const inherited = Object.fromEntries(Object.entries(user).filter(([name]) => isInherited(name)));
-  const env = { ...inherited, DEV_MODE: "true", HOST: "127.0.0.1", DATA_DIR: dataDir };
+  const env = { ...ALLOCATOR, ...inherited, DEV_MODE: "true", HOST: "127.0.0.1", DATA_DIR: dataDir };
   const [own, found] = [join(dataDir, "agents.json"), join(dataDir, "found-agents.json")];
   if (existsSync(own)) return { ...env, AGENTS_FILE: own };
   const programs = installedAgents(env);

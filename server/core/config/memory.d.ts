@@ -1,2 +1,0 @@
-export declare const HEAP_FLAGS: readonly string[];
-export declare function applyMemorySettings(process: NodeJS.Process): void;

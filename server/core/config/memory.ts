@@ -1,0 +1,12 @@
+/*
+ * Settings of the gateway and its agent host that only work when a process starts. `npm start` and `deploy/` repeat them.
+ */
+
+/**
+ * Flags of Node.js. By default each thread accumulates up to 128 MiB of short-lived objects before a collection. With as little
+ * garbage as here, several threads take longer to collect it than one.
+ */
+export const HEAP_FLAGS = ["--max-semi-space-size=4", "--no-parallel-scavenge"];
+
+/** Variables that make the allocator of glibc share its arenas between threads, and return freed memory. Others ignore them. */
+export const ALLOCATOR = { MALLOC_ARENA_MAX: "2", MALLOC_MMAP_THRESHOLD_: "1048576", MALLOC_TRIM_THRESHOLD_: "1048576" };
