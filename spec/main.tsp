@@ -47,6 +47,7 @@ import "./gateway/journal/journal.tsp";
 import "./gateway/journal/notification-entries.tsp";
 import "./rest/conventions.tsp";
 import "./rest/sessions.tsp";
+import "./rest/prepared-session.tsp";
 import "./rest/turns.tsp";
 import "./rest/activity.tsp";
 import "./rest/ag-ui.tsp";

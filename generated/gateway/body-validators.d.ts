@@ -10,6 +10,7 @@ export declare const SessionsAnswer_body: Validator;
 export declare const SessionsRewind_body: Validator;
 export declare const SessionsRestoreFile_body: Validator;
 export declare const SessionsFork_body: Validator;
+export declare const PreparedSessionPrepare_body: Validator;
 export declare const TurnsRun_body: Validator;
 export declare const AgUiRun_body: Validator;
 export declare const AgUiConnect_body: Validator;

@@ -9,6 +9,7 @@ export const SessionsAnswer_body = validate_whole_NewAnswer;
 export const SessionsRewind_body = validate_whole_Rewind;
 export const SessionsRestoreFile_body = validate_whole_FileVersion;
 export const SessionsFork_body = validate_whole_Fork;
+export const PreparedSessionPrepare_body = validate_whole_NewSession;
 export const TurnsRun_body = validate_whole_TurnRequest;
 export const AgUiRun_body = validate_whole_AgUiRun;
 export const AgUiConnect_body = validate_whole_AgUiRunIds;

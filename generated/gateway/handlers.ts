@@ -200,7 +200,7 @@ export interface SessionsHandlers<Call> {
   /** Lists the tenant's sessions, most recently updated first. */
   readonly listSessions: (message: ListSessionsReceived, call: Call) => Promise<ReplyBody<SessionList>>;
 
-  /** Creates a session. The agent is not started yet; the first turn starts it. */
+  /** Creates a session. Its agent starts with the first turn, unless the session was prepared by `PUT /api/v1/prepared-session`. */
   readonly createSession: (message: CreateSessionReceived, call: Call) => Promise<ReplyBody<SessionCreated>>;
 
   /** Renames a session. */

@@ -74,7 +74,7 @@ export const MCP_TOOLS: readonly McpTool[] = [
     "operation": "Sessions.create",
     "definition": {
       "name": "create_session",
-      "description": "Creates a session. Its agent starts with the first turn. Fails with `AGENT_NOT_FOUND` if the agent type is unknown.",
+      "description": "Creates a session. Its agent starts with the first turn, unless the session was prepared. Fails with `AGENT_NOT_FOUND` if the agent type is unknown.",
       "inputSchema": {
         "type": "object",
         "properties": {

@@ -589,6 +589,16 @@ export interface SessionsForkInput {
 
 export type SessionsForkResult = { status: 201; body: Session; headers: { location: string; etag: string } };
 
+export interface PreparedSessionPrepareInput {
+  body: WithDefaults<NewSession, "name">;
+}
+
+export type PreparedSessionPrepareResult = { status: 204 };
+
+export type PreparedSessionDiscardInput = Record<string, never>;
+
+export type PreparedSessionDiscardResult = { status: 204 };
+
 export interface TurnsRunInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
@@ -3414,7 +3424,7 @@ export interface SessionsOperations<Call> {
   /** Lists the tenant's sessions, most recently updated first. Archived sessions are omitted by default. */
   readonly list: (input: SessionsListInput, call: Call) => Promise<SessionsListResult>;
 
-  /** Creates a session. Its agent starts with the first turn. Fails with `AGENT_NOT_FOUND` if the agent type is unknown. */
+  /** Creates a session. Its agent starts with the first turn, unless the session was prepared. Fails with `AGENT_NOT_FOUND` if the agent type is unknown. */
   readonly create: (input: SessionsCreateInput, call: Call) => Promise<SessionsCreateResult>;
 
   /** Returns a session. */
@@ -3494,6 +3504,22 @@ export interface SessionsOperations<Call> {
 
   /** Forks a session. The new session starts with the log and the workspace files as of an event, and has its own `epoch`. A repository gets HEAD, branch, index and files of the newest checkpoint up to that event. */
   readonly fork: (input: SessionsForkInput, call: Call) => Promise<SessionsForkResult>;
+}
+
+export interface PreparedSessionOperations<Call> {
+  /**
+   * Prepares the session that the caller is about to create. Call it while a person types the first task. The server may clone the
+   * repository and start the agent in the background, but runs no program of the repository. Fails as creating the session would.
+   *
+   * A user has one prepared session, which nobody can see. A request with the same fields keeps it for another `preparedSessionLifetime`,
+   * and one with other fields replaces it. The user's next new session with the same fields takes it over, unless the repository or the
+   * tenant's settings have changed meanwhile. That session may have events and a running agent when it is created. `name`, `branchHint`,
+   * `metadata` and `visibility` are only checked here: those of the creation apply.
+   */
+  readonly prepare: (input: PreparedSessionPrepareInput, call: Call) => Promise<PreparedSessionPrepareResult>;
+
+  /** Discards the caller's prepared session before it expires. Also succeeds if there is none. */
+  readonly discard: (input: PreparedSessionDiscardInput, call: Call) => Promise<PreparedSessionDiscardResult>;
 }
 
 export interface TurnsOperations<Call> {
@@ -4879,6 +4905,7 @@ export interface Operations<Call> {
   readonly audit: AuditOperations<Call>;
   readonly journal: JournalOperations<Call>;
   readonly sessions: SessionsOperations<Call>;
+  readonly preparedSession: PreparedSessionOperations<Call>;
   readonly turns: TurnsOperations<Call>;
   readonly activity: ActivityOperations<Call>;
   readonly agUi: AgUiOperations<Call>;

@@ -22,6 +22,8 @@ export const PATHS = {
   "Sessions.events": "/api/v1/sessions/{sessionId}/events",
   "Sessions.export": "/api/v1/sessions/{sessionId}/export",
   "Sessions.fork": "/api/v1/sessions/{sessionId}/fork",
+  "PreparedSession.prepare": "/api/v1/prepared-session",
+  "PreparedSession.discard": "/api/v1/prepared-session",
   "Turns.run": "/api/v1/turns",
   "Activity.list": "/api/v1/activity",
   "AgUi.run": "/api/v1/sessions/{sessionId}/ag-ui",

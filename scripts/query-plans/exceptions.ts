@@ -68,8 +68,11 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     ],
   },
   {
-    reason: "Reads only the entries that were added while a removal was being prepared.",
-    statements: ["server/identity/people/members/holdings.ts: FROM journal WHERE sequence > ?"],
+    reason: "Reads only the entries that were added while a removal or a session was being prepared.",
+    statements: [
+      "server/identity/people/members/holdings.ts: FROM journal WHERE sequence > ?",
+      "server/sessions/api/prepared-sessions.ts: FROM journal WHERE sequence > ?",
+    ],
   },
   {
     reason: "Runs once for a person who is erased, in a job.",

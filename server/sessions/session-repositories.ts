@@ -8,6 +8,8 @@ import type {
 } from "../../generated/gateway/types.ts";
 import { invalidField } from "../core/request/gateway-error.ts";
 import type { BranchNaming } from "./git/session-branch.ts";
+import type { SessionRuntime } from "./runtime/session-runtime.ts";
+import type { SessionRecord } from "./session-record.ts";
 
 /** Defaults of a project for its new sessions. */
 export interface SessionDefaults {
@@ -42,6 +44,16 @@ export interface SessionRepositories {
   whenCloned(tenantId: string, sessionId: string): Promise<void>;
   /** Stops cloning, and ends the session's access to its repository. Resolves when nothing writes to its folder any more. */
   end(sessionId: string): Promise<void>;
+}
+
+/** Repositories of sessions that are prepared before they are created. */
+export interface PreparedRepositories {
+  /** Returns a text that changes whenever a new clone would differ; null if that is unknown, so that the clone cannot be prepared. */
+  stateOf(tenantId: string, session: Pick<SessionRecord, "source" | "repository">): Promise<string | null>;
+  /** Clones the repository, if there is one. The clone is `active` if the start of an agent may run programs of the repository. */
+  clone(session: SessionRuntime): Promise<"passive" | "active" | "failed">;
+  /** Renames the session's branch in its clone. @throws GitError */
+  renameBranch(session: SessionRuntime, name: string): Promise<void>;
 }
 
 /** The two ways to name a repository. Null stands for none. */

@@ -3,7 +3,7 @@ import { type Columns, flag, fromRows, group, json, type Row, toSql } from "../c
 import { CONTAINS_WORDS, foldText } from "../core/storage/fold-text.ts";
 import { suffixRanges } from "../core/storage/name-terms.ts";
 import type { SqlValue, Statement } from "../core/storage/requests.ts";
-import { IS_VISIBLE } from "../core/storage/session-visibility.ts";
+import { IS_PREPARED, IS_VISIBLE } from "../core/storage/session-visibility.ts";
 import type { Storage } from "../core/storage/storage.ts";
 import type { AccessState, GitFields, SessionChange, SessionRecord } from "./session-record.ts";
 
@@ -11,7 +11,7 @@ import type { AccessState, GitFields, SessionChange, SessionRecord } from "./ses
 
 /** A row of the table, with the fields that a session in memory does not need. */
 export interface StoredSession extends SessionRecord {
-  /** Whether the session is a fork whose log and files are being copied. */
+  /** Whether the session is a fork whose log and files are being copied, or is prepared. */
   readonly isCopying: boolean;
   /** Number of events at the start of the log that were copied or imported. */
   readonly copiedSeq: number;
@@ -181,7 +181,7 @@ async function candidatesByName(storage: Reader, tenantId: string, words: string
 
 /** Lists private sessions, by ID. @param after ID of the last one of the previous page */
 export async function privateSessions(storage: Reader, tenantId: string, after: string, limit: number): Promise<SessionRecord[]> {
-  const sql = "SELECT * FROM sessions WHERE visibility = 'private' AND id > ? ORDER BY id LIMIT ?";
+  const sql = `SELECT * FROM sessions WHERE visibility = 'private' AND NOT ${IS_PREPARED} AND id > ? ORDER BY id LIMIT ?`;
   return fromRows(RECORD, await query(storage, tenantId, sql, [after, limit]));
 }
 
@@ -195,7 +195,14 @@ export async function allSessionIds(storage: Reader, tenantId: string): Promise<
   return (await query<{ id: string }>(storage, tenantId, READ_EPOCHS)).map(({ id }) => id);
 }
 
-/** Lists the forks that are being copied. */
+/** Returns the ID of a user's newest prepared session; null if there is none. */
+export async function preparedSessionId(storage: Reader, tenantId: string, userId: string): Promise<string | null> {
+  const sql = `SELECT id, created_at FROM sessions WHERE ${IS_PREPARED} AND created_by = ?`;
+  const rows = await query<{ id: string; created_at: number }>(storage, tenantId, sql, [userId]);
+  return rows.toSorted((one, other) => other.created_at - one.created_at)[0]?.id ?? null;
+}
+
+/** Lists the forks that are being copied, and the prepared sessions. */
 export function incompleteForks(storage: Reader, tenantId: string): Promise<{ id: string }[]> {
   return query(storage, tenantId, "SELECT id FROM sessions WHERE is_copying = 1");
 }
@@ -267,7 +274,7 @@ export function updateSession(id: string, change: SessionChange, now: number): S
 /** Returns the statement that stores fields that the gateway maintains. The version stays. */
 export function setSessionFields(
   id: string,
-  fields: GitFields & Partial<Pick<StoredSession, "credentialScope" | "isCopying" | "copiedSeq"> & AccessState>,
+  fields: GitFields & Partial<Pick<StoredSession, "credentialScope" | "isCopying" | "copiedSeq" | "createdAt" | "updatedAt"> & AccessState>,
 ): Statement {
   const { assignments, values } = toSql(COLUMNS, fields);
   return { sql: `UPDATE sessions SET ${assignments} WHERE id = ?`, params: [...values, id] };

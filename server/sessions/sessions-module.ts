@@ -9,8 +9,10 @@ import { ActivityOperations, ActivityService } from "./api/activity-service.ts";
 import { type BackgroundSessions, type BackgroundSessionsOptions, backgroundSessions } from "./api/background/background-sessions.ts";
 import { EventStreams } from "./api/event-streams.ts";
 import { SessionForker } from "./api/forking/session-forker.ts";
+import { PreparedSessions } from "./api/prepared-sessions.ts";
 import { SessionFoldersOperations } from "./api/session-folders-operations.ts";
-import { SessionsOperations } from "./api/sessions-operations.ts";
+import { SessionRemover, type SessionRemoverOptions } from "./api/session-remover.ts";
+import { PreparedSessionOperations, SessionsOperations } from "./api/sessions-operations.ts";
 import { SessionsService, type SessionsServiceOptions } from "./api/sessions-service.ts";
 import { SessionSettingsOperations, SettingsService } from "./api/settings-service.ts";
 import { AccessChanges } from "./api/sharing/access-changes.ts";
@@ -31,6 +33,7 @@ import { FileSaver } from "./restoring/file-saver.ts";
 import { RestoreService } from "./restoring/restore-service.ts";
 import { RewindService, RewindsOperations } from "./restoring/rewind-service.ts";
 import type { SessionParts } from "./session-parts.ts";
+import type { PreparedRepositories } from "./session-repositories.ts";
 import { AgentSignIns, AgentSignInsOperations, type SignInKeeper } from "./sign-ins/agent-sign-ins.ts";
 import { runSignIn, type SignInRunOptions } from "./sign-ins/run-sign-in.ts";
 
@@ -53,8 +56,8 @@ interface Needs {
   /** See `SessionHomesOptions`. */
   readonly developerTenant: string | null;
   readonly people: { readonly members: MemberNames & BackgroundSessionsOptions["members"] };
-  readonly settings: Pick<SessionsServiceOptions, "defaultsOf" | "defaultVisibility" | "configuration">;
-  readonly repositories: Pick<SessionsServiceOptions, "repositories">;
+  readonly settings: Pick<SessionsServiceOptions, "defaultsOf" | "defaultVisibility"> & Pick<SessionRemoverOptions, "configuration">;
+  readonly repositories: Pick<SessionsServiceOptions, "repositories"> & { readonly preparedClones: PreparedRepositories };
   readonly credentials: {
     readonly store: {
       find(tenantId: string, name: string): Promise<string | null>;
@@ -71,7 +74,7 @@ interface Needs {
 /** Serves sessions with their turns, history and files, and the list of agents. */
 export function sessionsModule({ storage, gateways, config, logger, now }: ModuleContext, needs: Needs) {
   const { parts, developerTenant, people, settings } = needs;
-  const { repositories } = needs.repositories;
+  const { repositories, preparedClones } = needs.repositories;
   const { store: credentials, personal, signIns: signInKeeper } = needs.credentials;
   const { catalogues, podium, broadcaster, activity, credits, directory, list, owners, launchSettings } = parts;
   const { layout } = storage;
@@ -116,6 +119,9 @@ export function sessionsModule({ storage, gateways, config, logger, now }: Modul
   const queue = gateways.queue("session-access");
   const attemptAccess = new AttemptAccess({ storage, queue, directory, list, broadcaster, accessChanges, logger });
   const { defaultVisibility } = settings;
+  const { configuration } = settings;
+  const remover = new SessionRemover({ storage, directory, repositories, credits, copies, configuration, podium, logger });
+  const prepared = new PreparedSessions({ storage, gateways, directory, catalogues, clones: preparedClones, remover, now, logger });
   const sessions = new SessionsService({
     storage,
     sessions: directory,
@@ -137,10 +143,8 @@ export function sessionsModule({ storage, gateways, config, logger, now }: Modul
     defaultVisibility,
     accessChanges,
     attemptAccess,
-    credits,
-    copies,
-    configuration: settings.configuration,
-    podium,
+    remover,
+    prepared,
     now,
     logger,
   });
@@ -190,6 +194,7 @@ export function sessionsModule({ storage, gateways, config, logger, now }: Modul
     background: backgroundSessions({ owners, turns, broadcaster, members: people.members, logger }),
     operations: {
       sessions: new SessionsOperations({ sessions, turns, restoring, history, layout, streams, forker }),
+      preparedSession: new PreparedSessionOperations(sessions, prepared),
       activity: new ActivityOperations({ feed: activity, streams }),
       sessionInvitations: new SessionInvitationsOperations(sharing),
       privateSessions: new PrivateSessionsOperations(sharing),
@@ -223,7 +228,8 @@ export function sessionsModule({ storage, gateways, config, logger, now }: Modul
     messages: { sessions, activity: new ActivityService(activity), turns, settings: new SettingsService(), history, files, restoring },
     jobs: [copies.job],
     sweep: (tenantIds) => homes.sweep(tenantIds),
-    stop: () => signIns.close(),
+    stop: () => Promise.all([signIns.close(), prepared.discardAll()]),
+    stopTenant: (tenantId) => prepared.discardAll(tenantId),
     close: () => parts.git.sandboxes.releaseAll(),
     encryptedColumns: [MCP_SECRETS],
     auditNames: [{ prefix: "sessions/", table: "sessions", id: "id", name: "CASE visibility WHEN 'tenant' THEN name ELSE '' END" }],

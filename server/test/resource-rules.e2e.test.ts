@@ -28,6 +28,7 @@ import { readRows } from "./fixtures/disk-state.ts";
 /** Writes that add no entry with the ID of their request to the journal, by the reason. */
 const UNRECORDED: Readonly<Record<string, readonly string[]>> = {
   "Stores nothing: its link opens what the caller can already use.": ["SessionPreviews.create"],
+  "A prepared session is recorded when it is created.": ["PreparedSession.prepare", "PreparedSession.discard"],
   "Changes nothing.": ["Agents.check", "Automations.preview", "Comparisons.estimate", "ModelLists.create"],
   "Is an event in the log of a session, from which the journal gets its entries later.": [
     ...["runTurn", "stop", "steer", "answer", "rewind", "restoreFile"].map((name) => `Sessions.${name}`),

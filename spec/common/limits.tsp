@@ -287,6 +287,9 @@ enum Limit {
    */
   @unit("ms") agentIdle: 600000,
 
+  /** Time after the last request for a prepared session at which it is discarded. */
+  @unit("ms") preparedSessionLifetime: 180000,
+
   /**
    * Maximum time by which the background work of an agent program, such as a running command, delays its shutdown after `agentIdle`. The
    * agent catalogue can override it with `backgroundMs`.

@@ -66,7 +66,7 @@ model ListSessions {
   cursor?: Cursor;
 }
 
-/** Creates a session. The agent is not started yet; the first turn starts it. */
+/** Creates a session. Its agent starts with the first turn, unless the session was prepared by `PUT /api/v1/prepared-session`. */
 @message
 @chapter("Sessions")
 @handledBy("sessions")

@@ -227,7 +227,7 @@ interface Sessions {
     @query @minLength(1) @maxLength(36) idPrefix?: string,
   ): SessionPage | Problem;
 
-  /** Creates a session. Its agent starts with the first turn. Fails with `AGENT_NOT_FOUND` if the agent type is unknown. */
+  /** Creates a session. Its agent starts with the first turn, unless the session was prepared. Fails with `AGENT_NOT_FOUND` if the agent type is unknown. */
   @post
   @permission(Permission.sessionCreate)
   @raises(

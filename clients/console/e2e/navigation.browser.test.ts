@@ -25,7 +25,9 @@ test("the choices of a task are remembered, and its session is listed by reposit
   await page.reload();
   await page.getByRole("button", { name: "Mode Auto" }).waitFor();
   expect(await page.getByLabel("Branch").inputValue()).toBe("next");
+  const prepared = page.waitForResponse(/\/prepared-session$/);
   await page.getByRole("textbox").fill("/hello Ada");
+  expect((await prepared).request().postDataJSON()).toMatchObject({ source: { ref: "next" }, settings: { modeId: "auto" } });
   await page.getByRole("textbox").press("Enter");
   await page.getByText("Done ·").waitFor();
   // Only opening the modes has started the agent.

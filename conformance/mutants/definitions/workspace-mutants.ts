@@ -59,6 +59,9 @@ export const CHANGE_MUTANTS: readonly Mutant[] = [
         ? { status: 200, headers: JSON_TYPE, body: { threads: [], checks: [] } }
         : answer,
   })),
+  onHttp({ name: "preparation-unchecked", rule: "REST-PREPARE-1", about: "Prepares a session with an unknown agent." }, () => ({
+    answer: ({ path }, answer) => (path.endsWith("/prepared-session") ? { status: 204, headers: {}, body: null } : answer),
+  })),
   onHttp({ name: "ways-without-repository", rule: "REST-WAYS-1", about: "Offers a push to every session." }, () => ({
     answer: ({ path }, answer) => (path.endsWith("/delivery-ways") ? { ...answer, body: { ways: ["push"] } } : answer),
   })),

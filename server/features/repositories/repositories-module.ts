@@ -16,6 +16,7 @@ import { DraftsOperations } from "./drafts/drafts-operations.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { FoldersOperations } from "./folders/folders-operations.ts";
 import { deleteRulesOf, PermissionRules } from "./permission-rules/permission-rules.ts";
+import { PreparedClones } from "./prepared-clones.ts";
 import { pullRequestParts } from "./pull-requests/pull-requests-parts.ts";
 import { unpushedCommits } from "./pull-requests/push/folder-remote.ts";
 import type { ProposalParts } from "./pull-requests/unattended-proposals.ts";
@@ -71,6 +72,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     folders,
     permissionRules,
     repositories: clones.service,
+    preparedClones: new PreparedClones({ ...context, remotes, gitAccess, clones: clones.service, queue: clones.queue, git: parts.git }),
     filler: clones.filler,
     registry: { store, registration },
     proposalParts: { owners: parts.owners, diffs: changes.diffs, commits, pullRequests: pullRequests.service },
@@ -120,6 +122,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     filler: WorkspaceFiller;
     registry: RepositoryRegistry;
     repositories: SessionRepositories;
+    preparedClones: PreparedClones;
     proposalParts: ProposalParts;
   };
 }

@@ -45,7 +45,8 @@ const COLUMNS: Columns<StoredTenant> = {
 /** Reads the `id` and `state` of all tenants that have a row. */
 export const READ_STATES = "SELECT id, state FROM tenants";
 /** @reads members, sessions, files: counts them at one moment. */
-const TOTALS = `SELECT (SELECT count(*) FROM members WHERE removed = 0) AS members, (SELECT count(*) FROM sessions) AS sessions,
+const TOTALS = `SELECT (SELECT count(*) FROM members WHERE removed = 0) AS members,
+  (SELECT count(*) FROM sessions WHERE is_copying = 0) AS sessions,
   count(*) AS files, coalesce(sum(size), 0) AS "fileBytes" FROM files WHERE deleted_at IS NULL`;
 
 /** Reads tenants. One that a token has created has no row until an operator changes it. */

@@ -12,6 +12,7 @@ import type { SessionCall } from "../session-call.ts";
 import { type SessionRecord, toSession } from "../session-record.ts";
 import { type EventStreams, SSE_TYPE } from "./event-streams.ts";
 import type { SessionForker } from "./forking/session-forker.ts";
+import type { PreparedSessions } from "./prepared-sessions.ts";
 import type { SessionsService } from "./sessions-service.ts";
 import type { TurnsService } from "./turns-service.ts";
 
@@ -177,4 +178,27 @@ function accepted<Body>(body: Body) {
 /** Stores the answer of a request that changes a session with the change. */
 function keepVersioned(call: SessionCall) {
   return (record: SessionRecord) => call.keepAnswer(versioned(record.version, toSession(record)));
+}
+
+/** REST operations of `/api/v1/prepared-session`. */
+export class PreparedSessionOperations implements rest.PreparedSessionOperations<SessionCall> {
+  readonly #sessions: Pick<SessionsService, "plan">;
+  readonly #prepared: PreparedSessions;
+
+  constructor(sessions: Pick<SessionsService, "plan">, prepared: PreparedSessions) {
+    this.#sessions = sessions;
+    this.#prepared = prepared;
+  }
+
+  async prepare({ body }: rest.PreparedSessionPrepareInput, call: SessionCall) {
+    await this.#prepared.route(call);
+    this.#prepared.prepare(call, await this.#sessions.plan(body, call));
+    return { status: 204 } as const;
+  }
+
+  async discard(_input: rest.PreparedSessionDiscardInput, call: SessionCall) {
+    await this.#prepared.route(call);
+    this.#prepared.discard(call);
+    return { status: 204 } as const;
+  }
 }

@@ -21,8 +21,6 @@ import { isConditionFailure } from "../../../packages/event-log/storage-error.ts
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
 import type { Catalogues } from "../../agents/catalogue.ts";
 import type { FirstTurn } from "../../agents/model/session-title.ts";
-import type { Podium } from "../../agents/podium/podium.ts";
-import type { CreditLedger } from "../../billing/credit-ledger.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import { checkSettingFields } from "../../core/request/known-fields.ts";
@@ -40,7 +38,6 @@ import { committedSession, type SessionFilter, type SessionList } from "../direc
 import { sessionNotFound } from "../errors.ts";
 import { sessionBranch } from "../git/session-branch.ts";
 import { readFirstPrompt, readLatestPrompts, upToDateQuery } from "../history/history.ts";
-import type { CopyRemover } from "../homes/copy-remover.ts";
 import { audienceOf, type Broadcaster } from "../log/broadcaster.ts";
 import type { SessionLog } from "../log/session-log.ts";
 import type { McpServers } from "../mcp/mcp-servers.ts";
@@ -52,6 +49,8 @@ import { chosenRepository, type SessionDefaults, type SessionRepositories } from
 import type { SessionServices } from "../session-services.ts";
 import { readSession, replaceName, updateSession } from "../session-store.ts";
 import { initialSettingsEvents } from "./initial-settings.ts";
+import type { PreparedSessions, SessionPlan } from "./prepared-sessions.ts";
+import type { SessionRemover } from "./session-remover.ts";
 import { type AccessChanges, requireSharing } from "./sharing/access-changes.ts";
 import type { AttemptAccess } from "./sharing/attempt-access.ts";
 
@@ -66,7 +65,6 @@ export interface SessionsServiceOptions extends Pick<SessionServices, "storage" 
   activity: Pick<ActivityFeed, "changed" | "deleted">;
   /** Asks a model to name a session after its first turn. Returns null if there is no model. */
   titleFor: (tenantId: string, session: SessionRecord, turn: FirstTurn, signal: AbortSignal) => Promise<string | null>;
-  credits: Pick<CreditLedger, "releaseSession">;
   repositories: SessionRepositories;
   scopeOf: InitialScope;
   approvers: Pick<Approvers, "admit">;
@@ -76,14 +74,14 @@ export interface SessionsServiceOptions extends Pick<SessionServices, "storage" 
   defaultVisibility: (tenantId: string) => Promise<SessionVisibility>;
   accessChanges: Pick<AccessChanges, "statementsFor" | "announce">;
   attemptAccess: Pick<AttemptAccess, "exclusively" | "follow">;
-  copies: Pick<CopyRemover, "after">;
-  configuration: { forgetSession(tenantId: string, sessionId: string): Promise<void> };
-  /** Null if no agents run on Podium. */
-  podium: Podium | null;
+  remover: SessionRemover;
+  prepared: Pick<PreparedSessions, "route" | "take">;
 }
 
 /** Returns statements for the transaction that stores a session. */
 type AlsoStore = (record: SessionRecord) => Statement[];
+
+type Preset = Partial<Pick<SessionRecord, "id" | "cwd" | "inPlaceFolder" | "restrictions">>;
 
 /** A session directly after a change. */
 export interface VersionedSession {
@@ -109,12 +107,21 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
    * @param preset the ID of the session, its restrictions, or the folder on the client's machine that it is opened for
    * @param also returns further statements of the same transaction
    */
-  async createSession(
-    { name, branchHint, projectId, metadata, settings, instructions, ...given }: CreateSessionReceived,
+  async createSession(message: CreateSessionReceived, call: SessionCall, preset?: Preset, also: AlsoStore = () => []) {
+    const prepared = preset === undefined && !call.isAutomatic ? this.#options.prepared : null;
+    await prepared?.route(call);
+    const plan = await this.plan(message, call, preset);
+    const withServers: AlsoStore = (record) => [...plan.storeServers(record.id), ...also(record)];
+    const runtime = (await prepared?.take(call, plan, withServers)) ?? (await this.#create(call, plan.session, plan.events, withServers));
+    return { session: await this.announceCreation(call, runtime) };
+  }
+
+  /** Checks the request for a new session, and applies the defaults. Changes nothing. */
+  async plan(
+    { name, branchHint, projectId, metadata, settings, instructions, ...given }: Omit<CreateSessionReceived, "type">,
     call: SessionCall,
-    preset?: Partial<Pick<SessionRecord, "id" | "cwd" | "inPlaceFolder" | "restrictions">>,
-    also: AlsoStore = () => [],
-  ) {
+    preset?: Preset,
+  ): Promise<SessionPlan & { readonly storeServers: (sessionId: string) => Statement[] }> {
     checkSettingFields(settings);
     const { tenantId, userId } = call.membership;
     const { catalogues, repositories, defaultsOf, approvers } = this.#options;
@@ -127,8 +134,8 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     const wanted = chosenRepository(given, defaults);
     const repository = wanted.repository == null ? null : await repositories.find(tenantId, wanted.repository);
     const naming = wanted.source == null ? null : await repositories.branchNaming(tenantId, wanted.source.repositoryId, userId);
-    const branch = sessionBranch(branchHint ?? (name === DEFAULT_NAME ? "" : name), id, naming);
-    const source = wanted.source == null ? null : await repositories.findSource(tenantId, wanted.source, branch);
+    const branchOf = (sessionId: string) => sessionBranch(branchHint ?? (name === DEFAULT_NAME ? "" : name), sessionId, naming);
+    const source = wanted.source == null ? null : await repositories.findSource(tenantId, wanted.source, branchOf(id));
     const storeServers = await this.#options.mcpServers.forNewSession(call, agentType, given);
     const about = {
       id,
@@ -142,9 +149,8 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
       ...preset,
     };
     const session = { agentType, repository, ...about, createdBy: userId, credentialScope: await this.#options.scopeOf(call, agentType) };
-    const withServers: AlsoStore = (record) => [...storeServers(record.id), ...also(record)];
-    const runtime = await this.#create(call, session, initialSettingsEvents({ agentType, settings, userId }, defaults), withServers);
-    return { session: await this.announceCreation(call, runtime) };
+    const hasServers = Object.keys(given.mcpServers ?? {}).length + (given.mcpServerNames?.length ?? 0) > 0;
+    return { session, events: initialSettingsEvents({ agentType, settings, userId }, defaults), hasServers, storeServers, branchOf };
   }
 
   /** Returns the agent of a session that the gateway creates for somebody who has named none: that of the project, or the default one. */
@@ -288,11 +294,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     }
     const begin = () => {
       checkSession(preconditions, session);
-      session.deletion ??= this.#remove(call).catch((error: unknown) => {
-        session.deletion = null;
-        throw error;
-      });
-      return { deletion: session.deletion };
+      return { deletion: this.#options.remover.remove(call) };
     };
     // Preconditions refer to the version after the changes that are under way.
     const { deletion } = hasPreconditions(preconditions) ? await this.#changes.run(sessionId, async () => begin()) : begin();
@@ -403,29 +405,6 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     const result = { session: toSession(record), version: record.version };
     if (isAboutAccess) await Promise.all([accessChanges.announce(tenantId, call.session, readers), attempts?.announce()]);
     return result;
-  }
-
-  async #remove(call: SessionCall): Promise<void> {
-    const { session, actor } = call;
-    const { tenantId } = call.membership;
-    const { storage, sessions, repositories, copies, credits, configuration, podium, logger } = this.#options;
-    const { id } = session.record;
-    await session.close("deleted");
-    await repositories.end(id);
-    // The end of its turn is charged, and must precede the deletion in the journal.
-    await session.log.whenPersisted();
-    // Record the deletion first, so that a gateway that is killed here completes it after its restart.
-    await copies.after(call, "deleted", () => session.log.recordDeletion(actor));
-    await credits
-      .releaseSession(tenantId, id)
-      .catch((error: unknown) => logger.warn({ tenantId, sessionId: id, error }, "releasing credits failed"));
-    sessions.forget(tenantId, id);
-    void configuration.forgetSession(tenantId, id);
-    podium?.records.releaseSession(id).catch((error: unknown) => {
-      logger.warn({ tenantId, sessionId: id, error }, "deleting the instance of a session on Podium failed");
-    });
-    await storage.release({ kind: "session", sessionId: id });
-    await storage.applyWal({ sessionId: id });
   }
 
   /** Sends an event about a session to the other connections that can see it. */

@@ -87,6 +87,7 @@ export class SessionLoader {
   /** Does for a session that was claimed what `settleAll` does for all. @throws GatewayError SESSION_NOT_FOUND for an incomplete fork */
   async #settleClaimed(tenantId: string, row: StoredSession, lastSeq: number): Promise<void> {
     if (!row.isCopying) return this.#releaseCredits(tenantId, row.id);
+    this.#services.hosts.discard(row.id);
     await new SessionLog(this.#services.eventLog, tenantId, row.id, lastSeq).recordDeletion(BY_GATEWAY);
     throw sessionNotFound(row.id);
   }
@@ -107,10 +108,11 @@ export class SessionLoader {
     );
   }
 
-  /** Deletes the forks that an earlier process has begun. Nobody was notified of them. */
+  /** Deletes the forks that an earlier process has begun, and the sessions that it has prepared. Nobody was notified of them. */
   async #deleteIncomplete(tenantId: string): Promise<void> {
-    const { storage, eventLog, logger } = this.#services;
+    const { storage, eventLog, hosts, logger } = this.#services;
     for (const { id } of await incompleteForks(storage, tenantId)) {
+      hosts.discard(id);
       const deleting = new SessionLog(eventLog, tenantId, id, 0).recordDeletion(BY_GATEWAY);
       await deleting.catch((error: unknown) => logger.warn({ tenantId, sessionId: id, error }, "deleting an incomplete fork failed"));
     }

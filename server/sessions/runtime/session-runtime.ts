@@ -229,7 +229,8 @@ export class SessionRuntime {
 
   /** Whether the session can be dropped from memory without losing state. */
   get canUnload(): boolean {
-    return this.#loop.state.queue.length === 0 && this.runningRequests === 0 && this.isSettled;
+    const { queue, isPrepared } = this.#loop.state;
+    return queue.length === 0 && !isPrepared && this.runningRequests === 0 && this.isSettled;
   }
 
   /** Whether nothing runs, and everything is committed, including the queued turns. */
@@ -436,6 +437,11 @@ export class SessionRuntime {
   /** Ends the terminals of the session. Never rejects. */
   endProcesses(): Promise<void> {
     return this.#services.hosts.endProcesses(this.record.id);
+  }
+
+  /** See `SessionState.isPrepared`. A prepared session stays in memory. */
+  setPrepared(isPrepared: boolean): void {
+    this.#loop.dispatch({ kind: "prepared", isPrepared });
   }
 
   /** Starts no further turn. Queued turns wait for the next gateway. */

@@ -23,6 +23,13 @@ test("agent.starting is not logged after the start", () => {
   expect(play({ kind: "accepted", turn: TURN }, { kind: "stop", userId: "ann" }, STARTING).events).toEqual([]);
 });
 
+test("the agent of a prepared session starts no turn", () => {
+  const started: Input[] = [{ kind: "prepared", isPrepared: true }, { kind: "activate" }, { kind: "activated" }];
+  const activity: Input = { kind: "unprompted_activity", turnId: "t1" };
+  expect(play(...started, activity).events).toEqual([]);
+  expect(play(...started, { kind: "prepared", isPrepared: false }, activity).events[0]?.type).toBe("turn_started");
+});
+
 test("text of a steer message before the agent is ready is added to the prompt", () => {
   const { effects } = play({ kind: "accepted", turn: TURN }, { kind: "steer", content: "Softly.", userId: "ann" }, { kind: "activated" });
   expect(effects).toEqual([{ kind: "prompt", turn: { ...TURN, text: "Mend it.\n\nSoftly." } }]);

@@ -38,8 +38,8 @@ export function startUnpromptedTurn(
   { turnId, chargedTo }: { turnId: string; chargedTo?: string | undefined },
   now: number,
 ): void {
-  const { status, active, closing } = builder.state;
-  if (status !== "ready" || active !== null || closing !== null) return;
+  const { status, active, closing, isPrepared } = builder.state;
+  if (status !== "ready" || active !== null || closing !== null || isPrepared) return;
   builder.begin({ turnId, text: "", userId: SYSTEM_USER, position: 0, startedBy: "agent", ...omitUndefined({ chargedTo }) }, now);
   promptActive(builder);
 }

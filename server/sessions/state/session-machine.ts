@@ -86,6 +86,7 @@ export type Input =
   | { readonly kind: "close"; readonly reason: ClosingReason }
   | { readonly kind: "drain" }
   | { readonly kind: "hold"; readonly isHeld: boolean }
+  | { readonly kind: "prepared"; readonly isPrepared: boolean }
   | { readonly kind: "reopen" };
 
 /** Settings or commands reported by the agent. */
@@ -196,6 +197,9 @@ function apply(builder: StepBuilder, input: Input, now: number): void {
       break;
     case "hold":
       builder.set({ isHeld: input.isHeld });
+      break;
+    case "prepared":
+      builder.set({ isPrepared: input.isPrepared });
       break;
     case "reopen":
       if (builder.state.closing !== "deleted") builder.set({ closing: null });

@@ -71,6 +71,8 @@ export interface SessionState {
   readonly isDraining: boolean;
   /** Whether the workspace is being changed between two turns, for example by a commit. Turns are queued meanwhile. */
   readonly isHeld: boolean;
+  /** Whether the session is prepared, and not created yet. Activity of its agent then waits for the first turn. */
+  readonly isPrepared: boolean;
   /** Number of times the agent was started. Identifies the latest start. */
   readonly activations: number;
   /** Whether the agent that is starting was requested independently of a turn. */
@@ -138,6 +140,7 @@ export function initialState(
     closing,
     isDraining: false,
     isHeld: false,
+    isPrepared: false,
     activations: 0,
     isAgentWanted: false,
     isAgentOutdated: false,

@@ -75,6 +75,7 @@ export default {
       return { path };
     },
     "Sessions.create": () => ({ body: { agentType: "echo" } }),
+    "PreparedSession.prepare": () => ({ body: { agentType: "echo" } }),
     create_session: () => ({ body: { agentType: "echo" } }),
     "Sessions.messages": ended,
     "Sessions.events": ended,

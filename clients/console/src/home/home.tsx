@@ -39,6 +39,7 @@ const SourceBar = lazy(async () => (await loadSources()).SourceBar, true);
 const WorkplaceNote = lazy(async () => (await loadSources()).WorkplaceNote, true);
 const RepositorySetupCard = lazy(async () => (await import("../repositories/setup-card.tsx")).RepositorySetupCard, true);
 const FirstSteps = lazy(async () => (await import("./first-steps.tsx")).FirstSteps, true);
+const TaskPreparation = lazy(async () => (await import("./task-preparation.tsx")).TaskPreparation, true);
 const CompareTask = lazy(async () => (await import("../comparisons/compare-task.tsx")).CompareTask, true);
 const OpenComparisons = lazy(async () => (await import("../comparisons/open-comparisons.tsx")).OpenComparisons, true);
 const SetupOffer = lazy(async () => (await import("../setup/setup-offer.tsx")).SetupOffer, true);
@@ -179,6 +180,7 @@ function NewTask(): JSX.Element {
           </Button>
         </Composer>
       </div>
+      {!isComparing && may("session:write") && <TaskPreparation draft={DRAFT} optionsOf={optionsOf} />}
       {isComparing && chosen !== undefined && (
         <CompareTask draft={DRAFT} agentType={chosen.agentType} optionsOf={optionsOf} onClose={() => setComparing(false)} />
       )}

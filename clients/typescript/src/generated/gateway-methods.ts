@@ -27,7 +27,7 @@ export abstract class GatewayMethods {
   }
 
   /**
-   * Creates a session. The agent is not started yet; the first turn starts it.
+   * Creates a session. Its agent starts with the first turn, unless the session was prepared by `PUT /api/v1/prepared-session`.
    *
    * Requires `session:create`. The reply is `session_created`.
    */

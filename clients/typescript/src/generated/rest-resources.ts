@@ -566,6 +566,12 @@ export interface SessionsForkParams {
   readonly body: Fork;
 }
 
+export interface PreparedSessionPrepareParams {
+  readonly body: NewSession;
+}
+
+export type PreparedSessionDiscardParams = Record<never, never>;
+
 export interface TurnsRunParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
@@ -2796,7 +2802,7 @@ export class SessionsRest {
   }
 
   /**
-   * Creates a session. Its agent starts with the first turn. Fails with `AGENT_NOT_FOUND` if the agent type is unknown.
+   * Creates a session. Its agent starts with the first turn, unless the session was prepared. Fails with `AGENT_NOT_FOUND` if the agent type is unknown.
    *
    * Requires `session:create`. `POST /api/v1/sessions`.
    */
@@ -2954,6 +2960,38 @@ export class SessionsRest {
    */
   fork(input: SessionsForkParams, options?: RequestOptions): Promise<Answer<Session>> {
     return this.#rest.request<Session>({"method":"POST","path":"/api/v1/sessions/{sessionId}/fork","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"},"statuses":[201]}, input, options);
+  }
+}
+
+export class PreparedSessionRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Prepares the session that the caller is about to create. Call it while a person types the first task. The server may clone the
+   * repository and start the agent in the background, but runs no program of the repository. Fails as creating the session would.
+   *
+   * A user has one prepared session, which nobody can see. A request with the same fields keeps it for another `preparedSessionLifetime`,
+   * and one with other fields replaces it. The user's next new session with the same fields takes it over, unless the repository or the
+   * tenant's settings have changed meanwhile. That session may have events and a running agent when it is created. `name`, `branchHint`,
+   * `metadata` and `visibility` are only checked here: those of the creation apply.
+   *
+   * Requires `session:create` and `session:write`. `PUT /api/v1/prepared-session`.
+   */
+  prepare(input: PreparedSessionPrepareParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"PUT","path":"/api/v1/prepared-session","body":"none","statuses":[204]}, input, options);
+  }
+
+  /**
+   * Discards the caller's prepared session before it expires. Also succeeds if there is none.
+   *
+   * Requires `session:create`. `DELETE /api/v1/prepared-session`.
+   */
+  discard(input: PreparedSessionDiscardParams = {}, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/prepared-session","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -6251,6 +6289,7 @@ export class RestResources {
   readonly audit: AuditRest;
   readonly journal: JournalRest;
   readonly sessions: SessionsRest;
+  readonly preparedSession: PreparedSessionRest;
   readonly turns: TurnsRest;
   readonly activity: ActivityRest;
   readonly agUi: AgUiRest;
@@ -6327,6 +6366,7 @@ export class RestResources {
     this.audit = new AuditRest(rest);
     this.journal = new JournalRest(rest);
     this.sessions = new SessionsRest(rest);
+    this.preparedSession = new PreparedSessionRest(rest);
     this.turns = new TurnsRest(rest);
     this.activity = new ActivityRest(rest);
     this.agUi = new AgUiRest(rest);

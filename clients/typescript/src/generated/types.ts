@@ -1894,7 +1894,7 @@ export interface Cost {
 /** Non-negative integer. */
 export type Count = number;
 
-/** Creates a session. The agent is not started yet; the first turn starts it. */
+/** Creates a session. Its agent starts with the first turn, unless the session was prepared by `PUT /api/v1/prepared-session`. */
 export interface CreateSession {
   type: "create_session";
   /** Correlation ID. The reply or error echoes it. */

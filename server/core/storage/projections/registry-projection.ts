@@ -4,6 +4,7 @@ import { accountingStatements } from "../credit-entries.ts";
 import { type Actor, journalEntry } from "../journal-entry.ts";
 import { type KeptAnswer, storeLoggedAnswer } from "../kept-answer.ts";
 import type { Statement } from "../requests.ts";
+import { IS_PREPARED } from "../session-visibility.ts";
 import type { DatabasePool, OpenDatabase } from "../sqlite/database-pool.ts";
 import { journalStatements, recordedEvents } from "./session-entries.ts";
 import { addSection, isGap, type SessionTotals, type StoredTotals, totalsOf } from "./session-totals.ts";
@@ -65,10 +66,22 @@ export function updateTotals(session: Omit<ProjectedSession, "epoch"> & { epoch:
   return { sql: UPDATE, params: [status, lastSeq, updatedAt, queuedTurns, epoch, inputTokens, outputTokens, ...costs, sessionId] };
 }
 
-/** Returns the statement that removes the row of a session, and the one that records it. */
-export function deletionOf(sessionId: string, actor: Actor): [Statement, Statement] {
+/**
+ * Returns the statements that remove the row of a session, and record it. A prepared session leaves nothing: neither an entry, nor the row
+ * that a trigger keeps of a private one.
+ *
+ * @param entries precede that of the deletion
+ */
+export function deletionOf(sessionId: string, actor: Actor, entries: readonly Statement[] = []): Statement[] {
   const deleted = { type: "session.deleted", subject: `sessions/${sessionId}`, data: {}, before: {}, after: null } as const;
-  return [{ sql: "DELETE FROM sessions WHERE id = ?", params: [sessionId] }, journalEntry(actor, deleted)];
+  const params = [sessionId];
+  return [
+    { sql: `UPDATE sessions SET visibility = 'tenant' WHERE id = ? AND ${IS_PREPARED}`, params },
+    { sql: `DELETE FROM sessions WHERE id = ? AND ${IS_PREPARED}`, params },
+    { sql: "DELETE FROM sessions WHERE id = ?", params },
+    ...entries,
+    journalEntry(actor, deleted),
+  ];
 }
 
 /** Returns undefined if the tenant was removed, or in a cluster, whose commits carry these changes themselves. */
@@ -150,9 +163,7 @@ export function unregisterSession(
   if (registry === undefined) return;
   registry.transaction(() => {
     const { entries, accounts } = newEntries(registry, sessionId, sections);
-    insert(registry, accounts);
-    const [removal, entry] = deletionOf(sessionId, actor);
-    insert(registry, [removal, ...entries, entry]);
+    insert(registry, [...accounts, ...deletionOf(sessionId, actor, entries)]);
   });
   pool.recorded.add(tenantId);
 }

@@ -33,6 +33,22 @@ const OMITTED_NAME = new RegExp(`^(${OMITTED.join("|").replaceAll(".", "\\.").re
  * @returns sentences about what was not copied
  */
 export async function copyAgentFiles(folder: string, clone: string, signal: AbortSignal): Promise<string[]> {
+  const { files, failed } = await findAgentFiles(folder, signal, clone);
+  // First, so that an interrupted copy leaves nothing that git shows.
+  await excludeFiles(
+    clone,
+    files.map(({ path }) => path),
+  );
+  for (const { path, mode } of files) {
+    const content = await readFile(join(folder, path)).catch(() => null);
+    if (content === null || (await writeWorkspaceFile(clone, path, content, mode).catch(nullIfOutside)) === null) failed.push(path);
+  }
+  const cause = "they are not readable files, or exceed the limits of copyFiles";
+  return failed.length === 0 ? [] : [`Files of agents were not copied, because ${cause}: ${abbreviatedPaths(failed)}.`];
+}
+
+/** Lists the files that `copyAgentFiles` copies, and those that it cannot. @param clone its files are left out */
+export async function findAgentFiles(folder: string, signal: AbortSignal, clone?: string) {
   const patterns = [...FILES, ...FOLDERS, ...FOLDERS.map((name) => `${name}/**`)].map((pattern) => `**/${pattern}`);
   // Git then also lists ignored files, without entering other ignored folders.
   const rules = [...patterns.map((pattern) => `!${pattern}`), ...OMITTED].map((rule) => `--exclude=${rule}`);
@@ -43,7 +59,7 @@ export async function copyAgentFiles(folder: string, clone: string, signal: Abor
   for (const [index, listed] of pending.entries()) {
     signal.throwIfAborted();
     const [path, source] = [relative(folder, join(folder, listed)), join(folder, listed)];
-    if ((await statWorkspaceEntry(clone, path))?.isDirectory() === false) continue;
+    if (clone !== undefined && (await statWorkspaceEntry(clone, path))?.isDirectory() === false) continue;
     // A skill may be a stranger's, so its own links lead only to texts.
     const isFollowed = depthInSetup(path) <= 2 || (await realpath(source).catch(() => "")).endsWith(".md");
     const facts = await (isFollowed ? stat : lstat)(source).catch(() => null);
@@ -56,17 +72,7 @@ export async function copyAgentFiles(folder: string, clone: string, signal: Abor
       bytes += facts.size;
     } else failed.push(path);
   }
-  // First, so that an interrupted copy leaves nothing that git shows.
-  await excludeFiles(
-    clone,
-    files.map(({ path }) => path),
-  );
-  for (const { path, mode } of files) {
-    const content = await readFile(join(folder, path)).catch(() => null);
-    if (content === null || (await writeWorkspaceFile(clone, path, content, mode).catch(nullIfOutside)) === null) failed.push(path);
-  }
-  const cause = "they are not readable files, or exceed the limits of copyFiles";
-  return failed.length === 0 ? [] : [`Files of agents were not copied, because ${cause}: ${abbreviatedPaths(failed)}.`];
+  return { files, failed };
 }
 
 /** Returns the number of names that follow the first listed one in a path; -1 if it has none. Pure. */

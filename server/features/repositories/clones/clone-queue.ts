@@ -64,13 +64,17 @@ export class CloneQueue {
     await Promise.all([...this.#running.keys()].map((sessionId) => this.end(sessionId)));
   }
 
-  /** Clones the repository of a session, unless that is running already. Resolves like `RunningClone.done`, and never rejects. */
-  run(tenantId: string, sessionId: string): Promise<string | null> {
+  /**
+   * Clones the repository of a session, unless that is running already. Resolves like `RunningClone.done`, and never rejects.
+   *
+   * @param isPrepared whether nobody waits for it yet. It then takes no place of the tenant's other clones
+   */
+  run(tenantId: string, sessionId: string, isPrepared = false): Promise<string | null> {
     const running = this.#running.get(sessionId);
     if (running !== undefined) return running.done;
     if (this.#isClosing) return Promise.resolve(CANCELLED);
     const stop = new AbortController();
-    const done = this.#queueOf(tenantId)
+    const done = this.#queueOf(isPrepared ? `${tenantId}/prepared` : tenantId)
       .execute(({ signal }) => this.#cloneAndReport(tenantId, sessionId, signal), stop.signal)
       // Only a clone that was stopped while it waited.
       .catch(() => CANCELLED)
@@ -79,9 +83,9 @@ export class CloneQueue {
     return done;
   }
 
-  #queueOf(tenantId: string): BulkheadPolicy {
-    const queue = this.#queues.get(tenantId) ?? bulkhead(CLONES_AT_ONCE, Number.POSITIVE_INFINITY);
-    this.#queues.set(tenantId, queue);
+  #queueOf(key: string): BulkheadPolicy {
+    const queue = this.#queues.get(key) ?? bulkhead(CLONES_AT_ONCE, Number.POSITIVE_INFINITY);
+    this.#queues.set(key, queue);
     return queue;
   }
 

@@ -48,7 +48,8 @@ export async function copyFiles(
   ];
 }
 
-async function ignoredFiles(folder: string, patterns: readonly string[], signal: AbortSignal): Promise<string[]> {
+/** Lists the ignored files of a folder that some patterns name. */
+export async function ignoredFiles(folder: string, patterns: readonly string[], signal: AbortSignal): Promise<string[]> {
   if (patterns.length === 0) return [];
   const named = await IgnoreRules.parse(patterns.join("\n"));
   const args = ["ls-files", "--others", "--ignored", "--exclude-standard", "-z"];

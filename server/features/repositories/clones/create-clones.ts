@@ -46,11 +46,12 @@ export function createClones(
   return {
     service: clones,
     filler,
+    queue,
     stop: () => clones.close(),
     tenantsToStart: () => tenantsUsingRepository(storage),
     startTenant: (tenantId: string) => clones.resume(tenantId),
     async closeTenant(tenantId: string) {
       await Promise.all((await directory.ofTenant(tenantId)).map(({ record }) => clones.end(record.id)));
     },
-  } satisfies Module & { service: SessionClones; filler: WorkspaceFiller };
+  } satisfies Module & { service: SessionClones; filler: WorkspaceFiller; queue: CloneQueue };
 }

@@ -157,7 +157,11 @@ function isPageOf(page: string, url: string): boolean {
 }
 
 /** Lists refs of a repository at a server; null if it does not answer. */
-function listRefs({ gitAccess }: SourceFinderOptions, remote: Remote, names: readonly string[]): Promise<string | null> {
+export function listRefs(
+  { gitAccess }: Pick<SourceFinderOptions, "gitAccess">,
+  remote: Remote,
+  names: readonly string[],
+): Promise<string | null> {
   const signal = AbortSignal.timeout(LIST_MS);
   return gitAccess
     .forGateway(remote, ({ url, environment }) =>
@@ -180,6 +184,7 @@ async function hasRef(git: Git, ref: string): Promise<boolean> {
   return false;
 }
 
-function fullNames(ref: string): string[] {
+/** Returns the refs that the name of a branch or tag can stand for. Pure. */
+export function fullNames(ref: string): string[] {
   return [`refs/heads/${ref}`, `refs/tags/${ref}`];
 }

@@ -162,7 +162,7 @@ function takenError(record: SessionRecord, refs: PlaceRefs, name: string): Gatew
 }
 
 /** Renames a branch, also if it is not checked out. Does nothing if it was deleted. Runs no program of the workspace. @throws GitError */
-async function renameInClone({ sandbox, workspace }: GitPlace, former: string, name: string): Promise<void> {
+export async function renameInClone({ sandbox, workspace }: GitPlace, former: string, name: string): Promise<void> {
   const git = new Git(sandbox, workspace, {
     GIT_DIR: join(workspace, ".git"),
     GIT_ALLOW_PROTOCOL: "none",

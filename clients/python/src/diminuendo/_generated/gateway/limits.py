@@ -278,6 +278,9 @@ AGENT_IDLE: Final = 600000
 `idleMs`. In ms.
 """
 
+PREPARED_SESSION_LIFETIME: Final = 180000
+"""Time after the last request for a prepared session at which it is discarded. In ms."""
+
 AGENT_BACKGROUND: Final = 7200000
 """Maximum time by which the background work of an agent program, such as a running command, delays its shutdown after `agentIdle`. The
 agent catalogue can override it with `backgroundMs`. In ms.

@@ -768,7 +768,7 @@ class SessionsOperations:
         mcp_servers: Optional[Mapping[str, McpServerConfig]] = None,
         mcp_server_names: Optional[Sequence[McpServerName]] = None,
     ) -> Versioned[Session]:
-        """Creates a session. Its agent starts with the first turn. Fails with `AGENT_NOT_FOUND` if the agent type is unknown.
+        """Creates a session. Its agent starts with the first turn, unless the session was prepared. Fails with `AGENT_NOT_FOUND` if the agent type is unknown.
 
         `POST /api/v1/sessions`. Requires `session:create`.
 
@@ -1533,6 +1533,95 @@ class SessionsOperations:
         )
         answer = await self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+
+class PreparedSessionOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def prepare(
+        self,
+        *,
+        agent_type: Optional[AgentType] = None,
+        name: Optional[SessionName] = None,
+        visibility: Optional[SessionVisibility] = None,
+        project_id: Optional[ProjectId] = None,
+        repository: Union[Optional[RepositoryReference], Unset] = UNSET,
+        source: Optional[SourceReference] = None,
+        branch_hint: Optional[SessionName] = None,
+        settings: Optional[SettingValues] = None,
+        metadata: Optional[Mapping[str, Any]] = None,
+        instructions: Optional[SessionInstructions] = None,
+        mcp_servers: Optional[Mapping[str, McpServerConfig]] = None,
+        mcp_server_names: Optional[Sequence[McpServerName]] = None,
+    ) -> None:
+        """Prepares the session that the caller is about to create. Call it while a person types the first task. The server may clone the
+        repository and start the agent in the background, but runs no program of the repository. Fails as creating the session would.
+
+        A user has one prepared session, which nobody can see. A request with the same fields keeps it for another `preparedSessionLifetime`,
+        and one with other fields replaces it. The user's next new session with the same fields takes it over, unless the repository or the
+        tenant's settings have changed meanwhile. That session may have events and a running agent when it is created. `name`, `branchHint`,
+        `metadata` and `visibility` are only checked here: those of the creation apply.
+
+        `PUT /api/v1/prepared-session`. Requires `session:create` and `session:write`.
+
+        Arguments:
+
+        - agent_type: Agent type to run, as listed by `GET /api/v1/agents`. Required unless the project has a default.
+        - name: Display name of the session. A session without one is named after the first line of its first prompt.
+        - visibility: Audience of the session. By default the tenant's setting `sessions.defaultVisibility`, or else `tenant`.
+        - project_id: Project that the session belongs to.
+        - repository: Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
+          not connected, and with `NOT_FOUND` if the repository does not exist.
+        - source: Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.
+        - branch_hint: Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
+          repository has its own branch.
+        - settings: Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
+          agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
+        - metadata: Custom data of the client. The gateway only stores it.
+        - instructions: Standing instructions for the agent, in addition to its own. They apply to every turn, and cannot be changed later.
+        - mcp_servers: MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
+          `INVALID_MESSAGE` if the agent cannot use one of them.
+        - mcp_server_names: Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
+          with `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/prepared-session",
+            statuses=[204],
+            body=gathered(
+                {},
+                {
+                    "agentType": agent_type,
+                    "name": name,
+                    "visibility": visibility,
+                    "projectId": project_id,
+                    "source": source,
+                    "branchHint": branch_hint,
+                    "settings": settings,
+                    "metadata": metadata,
+                    "instructions": instructions,
+                    "mcpServers": mcp_servers,
+                    "mcpServerNames": mcp_server_names,
+                },
+                {
+                    "repository": repository,
+                },
+            ),
+        )
+        await self._requester.request(request)
+
+    async def discard(self) -> None:
+        """Discards the caller's prepared session before it expires. Also succeeds if there is none.
+
+        `DELETE /api/v1/prepared-session`. Requires `session:create`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/prepared-session",
+            statuses=[204],
+        )
+        await self._requester.request(request)
 
 
 class TurnsOperations:
@@ -12989,6 +13078,7 @@ class GatewayOperations:
         self.audit = AuditOperations(requester)
         self.journal = JournalOperations(requester)
         self.sessions = SessionsOperations(requester)
+        self.prepared_session = PreparedSessionOperations(requester)
         self.turns = TurnsOperations(requester)
         self.activity = ActivityOperations(requester)
         self.ag_ui = AgUiOperations(requester)

@@ -3539,7 +3539,7 @@ McpServerName: TypeAlias = str
 
 
 class CreateSession(TypedDict):
-    """Creates a session. The agent is not started yet; the first turn starts it."""
+    """Creates a session. Its agent starts with the first turn, unless the session was prepared by `PUT /api/v1/prepared-session`."""
 
     type: Literal["create_session"]
     ref: NotRequired[Ref]

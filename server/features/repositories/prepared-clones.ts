@@ -1,0 +1,128 @@
+import { hash } from "node:crypto";
+import { existsSync } from "node:fs";
+import { lstat, stat } from "node:fs/promises";
+import { join, resolve } from "node:path";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { ModuleContext } from "../../core/modules/module.ts";
+import { namesIn } from "../../core/util/files.ts";
+import { parsedRecord } from "../../core/util/json.ts";
+import { readInside } from "../../files/workspace/workspace-path.ts";
+import { GitError } from "../../sessions/git/git.ts";
+import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
+import type { SessionGit } from "../../sessions/session-git.ts";
+import type { SessionRecord } from "../../sessions/session-record.ts";
+import type { PreparedRepositories } from "../../sessions/session-repositories.ts";
+import { findAgentFiles } from "./clones/agent-files.ts";
+import type { CloneQueue } from "./clones/clone-queue.ts";
+import { ignoredFiles } from "./clones/copy-files.ts";
+import { splitRecords, textOrNull } from "./clones/git-data.ts";
+import type { SessionClones } from "./clones/session-clones.ts";
+import { readSetup } from "./clones/setup-commands.ts";
+import { fullNames, listRefs } from "./clones/source-finder.ts";
+import { folderGit } from "./folders/folder-git.ts";
+import { folderSettings } from "./folders/user-git.ts";
+import { renameInClone } from "./remotes/branch-names.ts";
+import type { GitAccess } from "./remotes/git-access.ts";
+import type { Remote } from "./remotes/remote.ts";
+import type { Remotes } from "./remotes/remotes.ts";
+
+export interface PreparedClonesOptions extends Pick<ModuleContext, "storage" | "config"> {
+  readonly remotes: Pick<Remotes, "ofSession">;
+  readonly gitAccess: Pick<GitAccess, "forGateway">;
+  readonly clones: Pick<SessionClones, "keepUncommitted">;
+  readonly queue: Pick<CloneQueue, "run">;
+  readonly git: Pick<SessionGit, "sandboxes">;
+}
+
+/** Entries of a project by which agents start hooks, plugins or MCP servers. */
+const STARTED = [
+  ".mcp.json",
+  "opencode.json",
+  "opencode.jsonc",
+  ".codex",
+  ".cursor/hooks.json",
+  ".cursor/mcp.json",
+  ".gemini",
+  ".opencode",
+];
+/** Files that can also do so, unless they have only `PASSIVE_KEYS`. */
+const SETTINGS = [".claude/settings.json", ".claude/settings.local.json"];
+const PASSIVE_KEYS = ["$schema", "permissions", "model", "attribution", "includeCoAuthoredBy"];
+
+/** Clones repositories for sessions that are not created yet, and finds out whether such a clone is still current. */
+export class PreparedClones implements PreparedRepositories {
+  readonly #options: PreparedClonesOptions;
+
+  constructor(options: PreparedClonesOptions) {
+    this.#options = options;
+  }
+
+  async stateOf(tenantId: string, session: Pick<SessionRecord, "source" | "repository">): Promise<string | null> {
+    const { source, repository } = session;
+    if ((source?.pullRequest ?? source?.remote) !== undefined) return null;
+    const remote = await this.#options.remotes.ofSession(tenantId, session);
+    if (remote === null) return "";
+    if (remote.kind !== "folder") return listRefs(this.#options, remote, fullNames((source ?? repository)?.ref ?? ""));
+    return this.#stateOfFolder(remote, source?.includeUncommitted === true).catch((error: unknown) => {
+      if (error instanceof GitError) return null;
+      throw error;
+    });
+  }
+
+  async clone(session: SessionRuntime): ReturnType<PreparedRepositories["clone"]> {
+    const { storage, clones, queue } = this.#options;
+    const { id, source, repository } = session.record;
+    const { tenantId } = session.log;
+    if ((source ?? repository) === null) return "passive";
+    if (source?.includeUncommitted) await session.besideTurns(() => clones.keepUncommitted(tenantId, id, source));
+    if (session.deletion !== null || (await queue.run(tenantId, id, true)) !== null) return "failed";
+    return (await readSetup(storage.layout, id)) !== null || (await namesPrograms(storage.layout.workspace(id))) ? "active" : "passive";
+  }
+
+  async renameBranch({ record, log }: SessionRuntime, name: string): Promise<void> {
+    const former = record.source?.branch ?? name;
+    if (former !== name) await this.#options.git.sandboxes.reuse(log.tenantId, record, (place) => renameInClone(place, former, name));
+  }
+
+  /** Returns a hash of the refs and settings of a folder, and of the times of the files that a clone copies from it. */
+  async #stateOfFolder({ location: folder, copyFiles }: Remote, includeUncommitted: boolean): Promise<string> {
+    const git = folderGit(folder);
+    const signal = AbortSignal.timeout(LIMITS.checkpointTimeout);
+    const list = async (args: string[]) => splitRecords(await git.bytes(args, { signal }));
+    const ofGit = async () => {
+      const common = resolve(folder, await git.text(["rev-parse", "--git-common-dir"], { signal }));
+      const inside = async (name: string) => (await namesIn(join(common, name))).map((entry) => join(common, name, entry));
+      return [...(await inside("hooks")), ...(await inside("info"))];
+    };
+    const [refs, settings, index, ...paths] = await Promise.all([
+      textOrNull(git, ["show-ref", "--head"], signal),
+      folderSettings(folder),
+      includeUncommitted ? git.bytes(["ls-files", "--stage", "-z"], { signal }).then((entries) => hash("sha256", entries)) : null,
+      ofGit(),
+      ignoredFiles(folder, copyFiles, signal),
+      this.#options.config.devMode ? findAgentFiles(folder, signal).then(({ files }) => files.map(({ path }) => path)) : [],
+      includeUncommitted ? list(["ls-files", "--others", "--exclude-standard", "-z"]) : [],
+      includeUncommitted ? list(["diff-files", "--ignore-submodules=dirty", "--name-only", "-z"]) : [],
+    ]);
+    const files: string[] = [];
+    for (const path of paths.flat()) files.push(`${path} ${await stampOf(resolve(folder, path))}`);
+    return hash("sha256", JSON.stringify([refs, settings, index, files]));
+  }
+}
+
+/** Returns a text that changes with a file or a link, also if a program restores its size and modification time. */
+async function stampOf(path: string): Promise<string> {
+  const found = await Promise.all([lstat(path, { bigint: true }), stat(path, { bigint: true })].map((facts) => facts.catch(() => null)));
+  return found.map((facts) => facts && `${facts.ino} ${facts.size} ${facts.ctimeNs}`).join();
+}
+
+/** Whether an agent may run programs of a project when it starts there. Settings that cannot be read count as such. */
+async function namesPrograms(workspace: string): Promise<boolean> {
+  const exists = (path: string) => existsSync(join(workspace, path));
+  if (STARTED.some(exists)) return true;
+  for (const path of SETTINGS.filter(exists)) {
+    const settings = parsedRecord((await readInside(workspace, path, LIMITS.fileBytes).catch(() => null))?.toString() ?? "");
+    if (settings === null || Object.keys(settings).some((key) => !PASSIVE_KEYS.includes(key))) return true;
+  }
+  return false;
+}

@@ -1,0 +1,40 @@
+using TypeSpec.Http;
+using TypeSpec.OpenAPI;
+using Protocol;
+
+namespace Diminuendo;
+
+@route("/api/v1/prepared-session")
+@tag("Sessions")
+interface PreparedSession {
+  /**
+   * Prepares the session that the caller is about to create. Call it while a person types the first task. The server may clone the
+   * repository and start the agent in the background, but runs no program of the repository. Fails as creating the session would.
+   *
+   * A user has one prepared session, which nobody can see. A request with the same fields keeps it for another `preparedSessionLifetime`,
+   * and one with other fields replaces it. The user's next new session with the same fields takes it over, unless the repository or the
+   * tenant's settings have changed meanwhile. That session may have events and a running agent when it is created. `name`, `branchHint`,
+   * `metadata` and `visibility` are only checked here: those of the creation apply.
+   */
+  @summary("Prepares a session")
+  @put
+  @permission(Permission.sessionCreate, Permission.sessionWrite)
+  @raises(
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.AGENT_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.INVALID_STATE,
+    ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE
+  )
+  prepare(@body body: NewSession): Deleted | Problem;
+
+  /** Discards the caller's prepared session before it expires. Also succeeds if there is none. */
+  @summary("Discards the prepared session")
+  @delete
+  @permission(Permission.sessionCreate)
+  discard(): Deleted | Problem;
+}
+
+/** Rules for prepared sessions. */
+@requirements("rest-v3")
+enum PreparedSessionRules {
+  /** Preparing a session fails as creating it would, and lists no session. A session that is created afterwards has its own name. */
+  `REST-PREPARE-1`,
+}
