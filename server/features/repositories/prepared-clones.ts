@@ -7,6 +7,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { namesIn } from "../../core/util/files.ts";
 import { parsedRecord } from "../../core/util/json.ts";
 import { readInside } from "../../files/workspace/workspace-path.ts";
+import type { LaunchSettingsSource } from "../../sessions/agent/launch-settings.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionGit } from "../../sessions/session-git.ts";
@@ -48,6 +49,13 @@ const STARTED = [
 /** Files that can also do so, unless they have only `PASSIVE_KEYS`. */
 const SETTINGS = [".claude/settings.json", ".claude/settings.local.json"];
 const PASSIVE_KEYS = ["$schema", "permissions", "model", "attribution", "includeCoAuthoredBy"];
+
+/** Instruction for an agent that may have read the name of its branch before the task gave it another one. */
+const RENAMED_BRANCH = "The git branch may have been renamed since your start. Before you name it, run `git branch --show-current`.";
+
+/** Informs the agent of a prepared session, which is hidden from its creator without being an attempt, that its branch is not final. */
+export const branchOfPrepared: LaunchSettingsSource = async ({ session: { source, excludesCreator, attemptOf } }) =>
+  source !== null && excludesCreator && attemptOf === null ? { instructions: RENAMED_BRANCH } : {};
 
 /** Clones repositories for sessions that are not created yet, and finds out whether such a clone is still current. */
 export class PreparedClones implements PreparedRepositories {

@@ -16,7 +16,7 @@ import { DraftsOperations } from "./drafts/drafts-operations.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { FoldersOperations } from "./folders/folders-operations.ts";
 import { deleteRulesOf, PermissionRules } from "./permission-rules/permission-rules.ts";
-import { PreparedClones } from "./prepared-clones.ts";
+import { branchOfPrepared, PreparedClones } from "./prepared-clones.ts";
 import { pullRequestParts } from "./pull-requests/pull-requests-parts.ts";
 import { unpushedCommits } from "./pull-requests/push/folder-remote.ts";
 import type { ProposalParts } from "./pull-requests/unattended-proposals.ts";
@@ -67,6 +67,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     pullRequests: pullRequests.service,
   });
   parts.launchSettings.add(conventions.provide);
+  parts.launchSettings.add(branchOfPrepared);
 
   return {
     folders,
