@@ -40,8 +40,8 @@ export const LIMITS = {
   heartbeatInterval: 30000,
   /** Time without any frame or pong from the client after which a connection is closed. In ms. */
   silenceTimeout: 75000,
-  /** Maximum time for which an agent's text is buffered before it is sent as a `text_delta`. In ms. */
-  coalesceTime: 10,
+  /** Maximum time for which an agent's text is buffered before it is sent as a `text_delta`. The first piece after a pause is sent at once. In ms. */
+  coalesceTime: 50,
   /** Amount of buffered text that is sent as a `text_delta` without waiting for `coalesceTime`. In bytes. */
   coalesceBytes: 4096,
   /** Minimum time between two events of a progress bar: output that redraws its lines, or a tool call that replaces the same fields. In ms. */
@@ -162,7 +162,7 @@ export const LIMITS = {
   retoldBytes: 262144,
   /**
    * Time without output after which a turn ends once its agent has responded to the prompt, because some agents send text
-   * after their response. For an agent that sent nothing after its previous response, the time is `coalesceTime`. In ms.
+   * after their response. For an agent that sent nothing after its previous response, the time is 10 ms. In ms.
    */
   lastWordsQuiet: 100,
   /**

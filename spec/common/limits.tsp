@@ -62,8 +62,8 @@ enum Limit {
   /** Time without any frame or pong from the client after which a connection is closed. */
   @unit("ms") silenceTimeout: 75000,
 
-  /** Maximum time for which an agent's text is buffered before it is sent as a `text_delta`. */
-  @unit("ms") coalesceTime: 10,
+  /** Maximum time for which an agent's text is buffered before it is sent as a `text_delta`. The first piece after a pause is sent at once. */
+  @unit("ms") coalesceTime: 50,
 
   /** Amount of buffered text that is sent as a `text_delta` without waiting for `coalesceTime`. */
   @unit("bytes") coalesceBytes: 4096,
@@ -241,7 +241,7 @@ enum Limit {
 
   /**
    * Time without output after which a turn ends once its agent has responded to the prompt, because some agents send text
-   * after their response. For an agent that sent nothing after its previous response, the time is `coalesceTime`.
+   * after their response. For an agent that sent nothing after its previous response, the time is 10 ms.
    */
   @unit("ms") lastWordsQuiet: 100,
 

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { endOfSilentTurn, type SilentTurn } from "./turn-deadline.ts";
 
-const { lastWordsQuiet, lastWordsTime, unpromptedQuiet, unpromptedHold, coalesceTime, agentStopTimeout } = LIMITS;
+const { lastWordsQuiet, lastWordsTime, unpromptedQuiet, unpromptedHold, agentStopTimeout } = LIMITS;
 const answered: SilentTurn = {
   isAnswered: true,
   since: 1000,
@@ -18,7 +18,7 @@ test.each<[string, SilentTurn, number]>([
   ["an answer is waited on for a moment", answered, 1000 + lastWordsQuiet],
   ["what the agent adds makes the moment begin again", { ...answered, activeAt: 1050 }, 1050 + lastWordsQuiet],
   ["however much it adds, there is an end", { ...answered, activeAt: 5000 }, 1000 + lastWordsTime],
-  ["an agent that had nothing to add last time is hardly waited for", { ...answered, endsWithResponse: true }, 1000 + coalesceTime],
+  ["an agent that had nothing to add last time is hardly waited for", { ...answered, endsWithResponse: true }, 1010],
   ["tools that are open have until the end", { ...answered, hasOpenTools: true }, 1000 + lastWordsTime],
   ["unless somebody has stopped them", { ...answered, hasOpenTools: true, isCancelled: true }, 1000 + lastWordsQuiet],
   ["a turn of the agent's own ends when it is quiet", { ...own, activeAt: 2000 }, 2000 + unpromptedQuiet],

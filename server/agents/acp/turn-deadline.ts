@@ -1,5 +1,8 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 
+/** Replaces `lastWordsQuiet` for an agent that sent nothing after its last response, in ms. */
+const BRIEF_QUIET_MS = 10;
+
 /** State of a turn without a running prompt. Times are monotonic, in ms. */
 export interface SilentTurn {
   /** Whether the agent has completed a prompt of this turn. False if the agent works without a prompt. */
@@ -28,7 +31,7 @@ export function endOfSilentTurn(turn: SilentTurn): number {
 function afterAnswer({ since, activeAt, hasOpenTools, isCancelled, endsWithResponse }: SilentTurn): number {
   const latest = since + LIMITS.lastWordsTime;
   if (hasOpenTools && !isCancelled) return latest;
-  return Math.min(Math.max(since, activeAt) + (endsWithResponse ? LIMITS.coalesceTime : LIMITS.lastWordsQuiet), latest);
+  return Math.min(Math.max(since, activeAt) + (endsWithResponse ? BRIEF_QUIET_MS : LIMITS.lastWordsQuiet), latest);
 }
 
 function ofOwnTurn({ since, activeAt, hasOpenTools, isCancelled, awaitedSince }: SilentTurn): number {

@@ -9,6 +9,7 @@ import type { SessionLog } from "../log/session-log.ts";
 import { limitEvent } from "../state/limit-event.ts";
 import type { Input, ProfileInput } from "../state/session-machine.ts";
 import { SYSTEM_USER } from "../state/session-state.ts";
+import { type Clock, TextTick } from "./output/pacing.ts";
 import { TurnWriter } from "./output/turn-writer.ts";
 import type { UsageEvent } from "./proxy-meter.ts";
 import { type OutputWriter, RedactedWriter } from "./redaction.ts";
@@ -44,6 +45,8 @@ export interface DrivenTurnOptions {
 }
 
 const DISMISSED: RequestAnswer = { dismissed: true };
+const CLOCK: Clock = { setTimer, now: () => performance.now() };
+const TEXT_TICK = new TextTick(CLOCK);
 
 /** Receives the output of the agent in one turn, writes it to the log, and throttles an agent that is too fast. */
 export class DrivenTurn implements TurnOutput {
@@ -67,8 +70,8 @@ export class DrivenTurn implements TurnOutput {
     const writer = new TurnWriter({
       turnId: options.turnId,
       append: (event) => options.report({ kind: "update", event }),
-      setTimer,
-      now: () => performance.now(),
+      tick: TEXT_TICK,
+      ...CLOCK,
     });
     this.#writer = options.secrets.isEmpty ? writer : new RedactedWriter(writer, options.secrets);
   }
@@ -210,7 +213,7 @@ export class DrivenTurn implements TurnOutput {
   }
 }
 
-/** See `TurnWriterOptions`. */
+/** See `Clock`. */
 function setTimer(callback: () => void, ms: number): () => void {
   if (ms > 0) {
     const timer = setTimeout(callback, ms);

@@ -38,8 +38,6 @@ export interface AgentHostOptions {
 export const CHECK_MS = 250;
 /** Time in which the first gateway has to connect, in ms. */
 const FIRST_MS = 10_000;
-/** Minimum time between two writes of streamed text, in ms. Each write costs the gateway a wake-up and a commit, which busy agents share. */
-const TEXT_INTERVAL_MS = 3;
 
 /** Runs agents for one gateway after another. They outlive a gateway that is killed or replaced. */
 export class AgentHost {
@@ -174,7 +172,7 @@ export class AgentHost {
         services: this.#options.services,
         sharing: this.#processes.sharingOf(sessionId),
         send: (sent) => this.#gateway?.sendSoon(sent),
-        sendInput: (n, json, mayWait) => this.#gateway?.sendJsonSoon(inputMessage(sessionId, n, json), mayWait ? TEXT_INTERVAL_MS : 0),
+        sendInput: (n, json) => this.#gateway?.sendJsonSoon(inputMessage(sessionId, n, json)),
       });
     this.#sessions.set(sessionId, started);
     started.start(message);

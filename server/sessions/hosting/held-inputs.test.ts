@@ -12,15 +12,12 @@ function held() {
 
 test("an input is serialized once, also if a new gateway gets it again", () => {
   const sent: unknown[] = [];
-  const inputs = new HeldInputs((n, json, mayWait) => sent.push([JSON.parse(inputMessage("s", n, json)), mayWait]));
+  const inputs = new HeldInputs((n, json) => sent.push(JSON.parse(inputMessage("s", n, json))));
   let serialized = 0;
   inputs.add(Object.assign(input(), { toJSON: () => input(`"${++serialized}"\n`) }));
   inputs.resume(0);
   const message = { type: "input", sessionId: "s", n: 1, input: input('"1"\n') };
-  expect(sent).toEqual([
-    [message, true],
-    [message, false],
-  ]);
+  expect(sent).toEqual([message, message]);
 });
 
 test("a new gateway is sent what its log does not contain, in order", () => {

@@ -1,13 +1,12 @@
 import type { HostTaken } from "../../../generated/gateway/types.ts";
 import type { OutputLog } from "../agent/driven-turn.ts";
 import type { Input } from "../state/session-machine.ts";
-import { isStreamedText } from "./host-protocol.ts";
 
 /** Number of bytes that agents may say while no gateway is there. Beyond it they wait. */
 const HELD_BYTES = 16 * 1024 * 1024;
 
-/** Sends the JSON of an input to the gateway. `mayWait` lets it share a write with later ones. */
-export type SendInput = (n: number, json: string, mayWait: boolean) => void;
+/** Sends the JSON of an input to the gateway. */
+export type SendInput = (n: number, json: string) => void;
 
 interface HeldInput {
   readonly n: number;
@@ -75,7 +74,7 @@ export class HeldInputs implements OutputLog {
     this.#size += json.length;
     this.#heldSize += json.length;
     // The next gateway gets it with everything else that its log does not contain.
-    if (this.#isAttached) this.#send(this.#last, json, isStreamedText(input));
+    if (this.#isAttached) this.#send(this.#last, json);
   }
 
   whenCommitted(n: number): Promise<void> {
@@ -107,7 +106,7 @@ export class HeldInputs implements OutputLog {
     this.committed(this.#held.findLast((held) => held.seq !== null && held.seq < seq)?.n ?? 0);
     for (const held of this.#held) {
       held.seq = null;
-      this.#send(held.n, held.json, false);
+      this.#send(held.n, held.json);
     }
   }
 

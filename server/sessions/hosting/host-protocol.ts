@@ -46,7 +46,7 @@ export function inputMessage(sessionId: string, n: number, json: string): string
   return `{"type":"input","sessionId":${JSON.stringify(sessionId)},"n":${n},"input":${json}}`;
 }
 
-/** Whether an input only continues a text. No process waits for such an input, so it is sent and acknowledged together with others. */
+/** Whether an input only continues a text. No process waits for such an input, so it is acknowledged together with others. */
 export function isStreamedText(input: Input): boolean {
   if (input.kind !== "update") return false;
   const { type } = input.event;

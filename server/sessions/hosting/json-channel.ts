@@ -53,7 +53,7 @@ export class JsonChannel<Sent, Received> {
   }
 
   /** Like `sendSoon`, for a value that is serialized on one line. */
-  sendJsonSoon(json: string, intervalMs: number): void {
+  sendJsonSoon(json: string, intervalMs = 0): void {
     this.#queued += `${json}\n`;
     if (this.#queued.length >= QUEUE_UNITS) {
       this.flush();

@@ -8,6 +8,48 @@ import { TerminalBuffer } from "./text-buffers.ts";
  * limit, one megabyte of output could fill gigabytes of log.
  */
 const UPDATE_BYTES_PER_MS = 64;
+/** Time in ms for which the output of a terminal and the changes to a tool call are merged. */
+export const UPDATE_MS = 10;
+
+export interface Clock {
+  /** Calls `callback` after `ms`; with 0, after the output that has already arrived. Returns a function that cancels the call. */
+  readonly setTimer: (callback: () => void, ms: number) => () => void;
+  /** Returns the time of a monotonic clock in ms. */
+  readonly now: () => number;
+}
+
+/**
+ * A timer that fires every `coalesceTime` while text waits for it. All turns share it, so that their text takes one write to the gateway and
+ * one commit.
+ */
+export class TextTick {
+  readonly #clock: Clock;
+  #waiting = new Set<() => void>();
+  #cancelTimer: (() => void) | undefined;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  /** Calls `callback` at the next tick. Returns a function that cancels the call. */
+  wait(callback: () => void): () => void {
+    const waiting = this.#waiting;
+    if (waiting.size === 0) {
+      const ms = LIMITS.coalesceTime - (Math.floor(this.#clock.now()) % LIMITS.coalesceTime);
+      this.#cancelTimer = this.#clock.setTimer(() => this.#fire(), ms);
+    }
+    waiting.add(callback);
+    return () => {
+      if (waiting.delete(callback) && this.#waiting.size === 0) this.#cancelTimer?.();
+    };
+  }
+
+  #fire(): void {
+    const due = this.#waiting;
+    this.#waiting = new Set();
+    for (const callback of due) callback();
+  }
+}
 
 export type TerminalOutput = Extract<TurnEventBody, { type: "terminal.stream" }>;
 
@@ -102,7 +144,7 @@ export class PacedUpdates {
   /** Whether the pending change of a tool call waits for nothing but `redrawTime`. */
   isHeldRedraw(toolCallId: string, now: number): boolean {
     const change = this.#pending.get(toolCallId);
-    return change !== undefined && this.#dueAtOf(change, LIMITS.coalesceTime) <= now;
+    return change !== undefined && this.#dueAtOf(change, UPDATE_MS) <= now;
   }
 
   /** Removes a completed tool call, and returns its pending change. */
@@ -123,6 +165,6 @@ export class PacedUpdates {
     if (written === undefined) return 0;
     const { at, bytes, fields, status } = written;
     const isRedraw = (change.status ?? status) === status && Object.keys(change).every((field) => fields.has(field));
-    return at + Math.max(isRedraw ? redrawTime : LIMITS.coalesceTime, bytes / UPDATE_BYTES_PER_MS);
+    return at + Math.max(isRedraw ? redrawTime : UPDATE_MS, bytes / UPDATE_BYTES_PER_MS);
   }
 }

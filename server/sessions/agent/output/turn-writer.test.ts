@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ToolContent } from "../../../../generated/gateway/types.ts";
 import type { TurnEventBody } from "../../state/session-state.ts";
+import { type Clock, TextTick, UPDATE_MS } from "./pacing.ts";
 import { TurnWriter } from "./turn-writer.ts";
 
 const turnId = "00000000-0000-4000-8000-000000000001";
@@ -11,21 +12,29 @@ const turnId = "00000000-0000-4000-8000-000000000001";
 /** A writer with a clock controlled by the test. */
 class Stage {
   readonly events: TurnEventBody[] = [];
-  readonly writer = new TurnWriter({
-    turnId,
-    append: (event) => this.events.push(event),
+  readonly #clock: Clock = {
     setTimer: (callback, ms) => {
       const timer = { callback, at: this.#now + ms };
       this.#timers.add(timer);
       return () => this.#timers.delete(timer);
     },
     now: () => this.#now,
-  });
+  };
+  readonly #tick = new TextTick(this.#clock);
+  readonly writer = this.addWriter();
   readonly #timers = new Set<{ callback: () => void; at: number }>();
   #now = 0;
 
   get bytes(): number {
     return this.events.reduce((sum, event) => sum + JSON.stringify(event).length, 0);
+  }
+
+  get timers(): number {
+    return this.#timers.size;
+  }
+
+  addWriter(): TurnWriter {
+    return new TurnWriter({ turnId, append: (event) => this.events.push(event), tick: this.#tick, ...this.#clock });
   }
 
   /** Advances the time, and runs the timers that are due. */
@@ -52,10 +61,44 @@ test("the first text after a pause is written at once, and quickly following tex
     pass(0);
   }
   expect(events).toMatchObject([{ text: "a" }]);
-  pass(2 * LIMITS.coalesceTime);
+  pass(5 * LIMITS.coalesceTime);
   writer.text("d");
   pass(0);
   expect(events).toMatchObject([{ text: "a" }, { text: "bc" }, { text: "d" }]);
+});
+
+test("the text of all turns waits for one timer, which a turn that ends neither cancels for the others nor leaves behind", () => {
+  const stage = new Stage();
+  const writers = [stage.writer, stage.addWriter(), stage.addWriter()];
+  for (const [index, writer] of writers.entries()) {
+    writer.text("first");
+    stage.pass(7);
+    writer.text(`turn ${index}`);
+  }
+  expect(stage.timers).toBe(1);
+  stage.writer.close();
+  stage.pass(LIMITS.coalesceTime - 22);
+  expect(stage.events.slice(3)).toMatchObject([{ text: "turn 0" }]);
+  stage.pass(1);
+  expect(stage.events.slice(4)).toMatchObject([{ text: "turn 1" }, { text: "turn 2" }]);
+  for (const writer of writers.slice(1)) writer.text("last");
+  for (const writer of writers) writer.close();
+  expect(stage.events.slice(6)).toMatchObject([{ text: "last" }, { text: "last" }]);
+  expect(stage.timers).toBe(0);
+});
+
+test("neither the answer after a thought nor terminal output waits for the tick", () => {
+  const { events, writer, pass } = bound(new Stage());
+  writer.thought("h");
+  pass(0);
+  writer.thought("m");
+  writer.text("a");
+  pass(0);
+  expect(events.slice(-2)).toMatchObject([{ type: "thinking.complete", text: "hm" }, { text: "a" }]);
+  writer.text("b");
+  writer.emit({ type: "terminal.stream", terminalId: "1", stream: "stdout", data: "ok\n" });
+  pass(UPDATE_MS);
+  expect(events.slice(-2)).toMatchObject([{ text: "b" }, { data: "ok\n" }]);
 });
 
 test("the first change to a tool call is written at once, and quickly following ones are merged", () => {
@@ -65,7 +108,7 @@ test("the first change to a tool call is written at once, and quickly following 
   writer.emit(update({ content: shown("a b"), title: "B" }));
   writer.emit(update({ content: shown("a b c") }));
   expect(events).toHaveLength(1);
-  pass(LIMITS.coalesceTime);
+  pass(UPDATE_MS);
   expect(events.slice(1)).toEqual([update({ turnId, content: shown("a b c"), title: "B" })]);
 });
 
@@ -105,7 +148,7 @@ test("the last state of a progress bar in a tool call precedes its result", () =
   const { events, writer, pass } = bound(new Stage());
   for (const text of ["1%", "2%", "3%"]) {
     writer.emit(update({ content: shown(text) }));
-    pass(LIMITS.coalesceTime);
+    pass(UPDATE_MS);
   }
   writer.emit({ type: "tool_result", toolCallId: "t", output: null, content: shown("done") });
   expect(events).toMatchObject(["1%", "3%", "done"].map((text) => ({ content: shown(text) })));
@@ -163,7 +206,7 @@ test("terminal output is buffered, and overwritten parts are not logged", () => 
   const printed = () => events.flatMap((event) => (event.type === "terminal.stream" ? [event.data] : []));
   for (let percent = 0; percent <= 100; percent++) print(`\r${percent} %`);
   expect(events).toEqual([]);
-  pass(LIMITS.coalesceTime);
+  pass(UPDATE_MS);
   expect(printed()).toEqual(["100 %"]);
   print(", done\r");
   print("\n");
@@ -204,7 +247,7 @@ test.each<[string, (writer: TurnWriter) => void]>([
   const { events, writer, pass } = bound(new Stage());
   for (const data of ["\r1%", "\r2%", "\r3%"]) {
     writer.emit({ type: "terminal.stream", terminalId: "1", stream: "stderr", data });
-    pass(LIMITS.coalesceTime);
+    pass(UPDATE_MS);
   }
   end(writer);
   expect(events.slice(0, 2)).toMatchObject([{ data: "1%" }, { data: "\r3%" }]);
@@ -228,7 +271,8 @@ test("a long turn leaves no garbage in the old generation of the heap", () => {
   setFlagsFromString("--expose-gc");
   const collect = runInNewContext("gc") as () => void;
   const oldBytes = () => getHeapSpaceStatistics().find(({ space_name }) => space_name === "old_space")?.space_used_size ?? Number.NaN;
-  const writer = new TurnWriter({ turnId, append: () => undefined, setTimer: () => () => undefined, now: () => 0 });
+  const never = () => () => undefined;
+  const writer = new TurnWriter({ turnId, append: () => undefined, tick: { wait: never }, setTimer: never, now: () => 0 });
   const pieces = 30_000;
   collect();
   collect();

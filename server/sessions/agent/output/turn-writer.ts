@@ -1,14 +1,15 @@
-import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { jsonBytes } from "../../../../generated/runtime/validation.ts";
 import type { AgentEvent, TextDetail } from "../../../agents/runtime/agent-runtime.ts";
 import { splitText } from "../../../core/util/text.ts";
 import { limitEvent } from "../../state/limit-event.ts";
 import type { TurnEventBody } from "../../state/session-state.ts";
-import { PacedOutput, PacedUpdates, type TerminalOutput, type ToolCallChange } from "./pacing.ts";
+import { type Clock, PacedOutput, PacedUpdates, type TerminalOutput, type TextTick, type ToolCallChange, UPDATE_MS } from "./pacing.ts";
 import { TextBuffer } from "./text-buffers.ts";
 
 /** Maximum length of the text of one event, in UTF-16 units. */
 const PIECE_UNITS = 64 * 1024;
+/** Time in ms without text that counts as a pause. It exceeds the tick, so that the pieces of slow streams also share their commits. */
+const PAUSE_MS = 200;
 /** Separates two messages of a turn. */
 const BETWEEN_MESSAGES = "\n\n";
 /** Fields that identify the tool call of a change. */
@@ -17,19 +18,16 @@ const HEAD_FIELDS: ReadonlySet<string> = new Set(["type", "turnId", "toolCallId"
 type SubagentText = Extract<TurnEventBody, { type: "subagent.text" }>;
 
 /** Sink and clock of a `TurnWriter`. */
-export interface TurnWriterOptions {
+export interface TurnWriterOptions extends Clock {
   turnId: string;
   append: (event: TurnEventBody) => void;
-  /** Calls `callback` after `ms`; with 0, after the output that has already arrived. Returns a function that cancels the call. */
-  setTimer: (callback: () => void, ms: number) => () => void;
-  /** Returns the time of a monotonic clock in ms. */
-  now: () => number;
+  tick: Pick<TextTick, "wait">;
 }
 
 /**
- * Converts the output of an agent to events. Text, thoughts and terminal output are buffered until `coalesceTime` has passed or
- * `coalesceBytes` have accumulated, and are always written before other events of the agent. For text and thoughts, the time
- * counts from the previous write, so the first piece after a pause does not wait.
+ * Converts the output of an agent to events. Text and thoughts are buffered until the next tick, and terminal output for `UPDATE_MS`, unless
+ * `coalesceBytes` accumulate. They are always written before other events of the agent. The first piece after a pause or a thought does not
+ * wait.
  */
 export class TurnWriter {
   readonly #options: TurnWriterOptions;
@@ -47,10 +45,12 @@ export class TurnWriter {
   /** Text of the current thought so far; null if the agent is not thinking. */
   #thinking: string | null = null;
   #hasSpoken = false;
-  #flushedAt = Number.NEGATIVE_INFINITY;
+  /** Time at which a timer last wrote text or thoughts. */
+  #streamedAt = Number.NEGATIVE_INFINITY;
   #messageId: string | undefined;
   #thoughtId: string | undefined;
-  #cancelTimer: (() => void) | undefined;
+  #cancelTextTimer: (() => void) | undefined;
+  #cancelOutputTimer: (() => void) | undefined;
   #cancelUpdateTimer: (() => void) | undefined;
 
   constructor(options: TurnWriterOptions) {
@@ -126,7 +126,6 @@ export class TurnWriter {
     this.#writeText(true);
     for (const name of this.#subagents.keys()) this.#writeSubagentText(name, true);
     for (const { of } of this.#outputs.values()) this.#finishOutputs(of.terminalId);
-    this.#cancelTimer?.();
     this.#cancelUpdateTimer?.();
     for (const change of this.#updates.endAll()) this.#append(limitEvent(change));
   }
@@ -134,22 +133,25 @@ export class TurnWriter {
   /** Schedules a buffer to be written, or writes all buffers if it is full. */
   #schedule(name: string, isFull: boolean): void {
     this.#filled.add(name);
-    if (isFull) {
+    if (isFull) this.#flush();
+    else if (this.#outputs.has(name)) this.#cancelOutputTimer ??= this.#options.setTimer(() => this.#flush(), UPDATE_MS);
+    else this.#cancelTextTimer ??= this.#setTextTimer();
+  }
+
+  #setTextTimer(): () => void {
+    const { tick, setTimer, now } = this.#options;
+    const write = () => {
+      this.#streamedAt = now();
       this.#flush();
-      return;
-    }
-    if (this.#cancelTimer !== undefined) return;
-    const now = this.#options.now();
-    const ms = this.#outputs.has(name) ? LIMITS.coalesceTime : Math.max(0, Math.floor(this.#flushedAt + LIMITS.coalesceTime - now));
-    this.#cancelTimer = this.#options.setTimer(() => {
-      this.#flushedAt = now + ms;
-      this.#flush();
-    }, ms);
+    };
+    return now() - this.#streamedAt < PAUSE_MS ? tick.wait(write) : setTimer(write, 0);
   }
 
   #flush(): void {
-    this.#cancelTimer?.();
-    this.#cancelTimer = undefined;
+    this.#cancelTextTimer?.();
+    this.#cancelOutputTimer?.();
+    this.#cancelTextTimer = undefined;
+    this.#cancelOutputTimer = undefined;
     for (const name of [...this.#filled]) this.#write(name);
     // A set that has reached the old generation of the heap leaves garbage there each time it is emptied.
     if (this.#filled.size === 0) this.#filled = new Set();
@@ -181,6 +183,8 @@ export class TurnWriter {
 
   #finishThought(): void {
     if (this.#thinking === null) return;
+    this.#flush();
+    this.#streamedAt = Number.NEGATIVE_INFINITY;
     this.#writeThought(true);
     this.#append(limitEvent({ type: "thinking.complete", turnId: this.#options.turnId, text: this.#thinking.toWellFormed() }));
     this.#thinking = null;

@@ -60,8 +60,8 @@ HEARTBEAT_INTERVAL: Final = 30000
 SILENCE_TIMEOUT: Final = 75000
 """Time without any frame or pong from the client after which a connection is closed. In ms."""
 
-COALESCE_TIME: Final = 10
-"""Maximum time for which an agent's text is buffered before it is sent as a `text_delta`. In ms."""
+COALESCE_TIME: Final = 50
+"""Maximum time for which an agent's text is buffered before it is sent as a `text_delta`. The first piece after a pause is sent at once. In ms."""
 
 COALESCE_BYTES: Final = 4096
 """Amount of buffered text that is sent as a `text_delta` without waiting for `coalesceTime`. In bytes."""
@@ -237,7 +237,7 @@ newest messages are included first, and only whole ones, unless the newest messa
 
 LAST_WORDS_QUIET: Final = 100
 """Time without output after which a turn ends once its agent has responded to the prompt, because some agents send text
-after their response. For an agent that sent nothing after its previous response, the time is `coalesceTime`. In ms.
+after their response. For an agent that sent nothing after its previous response, the time is 10 ms. In ms.
 """
 
 LAST_WORDS_TIME: Final = 1000
