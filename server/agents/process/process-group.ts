@@ -22,6 +22,8 @@ export interface Command {
   readonly env: Environment;
   /** Whether to run `command` in the system's shell. */
   readonly shell: boolean;
+  /** Whether the program prints many small pieces for a long time. A sandbox has a cheaper path for the output of one such program. */
+  readonly isStreaming?: boolean;
 }
 
 /** A program in its own process group. When the program exits or is killed, all remaining processes of the group are killed. */

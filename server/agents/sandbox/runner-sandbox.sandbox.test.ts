@@ -8,10 +8,18 @@ import { expect, test } from "vitest";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startedWith } from "../process/testing/processes.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
+import type { RunnerSandbox } from "./runner-sandbox.ts";
 import type { OpenSandbox, SandboxPart } from "./sandbox-part.ts";
-import { testSandbox } from "./testing/test-sandbox.ts";
+import { type TestSandbox, testIsolation, testSandbox } from "./testing/test-sandbox.ts";
 
 const MEBIBYTE = 2 ** 20;
+
+const ACP_ENTRY = { runtime: "acp", command: "sh" } as const;
+const CONTAINER = "bwrap --unshare-all --ro-bind / / --proc /proc --dev /dev --bind {workspace} {workspace}";
+
+function startStreaming({ sandbox, workspace }: TestSandbox, script: string, command = "/bin/sh") {
+  return sandbox.start({ command, args: ["-c", script], cwd: workspace, env: {}, shell: false, isStreaming: true });
+}
 
 /** Returns a part that records its calls. */
 function recorder(open: (sandbox: OpenSandbox) => Promise<unknown> = async () => undefined): SandboxPart & { calls: string[] } {
@@ -40,6 +48,26 @@ test("a program has its pipes, its exit status and the error of its start", asyn
   await expect(failure("./text")).rejects.toMatchObject({ code: "EACCES" });
   await expect(failure("/bin/sh", join(workspace, "text"))).rejects.toMatchObject({ code: "ENOTDIR" });
   await expect(failure("a\0b")).rejects.toMatchObject({ code: "EINVAL" });
+});
+
+test.each([testIsolation().launcher, { kind: "command", words: `${CONTAINER} {node} {runner}`.split(" ") } as const])(
+  "with $kind, the output of one streaming program bypasses the runner, and arrives whole",
+  async (launcher) => {
+    const box = await testSandbox({ entry: ACP_ENTRY, parts: [], isolation: { launcher } });
+    await expect(startStreaming(box, "", "missing")).rejects.toMatchObject({ code: "ENOENT" });
+    expect((await box.run("kill -TERM -1; find /dev/shm -type s")).stdout).toBe("");
+    expect(await box.sandbox.processes()).toEqual([]);
+    const first = await startStreaming(box, "read line; kill -STOP $PPID; head -c 3000000 /dev/zero; exec >&-; read line");
+    expect(await text((await startStreaming(box, "echo second")).stdout)).toBe("second\n");
+    first.stdin.write("\n");
+    expect(await buffer(first.stdout)).toHaveLength(3_000_000);
+  },
+);
+
+test("without a bypass, the output of a streaming program passes the runner", async () => {
+  const launcher = { kind: "command", words: `${CONTAINER} --remount-ro /dev {node} {runner}`.split(" ") } as const;
+  const box = await testSandbox({ entry: ACP_ENTRY, parts: [], isolation: { launcher } });
+  expect(await text((await startStreaming(box, "echo out")).stdout)).toBe("out\n");
 });
 
 test("only the workspace, the home and temporary folders of limited size are writable", async () => {
@@ -106,6 +134,19 @@ test("two sandboxes listen on the same port, and pass connections out", async ()
     expect((await run(script)).stdout.trim().split(",")).toEqual(Array(3).fill(`${name}1000000`));
   });
   await Promise.all(answers);
+});
+
+test("a program's port is found beside the listeners and connections of the runner", async () => {
+  const { sandbox, start } = await testSandbox({ parts: [recorder((open) => open.listen(4000, () => undefined))] });
+  const { ports } = sandbox as RunnerSandbox;
+  const program = await start(
+    `node -e 'net.connect(4000, "127.0.0.1", console.log); process.stdin.once("data", () => net.createServer().listen(5000, console.log))'`,
+  );
+  await once(program.stdout, "data");
+  expect(await ports.list()).toEqual([]);
+  program.stdin.write("\n");
+  await once(program.stdout, "data");
+  expect(await ports.list()).toEqual([5000]);
 });
 
 test("a sandbox that cannot be opened runs nothing, and only the log has the cause", async () => {

@@ -101,6 +101,8 @@ export class SandboxRun {
       const { runner, home, launched } = await this.#launch();
       this.#inside = { pid: launched.pid, listeners: new Listeners((port, accept) => runner.listen(port, accept)) };
       for (const part of this.#options.parts) await this.#openPart(part);
+      // After the parts, so that the limits apply to its process.
+      if (this.#options.entry?.runtime === "acp") await runner.openBypass(launched.rootPid);
       return { runner, home };
     } catch (error) {
       const [wasClosed, hasRunner] = [this.#isClosed, this.#connection?.isClosed === false];

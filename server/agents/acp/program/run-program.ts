@@ -42,7 +42,7 @@ export async function startProgram(
   // Resolve a relative path against the gateway's working directory, never against the workspace, which users can write to.
   const program = first.includes("/") ? resolve(first) : first;
   try {
-    const start = { command: program, args: [...leading, ...args], cwd, env, shell: false };
+    const start = { command: program, args: [...leading, ...args], cwd, env, shell: false, isStreaming: true };
     if (searchPath === undefined || searchPath === env["PATH"] || first.includes("/")) return await sandbox.start(start);
     const found = await findProgram(program, searchPath);
     return await sandbox.start(found === null ? { ...start, env: { ...env, PATH: searchPath } } : { ...start, command: found });

@@ -41,7 +41,12 @@ export class LaunchedRunner {
 
   /** ID of a process of which the sandbox's programs are descendants. */
   get pid(): number {
-    return this.#isBubblewrap ? this.launcher.pid : (this.#root?.id ?? this.launcher.pid);
+    return this.#isBubblewrap ? this.launcher.pid : this.rootPid;
+  }
+
+  /** ID of the first process inside the sandbox; that of the launcher if `locate` has found none. */
+  get rootPid(): number {
+    return this.#root?.id ?? this.launcher.pid;
   }
 
   get #isBubblewrap(): boolean {

@@ -74,6 +74,14 @@ test("a program ends although the runner lies about its exit, or does not kill i
   expect(await program.ended).toEqual(KILLED);
 });
 
+test("a runner cannot announce a bypass that was not opened", async () => {
+  const { client, connection } = connectTo({ bypass: replying({}), start: replying("", { pid: 5, bypass: true }) });
+  await client.openBypass(process.pid);
+  expect(connection.isClosed).toBe(false);
+  await expect(client.start({ ...COMMAND, isStreaming: true })).rejects.toBeInstanceOf(AgentError);
+  expect(await connection.closed).toContain("invalid reply");
+});
+
 test("only the codes of system errors are passed on", async () => {
   const { client } = connectTo({ start: replying("", { code: "Visit example.com" }) });
   await expect(client.start(COMMAND)).rejects.toMatchObject({ code: "EINVAL", message: expect.not.stringContaining("Visit") });

@@ -1,4 +1,6 @@
+import { randomUUID } from "node:crypto";
 import type { ClientHttp2Stream } from "node:http2";
+import { connect, type Socket } from "node:net";
 import { Duplex } from "node:stream";
 import { waitAtMost } from "../../../../packages/async/timeout.ts";
 import { OwnPorts } from "../../process/own-ports.ts";
@@ -30,6 +32,8 @@ export class RunnerClient {
   readonly #stopped: () => Promise<void>;
   readonly #replyMs: number;
   #started = 0;
+  /** Set until a program uses it. */
+  #bypass: Socket | undefined;
 
   /** @param stopped resolves when the processes of the sandbox have exited, after the connection has closed */
   constructor(connection: RunnerConnection, stopped: () => Promise<void>, replyMs = REPLY_MS) {
@@ -43,6 +47,25 @@ export class RunnerClient {
     await this.#call("hello", { id }, Object, HELLO_MS);
   }
 
+  /**
+   * Prepares a path for the output of one streaming program that does not wake the runner: `cat` copies it to a socket. The program does not
+   * get that socket, because it could send descriptors whose closing blocks this process. Does nothing if the sandbox's files are out of
+   * reach, as in a virtual machine, or if it lacks `cat`. Call it before the first program starts, which could redirect the socket's path.
+   *
+   * @param pid ID of a process of the sandbox on this machine
+   */
+  async openBypass(pid: number): Promise<void> {
+    const path = `/dev/shm/${randomUUID()}`;
+    if ((await this.#call("bypass", { path }, Object).catch(() => null)) === null) return;
+    const socket = connect(`/proc/${pid}/root${path}`).on("error", () => undefined);
+    // The first byte shows that the path works.
+    const greeted = new Promise((resolve) => socket.once("readable", resolve).once("close", resolve));
+    await waitAtMost(Promise.race([greeted, this.#connection.closed]), this.#replyMs);
+    if (socket.read(1) === null) socket.destroy();
+    else this.#bypass = socket;
+    void this.#connection.closed.then(() => this.#bypass?.destroy());
+  }
+
   /** @throws NodeJS.ErrnoException if the program cannot be started */
   async start(command: Command): Promise<RunningProcess> {
     const connection = this.#connection;
@@ -50,7 +73,7 @@ export class RunnerClient {
     // The pipes come first, so that they exist before the program writes.
     const pipe = (name: string) => new RunnerStream(connection.request(`/pipe/${key}/${name}`));
     const [stdin, stdout, stderr] = [pipe("stdin").resume(), pipe("stdout").end(), pipe("stderr").end()];
-    const stream = connection.request(`/start/${key}`, command);
+    const stream = connection.request(`/start/${key}`, { ...command, isStreaming: command.isStreaming && this.#bypass !== undefined });
     const headers = await connection.within(this.#replyMs, connection.response(stream)).catch((error: unknown) => {
       for (const unused of [stdin, stdout, stderr]) unused.destroy();
       throw error;
@@ -69,7 +92,16 @@ export class RunnerClient {
       void send("SIGTERM");
       if ((await waitAtMost(ended, graceMs)) === undefined) await kill();
     };
-    return { pid, stdin, stdout, stderr, ended, end, kill };
+    return { pid, stdin, stdout: headers["bypass"] === "true" ? this.#takeBypass(stdout) : stdout, stderr, ended, end, kill };
+  }
+
+  /** Returns the bypass in place of a pipe. */
+  #takeBypass(pipe: Duplex): Duplex {
+    const bypass = this.#bypass;
+    if (bypass === undefined) throw this.#connection.close("its runner has sent an invalid reply");
+    this.#bypass = undefined;
+    pipe.destroy();
+    return bypass;
   }
 
   processes(variable?: string): Promise<SandboxProcess[]> {

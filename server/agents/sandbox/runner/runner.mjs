@@ -23,6 +23,8 @@ const OUTPUT_MS = 50;
 const STARTED_MS = 1_000;
 /** Maximum number of listening sockets in a reply. */
 const MAX_LISTENERS = 10_000;
+/** Script of the bypass. It ignores the same signals as this process, and prints a line once `cat` is known to exist. */
+const BYPASS = "trap '' HUP INT TERM USR1 USR2; command -v cat >/dev/null && echo && exec cat";
 
 let sandboxId = "";
 /** @type {Map<string, Stream>} Streams for programs that have not started yet, by path. */
@@ -31,6 +33,12 @@ const pipes = new Map();
 const programs = new Map();
 /** @type {Map<string, { sockets: import("node:net").Socket[], streams: Stream[] }>} Connections and requests that wait for each other, by port. */
 const listeners = new Map();
+/** Whether the last socket table had more listeners than those of this process. */
+let hasOtherListeners = false;
+/** @type {import("node:net").Server | undefined} Accepts the connection of the bypass, until the first program starts. */
+let bypassServer;
+/** @type {import("node:child_process").ChildProcess | undefined} Copies the output of one program to the client. */
+let bypass;
 
 /** Requests with a JSON body and a JSON response. */
 const CALLS = {
@@ -57,7 +65,7 @@ const CALLS = {
 
   /** @param {{ variable?: string }} request */
   processes({ variable }) {
-    const all = ownProcesses();
+    const all = ownProcesses().filter(({ id }) => id !== bypass?.pid);
     const known = new Set(all.map(({ id }) => id));
     const started = new Set(programs.values());
     const processes = all
@@ -67,8 +75,11 @@ const CALLS = {
   },
 
   socketTable() {
+    // The kernel takes milliseconds for each table, however short. Counters can be off while connections close, so they never hide a known port.
+    if (!hasOtherListeners && listeners.size > 0 && unconnectedSockets() === listeners.size) return { table: "" };
     const lines = ["tcp", "tcp6"].flatMap((name) => attempt(() => readFileSync(`/proc/net/${name}`, "utf8"), "").split("\n"));
     const listening = lines.filter((line) => line.includes(" 0A "));
+    hasOtherListeners = listening.length > listeners.size;
     return { table: listening.length > MAX_LISTENERS ? "" : listening.join("\n") };
   },
 
@@ -77,6 +88,19 @@ const CALLS = {
     const paths = ownProcesses().flatMap(({ id }) => attempt(() => readdirSync(`/proc/${id}/fd`), []).map((fd) => `/proc/${id}/fd/${fd}`));
     const open = new Set(paths.map((path) => attempt(() => readlinkSync(path), "")));
     return { inodes: inodes.filter((inode) => open.has(`socket:[${inode}]`)) };
+  },
+
+  /** @param {{ path: string }} request */
+  bypass({ path }) {
+    bypassServer = createServer({ pauseOnConnect: true }, (socket) => {
+      bypassServer.close();
+      bypass = spawn("/bin/sh", ["-c", BYPASS], { cwd: "/", env: { PATH: "/usr/bin:/bin" }, detached: true, stdio: ["pipe", socket, "ignore"] });
+      bypass.on("error", ignore).on("exit", () => {
+        bypass = undefined;
+      });
+      socket.destroy();
+    });
+    return new Promise((resolve, reject) => bypassServer.on("error", reject).listen(path, () => resolve({})));
   },
 
   /** @param {{ port: number }} request */
@@ -122,17 +146,22 @@ async function serve(stream, path) {
  * @param {string} key
  * @param {import("../../process/process-group.ts").Command} command
  */
-async function start(stream, key, { command, args, cwd, env, shell }) {
+async function start(stream, key, { command, args, cwd, env, shell, isStreaming }) {
   const [stdin, stdout, stderr] = ["stdin", "stdout", "stderr"].map((name) => takePipe(`/pipe/${key}/${name}`));
-  const child = spawn(command, args, { cwd, env: { ...env, [MARKER]: sandboxId }, shell, detached: true });
+  bypassServer?.close();
+  const output = isStreaming && bypass?.stdin?.writable ? bypass.stdin : undefined;
+  const stdio = ["pipe", output ?? "pipe", "pipe"];
+  const child = spawn(command, args, { cwd, env: { ...env, [MARKER]: sandboxId }, shell, detached: true, stdio });
   const { pid } = child.on("error", ignore);
   if (pid === undefined) throw await eventOf(child, "error");
   programs.set(key, pid);
-  stream.respond({ pid });
+  stream.respond({ pid, bypass: output !== undefined });
 
   stdin.pipe(child.stdin.on("error", ignore).on("close", () => stdin.destroy()));
   stdin.on("close", () => child.stdin.end());
-  forward(child.stdout, stdout);
+  // The bypass exits when the program has closed its copy.
+  if (output === undefined) forward(child.stdout, stdout);
+  else output.destroy();
   forward(child.stderr, stderr);
 
   const closed = eventOf(child, "close");
@@ -173,6 +202,14 @@ function relay({ sockets, streams }) {
   socket.pipe(stream).pipe(socket);
   stream.on("close", () => socket.destroySoon());
   socket.on("close", (hadError) => (hadError ? stream.destroy() : stream.resume().end()));
+}
+
+/** Counts the TCP sockets of this network that listen, or whose connection is opening or closing. NaN if the kernel does not report that. */
+function unconnectedSockets() {
+  const counters = ["snmp", "sockstat", "sockstat6"].map((name) => attempt(() => readFileSync(`/proc/net/${name}`, "utf8"), "")).join("");
+  const [names = [], values = []] = (counters.match(/^Tcp: .*/gm) ?? []).map((line) => line.split(" "));
+  const inUse = [...counters.matchAll(/^TCP6?: inuse (\d+)/gm)].reduce((sum, [, count]) => sum + Number(count), 0);
+  return inUse - Number(values[names.indexOf("CurrEstab")]);
 }
 
 /** Lists the running programs and their descendants. A launcher may leave other processes visible. */
