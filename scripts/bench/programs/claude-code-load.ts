@@ -11,7 +11,7 @@ import { isIsolated } from "../../verify-agents/rig/isolation.ts";
 import { callRest, GatewayClient } from "../gateway-client.ts";
 import { inTemporaryFolder } from "../processes.ts";
 import { type Figure, report } from "../result.ts";
-import { alternate, compare, forEachSystem, type Lineup, type Sample } from "../whole/compare.ts";
+import { alternate, compare, type Lineup, type Sample } from "../whole/compare.ts";
 import { joinSession } from "../whole/echo-load.ts";
 import { type MeasuredGateway, withAndWithoutSandbox } from "../whole/gateway.ts";
 import { generateRepository, registerRepository, WARM_UP_BRANCH } from "../whole/repository.ts";
@@ -56,7 +56,7 @@ report({ row: "claude-code", figures });
 process.exit(0);
 
 async function measure(gateways: Lineup<MeasuredGateway>, origin: string, home: string): Promise<Figure[]> {
-  const sides = await forEachSystem(gateways, (gateway) => conversationsOn(gateway, origin));
+  const sides = await Promise.all(gateways.map((gateway) => gateway && conversationsOn(gateway, origin)));
   const conversations = [() => talkDirectly(origin, home), sides[0]?.prepared, sides[2]?.prepared, ...sides.map((side) => side?.plain)];
   const samples = await alternate(rounds(), conversations, (converse) => converse());
   const [alone, prepared, preparedInSandbox, ours, baseline, sandboxed, sandboxedBaseline] = samples;

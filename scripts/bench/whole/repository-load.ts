@@ -7,7 +7,7 @@ import { cpuTimeOfChildren } from "../cpu-time.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { inTemporaryFolder } from "../processes.ts";
 import type { Figure } from "../result.ts";
-import { alternate, compare, forEachSystem, type Lineup, type Sample } from "./compare.ts";
+import { alternate, compare, type Lineup, type Sample } from "./compare.ts";
 import { joinSession } from "./echo-load.ts";
 import { type MeasuredGateway, SHELL_AGENT, withAndWithoutSandbox } from "./gateway.ts";
 import { generateRepository, git, registerRepository, WARM_UP_BRANCH } from "./repository.ts";
@@ -50,7 +50,7 @@ export function measureRepository(plan: RepositoryPlan): Promise<Figure[]> {
     await generateRepository(origin, plan.files);
     const bare = await plainGit(origin, join(folder, "worktrees"));
     return withAndWithoutSandbox(SHELL_AGENT, async (gateways) =>
-      measure(plan, [bare, ...(await forEachSystem(gateways, (gateway) => gatewayWith(origin, gateway)))]),
+      measure(plan, [bare, ...(await Promise.all(gateways.map((gateway) => gateway && gatewayWith(origin, gateway))))]),
     );
   });
 }
