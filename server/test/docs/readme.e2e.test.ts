@@ -22,11 +22,11 @@ test("the index lists every page of the manual", async () => {
   expect(pages.filter((path) => !index.text.includes(`](${path})`))).toEqual(["README.md"]);
 });
 
-test("the headline figures are those of the whole gateway, rounded to two digits", async () => {
+test("the headline figures are ratios of the default benchmark, rounded to one decimal", async () => {
   const { text } = await Page.read("docs/reference/benchmarks.md");
-  const figuresOf = (part = "") => [...part.matchAll(/([\d.]+) (ms|MiB)\b/g)];
-  const measured = figuresOf(/## The whole gateway[^#]+/.exec(text)?.[0]);
-  const rounded = measured.map(([, value, unit]) => `${Number(Number(value).toPrecision(2))} ${unit}`);
-  expect(figuresOf(README.text)).toHaveLength(3);
-  for (const [figure] of figuresOf(README.text)) expect(rounded).toContain(figure);
+  const ratiosOf = (part = "") => [...part.matchAll(/([\d.]+) ×/g)].map(([, ratio]) => Number(ratio));
+  const measured = ratiosOf(/## Results[^#]+/.exec(text)?.[0]).map((ratio) => Math.round(ratio * 10) / 10);
+  expect(ratiosOf(README.text)).not.toEqual([]);
+  for (const ratio of ratiosOf(README.text)) expect(measured).toContain(ratio);
+  expect(README.text).not.toMatch(/\d (ms|MiB)\b/);
 });
