@@ -12,7 +12,12 @@ test("a dropped commit counts as delivered if a delivery or the session's branch
   const script = "git init -q; for n in 0 1 2 3; do git commit -q --allow-empty -m $n; done; git branch own HEAD~2; git rev-list HEAD";
   const [three = "", two = "", one = "", zero = ""] = sh(folder, script).split("\n");
   const at = (head: string) => ({ head, branch: "own" }) as Checkpoint;
-  const plan = { store: { git: Git.outside(folder) } as CheckpointStore, target: at(zero), present: { ...at(three), ignored: [], touched: [] }, failure: null };
+  const plan = {
+    store: { git: Git.outside(folder) } as CheckpointStore,
+    target: at(zero),
+    present: { ...at(three), ignored: [], touched: [] },
+    failure: null,
+  };
   const mirror = join(folder, ".git");
   for (const [delivered, pushed, expected] of [
     [[], null, []],
