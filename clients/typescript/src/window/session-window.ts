@@ -204,10 +204,12 @@ export class SessionWindow {
 }
 
 function oncePerTask(update: () => void): () => void {
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  let isDue = false;
   return () => {
-    timer ??= setTimeout(() => {
-      timer = undefined;
+    if (isDue) return;
+    isDue = true;
+    setTimeout(() => {
+      isDue = false;
       update();
     });
   };

@@ -94,7 +94,12 @@ const CALLS = {
   bypass({ path }) {
     bypassServer = createServer({ pauseOnConnect: true }, (socket) => {
       bypassServer.close();
-      bypass = spawn("/bin/sh", ["-c", BYPASS], { cwd: "/", env: { PATH: "/usr/bin:/bin" }, detached: true, stdio: ["pipe", socket, "ignore"] });
+      bypass = spawn("/bin/sh", ["-c", BYPASS], {
+        cwd: "/",
+        env: { PATH: "/usr/bin:/bin" },
+        detached: true,
+        stdio: ["pipe", socket, "ignore"],
+      });
       bypass.on("error", ignore).on("exit", () => {
         bypass = undefined;
       });
