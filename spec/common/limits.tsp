@@ -134,7 +134,7 @@ enum Limit {
   /** Maximum CPU time for reading a skill and its header. */
   @unit("ms") skillCheckTime: 3000,
 
-  /** Maximum size of a file whose versions are stored. For larger files, only size and hash are recorded. In a repository, `fileBytes` applies instead to files that no checkpoint contains. */
+  /** Maximum size of a file whose versions are stored. For larger files, only size and hash are recorded. */
   @unit("bytes") iterationBytes: 104857600,
 
   /** Maximum number of files in a workspace that are checked for changes. In a repository, unchanged files of its checkpoints do not count. */

@@ -60,14 +60,25 @@ export async function packCheckpoints(record: SessionRecord, run: TransferRun): 
     const input = `${[...ids, ...(base === null ? [] : [base])].join("\n")}\n`;
     const pack = ["pack-objects", "--revs", "--stdout", "--delta-base-offset", "--quiet"];
     expectSuccess(await store.git.read(pack, { input, signal }, (output) => pipeline(output, createWriteStream(path))));
-    const [blobs, versions] = [versionBlobs(layout, sessionId), join(folder, `${sessionId}.versions`)];
-    await blobs.extract((await blobs.references()).keys(), versions);
-    return { path, versions, otherRefs, described: { ids, ...(current === null ? {} : { current }), ...(base === null ? {} : { base }) } };
+    return { path, otherRefs, described: { ids, ...(current === null ? {} : { current }), ...(base === null ? {} : { base }) } };
   } catch (error) {
     if (!(error instanceof GitError || error instanceof GatewayError)) throw error;
     tally.error({ entry: sessionEntries(sessionId).checkpoints }, `The checkpoints are not exported. ${error.message}`);
     return null;
   }
+}
+
+/**
+ * Writes the file versions whose content the checkpoints have, so that they are exported even if the checkpoints are not. Reports a failure.
+ *
+ * @param folder gets a folder with the ID of the session
+ */
+export async function extractVersions(sessionId: string, folder: string, { storage, tally }: TransferRun): Promise<void> {
+  const blobs = versionBlobs(storage.layout, sessionId);
+  await blobs.extract((await blobs.references()).keys(), join(folder, sessionId)).catch((error: unknown) => {
+    if (!(error instanceof GitError)) throw error;
+    tally.error({ entry: sessionEntries(sessionId).versions }, `Some file versions are not exported. ${error.message}`);
+  });
 }
 
 /** Returns the commit with which the changes of a session are compared; null if there is none. */

@@ -176,7 +176,7 @@ export class CheckpointFiles implements CheckpointSource {
       // A file that git cannot convert keeps the bytes of its object.
       await git.run(["checkout-index", "-z", "--stdin"], { input: [...unconverted.keys()].map((path) => `${path}\0`).join("") });
       for (const [path, { hash }] of unconverted) {
-        const version = await blobs.keepFile(workTree, path, { last: hash, object: undefined, maxBytes: LIMITS.iterationBytes });
+        const version = await blobs.keepFile(workTree, path, { last: hash, object: undefined });
         if (version !== null) versions.set(path, version);
       }
       return versions;

@@ -32,7 +32,7 @@ export interface TakenCheckpoint extends Checkpoint, ReadPaths {}
 
 /** Facts about the working files that a checkpoint does not store. */
 export interface ReadPaths {
-  /** Files whose content git has not read: ignored ones, and in a user's project `hiddenFiles`. Ignored folders end with a slash. */
+  /** Files whose content git has not read: ignored ones, and `hiddenFiles`. Ignored folders end with a slash. */
   readonly ignored: readonly string[];
   /** Files that may have other bytes or permissions than at the previous checkpoint, even if the tree has the same entry. */
   readonly touched: readonly string[];

@@ -38,7 +38,7 @@ async function repository(script: string) {
     signal: new AbortController().signal,
   });
   const read = (options: Partial<CheckpointRequest>, place: Partial<GitPlace> = {}) =>
-    takeCheckpoint({ ...common(place), previous: null, earlier: undefined, isInPlace: false, onRead() {}, ...options });
+    takeCheckpoint({ ...common(place), previous: null, earlier: undefined, onRead() {}, ...options });
   return {
     root,
     sh,
@@ -122,16 +122,13 @@ test("a file that changes within the second of the index is noticed, and so is o
   expect([await store.git.text(["show", `${checkpoint.tree}:a`]), paths.touched]).toEqual(["x", expect.arrayContaining(["a", "d/b"])]);
 });
 
-test("only the index of a user can hide changes, and the files outside of a sparse checkout are not deleted", async () => {
-  const { sh, read, take, restore, store } = await repository(FIRST);
-  const changed = ({ index, tree }: Checkpoint) => store.changedPaths(index, tree, new AbortController().signal);
+test("edits that the index hides are in no checkpoint, and outlast a restore with their marks", async () => {
+  const { sh, read, take, restore } = await repository(FIRST);
   const clean = await take();
-  sh("git update-index --assume-unchanged a; git update-index --skip-worktree d/b; echo x > a; echo x > d/b");
-  expect(await changed(await take())).toEqual(["a", "d/b"]);
-  expect(await read({ isInPlace: true })).toMatchObject({ checkpoint: clean, paths: { ignored: ["a", "d/b"] } });
+  sh("git update-index --assume-unchanged a .gitignore; git update-index --skip-worktree d/b; echo x > a; echo y > d/b; rm .gitignore");
+  expect(await read({})).toMatchObject({ checkpoint: clean, paths: { ignored: [".gitignore", "a", "d/b"] } });
   await restore(clean);
-  expect(sh("cat a d/b; git sparse-checkout set --cone other; ls")).toBe("a\nb\na\n");
-  expect(await take()).toEqual(clean);
+  expect(sh("cat .gitignore a d/b; git status --short")).toBe(".env\nx\ny\n");
 });
 
 test.for([
@@ -460,7 +457,7 @@ test("a checkpoint is announced around each turn, with the paths that the turn h
 test("a checkpoint that fails is reported, unless it was stopped, its session is deleted, or there is no repository", async () => {
   const { sh, session, checkpoints, appended, take, before, after } = await sessionWith("touch .git");
   session.state.active = ACTIVE;
-  expect([await take(), before(), await after(), appended()]).toEqual([null, null, undefined, []]);
+  expect([await take(), before(), await after(), appended()]).toEqual([null, null, null, []]);
   sh("rm .git; mkdir .git");
   await Promise.all([before(), checkpoints.stop(stub(session))]);
   expect(appended()).toEqual([]);

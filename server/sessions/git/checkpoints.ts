@@ -249,7 +249,7 @@ export class Checkpoints {
       const previous = known.newest ?? (logged === undefined ? null : await store.read(logged));
       const { onRead = () => undefined, checkout } = occasion;
       const read = async (place: GitPlace) => {
-        const request = { place, store, previous, earlier: known.snapshot, isInPlace: record.inPlaceFolder !== null, onRead, signal };
+        const request = { place, store, previous, earlier: known.snapshot, onRead, signal };
         const { paths, ...snapshot } = await takeCheckpoint(request);
         known.snapshot = snapshot;
         return { checkpoint: snapshot.checkpoint, paths };

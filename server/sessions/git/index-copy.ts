@@ -9,14 +9,12 @@ import { encodeCommit, type GitObject, OBJECT_ID } from "./checkpoint.ts";
 import { expectSuccess, type Git, GitError } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
 import { writeConflicts } from "./merge-state.ts";
-import { CLOCK_LAG_MS, fields, hiddenFiles, MAX_COPIED_BYTES, OWN_GIT, revealFiles, stampOf, updateIndex } from "./work-tree.ts";
+import { CLOCK_LAG_MS, fields, hiddenFiles, MAX_COPIED_BYTES, OWN_GIT, stampOf, updateIndex } from "./work-tree.ts";
 
 /* `git` is that of `openWorkTree`. */
 
 export interface IndexRequest {
   readonly place: GitPlace;
-  /** Whether the workspace is the folder of a user, whose index may hide private edits. That of a clone can hide nothing. */
-  readonly isInPlace: boolean;
   readonly signal: AbortSignal;
 }
 
@@ -30,7 +28,7 @@ export interface IndexCopy {
   readonly conflicts: string | undefined;
   /** The files with conflicts. */
   readonly unmerged: readonly string[];
-  /** See `hiddenFiles`. Only a user's project has any. */
+  /** See `hiddenFiles`. */
   readonly hidden: readonly string[];
 }
 
@@ -44,19 +42,14 @@ const ENTRY = { first: 12, ctime: 0, ctimeNanoseconds: 4, mtime: 8, size: 36, fl
 const EXTENDED = 0x4000;
 
 /** Returns an earlier copy if the workspace's index is still the same, else a new one. @throws GitError */
-export async function currentCopy(
-  { place, isInPlace, signal }: IndexRequest,
-  git: Git,
-  earlier: IndexCopy | undefined,
-): Promise<IndexCopy> {
+export async function currentCopy({ place, signal }: IndexRequest, git: Git, earlier: IndexCopy | undefined): Promise<IndexCopy> {
   const { workspace, scratch } = place;
   const stats = await statWorkspaceEntry(workspace, ".git/index");
   // Files can still change within the second of the index. See `markDoubtfulFiles`.
   const stamp = secondOf(stats?.mtimeMs ?? 0) < secondOf(Date.now() - CLOCK_LAG_MS) ? stampOf(stats) : null;
   if (stamp !== null && stamp === earlier?.stamp && scratch === earlier.scratch) return earlier;
   await copyIndex(place, stats?.mtimeMs);
-  const hidden = await hiddenFiles(git, workspace, signal);
-  if (!isInPlace) await revealFiles(git, hidden, signal);
+  const hidden = await hiddenFiles(git, signal);
   const staged = await git.run(["write-tree", "--missing-ok"], { signal });
   const entries = staged.exitCode === 0 ? [] : fields(await git.bytes(["ls-files", "-z", "--unmerged"], { signal }));
   const unmerged = [...new Set(entries.map((entry) => entry.slice(entry.indexOf("\t") + 1)))];
@@ -65,7 +58,7 @@ export async function currentCopy(
   await updateIndex(git, ["--force-remove", "--stdin"], unmerged, signal);
   const tree = objectId(entries.length === 0 ? staged.output.toString() : await git.text(["write-tree", "--missing-ok"], { signal }));
   await writeObject(scratch, headOf(tree));
-  return { scratch, stamp, tree, conflicts, unmerged, hidden: isInPlace ? hidden : [] };
+  return { scratch, stamp, tree, conflicts, unmerged, hidden };
 }
 
 /**
@@ -75,15 +68,13 @@ export async function currentCopy(
  * repositories and ignored folders end with a slash; and `touched`, files whose metadata has changed since the last call
  * @throws GitError
  */
-export async function compareFiles({ place: { scratch }, isInPlace, signal }: IndexRequest, git: Git, { tree }: IndexCopy) {
+export async function compareFiles({ place: { scratch }, signal }: IndexRequest, git: Git, { tree }: IndexCopy) {
   await writeWorkspaceFile(scratch, `${OWN_GIT}/HEAD`, `${headOf(tree).id}\n`);
   const compared = (await statWorkspaceEntry(scratch, COMPARED)) ?? (await keepCompared(scratch));
   const began = Date.now() - CLOCK_LAG_MS;
-  // Git then compares the files that exist outside of a sparse checkout.
-  const settings = ["-c", `core.sparseCheckout=${!isInPlace}`];
   // Unless it ignores their files, git runs in submodules, with their filters.
   const options = ["--porcelain", "-z", "--no-renames", "--untracked-files=all", "--ignored=matching", "--ignore-submodules=dirty"];
-  const listed = fields(await git.bytes([...settings, "status", ...options], { environment: { GIT_OPTIONAL_LOCKS: "1" }, signal }));
+  const listed = fields(await git.bytes(["status", ...options], { environment: { GIT_OPTIONAL_LOCKS: "1" }, signal }));
   const changes = new Map(listed.map((entry) => [entry.slice(3), entry.charAt(1)]));
   const updated = await statWorkspaceEntry(scratch, INDEX);
   // A file can have changed again between its comparison and the update of the index.

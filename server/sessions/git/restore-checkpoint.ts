@@ -12,14 +12,14 @@ import { restoreLfsContent } from "./lfs-content.ts";
 import { restoreMerge } from "./merge-state.ts";
 import {
   classifyFiles,
-  hiddenFiles,
+  fields,
+  forgetOutdatedStats,
   isBelow,
   joined,
   LARGE_FILES_MARK,
   OWN_GIT,
   openWorkTree,
   renamedInCase,
-  revealFiles,
   toBytes,
   toText,
   untrackedFiles,
@@ -149,11 +149,15 @@ async function restoreFiles(git: Git, restore: Restore): Promise<void> {
     await removeTreeInside(workspace, ".git/index");
     await readTree();
   });
-  if (!isInPlace) await revealFiles(git, await hiddenFiles(git, workspace, signal), signal);
   const kept = new Set([...absentPaths(checkpoint.skipped), ...(restore.kept ?? [])].map(toBytes));
   await updateIndex(git, ["--force-remove", "--stdin"], [...kept], signal);
+  // A file that differs from its object only in what git converts, such as line endings, keeps its bytes.
+  await forgetOutdatedStats(git, signal);
   await git.bytes(["update-index", "-q", "--ignore-submodules", "--ignore-missing", "--refresh"], { signal });
-  await git.bytes(["-c", "checkout.workers=2", "checkout-index", "--all", "--force", "--index"], { signal });
+  // The checkpoint lacks the edits of `hiddenFiles`. These are written only if they are missing and marked `assume-unchanged`.
+  const tagged = fields(await git.bytes(["ls-files", "-z", "-v", "--cached", "--deleted"], { signal }));
+  const input = joined(tagged.flatMap((entry) => (/^[Hr]/.test(entry) ? [entry.slice(2)] : [])));
+  await git.bytes(["-c", "checkout.workers=2", "checkout-index", "--force", "--index", "-z", "--stdin"], { input, signal });
   const removing = git.with({ GIT_INDEX_FILE: join(scratch, OWN_GIT, "removed") });
   for (let round = 1; ; round++) {
     const untracked = await untrackedAfterRenames(git, workspace, signal);

@@ -86,15 +86,15 @@ export async function renamedInCase(git: Git, workspace: string, untracked: read
   return [...renamed];
 }
 
-/** Returns the files whose changes the index hides, by `assume-unchanged`, or by `skip-worktree` outside of a sparse checkout. */
-export async function hiddenFiles(git: Git, workspace: string, signal: AbortSignal): Promise<string[]> {
+/** Returns the files marked `assume-unchanged` or `skip-worktree`. Their edits may be secrets, so checkpoints omit them, as git does. */
+export async function hiddenFiles(git: Git, signal: AbortSignal): Promise<string[]> {
   const listed = `\0${(await git.bytes(["ls-files", "-z", "-v"], { signal })).toString("latin1")}`;
-  const isSparse = (await statWorkspaceEntry(workspace, ".git/info/sparse-checkout")) !== null;
-  return [...listed.matchAll(isSparse ? /\0h ([^\0]+)/g : /\0[hsS] ([^\0]+)/g)].map(([, path = ""]) => path);
+  return [...listed.matchAll(/\0[hsS] ([^\0]+)/g)].map(([, path = ""]) => path);
 }
 
-/** Removes the flags and times of files from the index, so that git compares their content. */
-export async function revealFiles(git: Git, paths: readonly string[], signal: AbortSignal): Promise<void> {
+/** Removes the sizes and times of files from the index where they are outdated, so that git compares their content. */
+export async function forgetOutdatedStats(git: Git, signal: AbortSignal): Promise<void> {
+  const paths = fields(await git.bytes(["diff-files", "-z", "--name-only", "--diff-filter=M", "--ignore-submodules"], { signal }));
   if (paths.length === 0) return;
   const wanted = new Set(paths);
   const all = fields(await git.bytes(["ls-files", "-z", "--stage"], { signal }));

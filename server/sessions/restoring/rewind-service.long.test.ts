@@ -99,3 +99,14 @@ test("versions come from the checkpoints, with the bytes that the files had, and
   await session.rewind(turn);
   expect([session.state(), sh(workspace, "find .env key -perm 600")]).toEqual([before, ".env\nkey\n"]);
 });
+
+test("a rewind restores the bytes that git converts or hides, and a large ignored file", async () => {
+  const session = await GitWork.begin(`echo '* text=auto' > .gitattributes; echo c > c; ${FIRST_COMMIT}; seq 800000 > .env`);
+  await session.turn(`printf 'c\\r\\n' > c; echo local | tee a > d/b
+    git update-index --assume-unchanged a; git update-index --skip-worktree d/b`);
+  const before = session.state().files;
+  const turn = await session.turn("echo more | tee -a a c d/b; rm .env");
+  expect(turn.changed.sort()).toEqual([".env", "a", "c", "d/b"]);
+  await session.rewind(turn);
+  expect(session.state().files).toEqual(before);
+});

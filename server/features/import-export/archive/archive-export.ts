@@ -1,4 +1,5 @@
 import { existsSync } from "node:fs";
+import { join } from "node:path";
 import type { ArchiveManifest } from "../../../../generated/gateway/types.ts";
 import { toStorageError } from "../../../../packages/event-log/storage-error.ts";
 import { giveWay } from "../../../core/threads/thread-priority.ts";
@@ -22,14 +23,19 @@ export class ArchiveExport {
     this.#zip = new ZipWriter(path, context.limits);
   }
 
-  /** Adds sessions. Leaves out one whose database is damaged, or that is deleted meanwhile. Returns the IDs of the others. */
-  async addSessions(records: readonly SessionRecord[], packs: ReadonlyMap<string, PackedCheckpoints>): Promise<string[]> {
+  /**
+   * Adds sessions. Leaves out one whose database is damaged, or that is deleted meanwhile. Returns the IDs of the others.
+   *
+   * @param versions see `extractVersions`
+   */
+  async addSessions(records: readonly SessionRecord[], packs: ReadonlyMap<string, PackedCheckpoints>, versions: string): Promise<string[]> {
     const { tally } = this.#context;
     const added: string[] = [];
     for (const record of records) {
       const { mark } = this.#zip;
       try {
-        await exportSession(record, { ...this.#context, packed: packs.get(record.id), add: (...entry) => this.#add(...entry) });
+        const [packed, extracted] = [packs.get(record.id), join(versions, record.id)];
+        await exportSession(record, { ...this.#context, packed, extracted, add: (...entry) => this.#add(...entry) });
         tally.count("sessions", "done");
         added.push(record.id);
       } catch (error) {

@@ -33,8 +33,6 @@ import { visitWorkspace } from "./workspace-export.ts";
 /** A file with the checkpoints of a session. */
 export interface PackedCheckpoints {
   readonly path: string;
-  /** Folder with the file versions whose content the checkpoints have, by hash. Missing if there are none. */
-  readonly versions: string;
   readonly described: ArchivedCheckpoints;
   /** Branches and stash of the workspace that the checkpoints may lack. */
   readonly otherRefs: readonly string[];
@@ -42,6 +40,8 @@ export interface PackedCheckpoints {
 
 export interface SessionExportOptions {
   readonly packed: PackedCheckpoints | undefined;
+  /** Folder with the file versions whose content the checkpoints have, by hash. Missing if there are none. */
+  readonly extracted: string;
   readonly layout: Layout;
   readonly limits: ArchiveLimits;
   readonly tally: Tally;
@@ -68,11 +68,11 @@ const LAST_TURN = `
 
 /** Adds the entries of a session to an archive. The log comes first, so that the archive has every version that it mentions. */
 export async function exportSession(record: SessionRecord, options: SessionExportOptions): Promise<void> {
-  const { layout, limits, tally, add, packed } = options;
+  const { layout, limits, tally, add, packed, extracted } = options;
   const { id } = record;
   const names = sessionEntries(id);
   add(names.events, logPieces(layout, id));
-  for (const [hash, files] of versionsOf(layout, id, packed)) add(names.versions + hash, joinedPieces(files));
+  for (const [hash, files] of versionsOf(layout, id, extracted)) add(names.versions + hash, joinedPieces(files));
   const baseline = await baselineOf(layout, id);
   const content = join(layout.baseline(id), "content");
   if (baseline.length > 0 && existsSync(content)) add(names.baseline, readFilePieces(content));
@@ -163,7 +163,7 @@ function* logPieces(layout: Layout, sessionId: string): Generator<Buffer> {
 }
 
 /** Lists the stored versions and media of a session by hash, each with the files that make up its content. See `VersionBlobs`. */
-function versionsOf(layout: Layout, sessionId: string, packed: PackedCheckpoints | undefined): [hash: string, files: string[]][] {
+function versionsOf(layout: Layout, sessionId: string, extracted: string): [hash: string, files: string[]][] {
   const blobs = join(layout.session(sessionId), "blobs");
   const namesIn = (folder: string) => (existsSync(folder) ? readdirSync(folder) : []);
   const versions = new Map<string, string[]>();
@@ -173,7 +173,7 @@ function versionsOf(layout: Layout, sessionId: string, packed: PackedCheckpoints
     if (pieces.every((piece) => isHash(piece)) && files.every((file) => existsSync(file))) versions.set(hash, files);
   }
   const folders = namesIn(blobs).flatMap((name) => (name.length === 2 ? [join(blobs, name)] : []));
-  for (const folder of packed === undefined ? folders : [packed.versions, ...folders]) {
+  for (const folder of [extracted, ...folders]) {
     for (const name of namesIn(folder)) versions.set(name, [join(folder, name)]);
   }
   return [...versions].filter(([name]) => isHash(name)).sort(([one], [other]) => (one < other ? -1 : 1));

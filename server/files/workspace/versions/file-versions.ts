@@ -500,8 +500,7 @@ export class FileVersions {
       return unchanged.has(path);
     };
     // The pack would have a whole copy of these.
-    const isUnpacked = ([path, { size }]: ListedFile) =>
-      objects.has(path) || (size > WHOLE_BYTES && (known.has(path) || (Boolean(this.#tracked.tree) && size > LIMITS.fileBytes)));
+    const isUnpacked = ([path, { size }]: ListedFile) => objects.has(path) || (size > WHOLE_BYTES && known.has(path));
     const added = await this.#pack.add(
       files.flatMap((file) => (isUnpacked(file) ? [] : [file[0]])),
       { openFiles: (paths) => openVersions(this.#workspace, paths), isKnown, stop },
@@ -532,10 +531,8 @@ export class FileVersions {
     await this.#pack.writeIndex([...replaced, ...[...known].flatMap(toPackEntry)]);
   }
 
-  /** Stores the content of a file. In a repository, one that the checkpoint lacks has to be small: others are logs, builds or data. */
   #keep(path: string, last: KnownFile | undefined, object: string | undefined): ReturnType<VersionBlobs["keepFile"]> {
-    const maxBytes = this.#tracked.tree && object === undefined ? LIMITS.fileBytes : LIMITS.iterationBytes;
-    return this.#blobs.keepFile(this.#workspace, path, { last: last?.deleted ? undefined : last?.hash, object, maxBytes });
+    return this.#blobs.keepFile(this.#workspace, path, { last: last?.deleted ? undefined : last?.hash, object });
   }
 
   async #ignoredFolders(): Promise<IgnoredFolders> {

@@ -9,7 +9,7 @@ import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { writeWorkspaceFile } from "../workspace.ts";
 import { WHOLE_BYTES } from "./version-blobs.ts";
 
-test("the versions of a large file share their pieces, also in a copy, and one above the limit is not stored", async () => {
+test("the versions of a large file share their pieces, also in a copy", async () => {
   const layout = new Layout(await temporaryFolder());
   const [blobs, copy] = [versionBlobs(layout, "one"), versionBlobs(layout, "copy")];
   const log = randomBytes(3 * WHOLE_BYTES + 3);
@@ -17,11 +17,11 @@ test("the versions of a large file share their pieces, also in a copy, and one a
   const hashes = contents.map((content) => hash("sha256", content));
   for (const [index, content] of contents.entries()) {
     await writeWorkspaceFile(layout.workspace("one"), "log", content);
-    const kept = await blobs.keepFile(layout.workspace("one"), "log", { last: "other", object: undefined, maxBytes: log.length - 1 });
+    const kept = await blobs.keepFile(layout.workspace("one"), "log", { last: "other", object: undefined });
     expect(kept).toEqual({ size: content.length, hash: hashes[index], mode: "file" });
   }
   await blobs.copyTo(copy, new Set(hashes), false);
-  expect(await readdir(join(layout.session("copy"), "blobs", "pieces"))).toHaveLength(3 + 2);
+  expect(await readdir(join(layout.session("copy"), "blobs", "pieces"))).toHaveLength(3 + 3);
   const read = await Promise.all(hashes.map((one) => copy.open(one).then(async (file) => file && hash("sha256", await buffer(file)))));
-  expect(read).toEqual([hashes[0], hashes[1], null]);
+  expect(read).toEqual(hashes);
 });

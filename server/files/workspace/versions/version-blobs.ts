@@ -41,8 +41,6 @@ export interface KeepOptions {
   readonly last: string | undefined;
   /** ID of the object that the newest checkpoint has for the file. */
   readonly object: string | undefined;
-  /** Size above which only size and hash are computed. */
-  readonly maxBytes: number;
 }
 
 /** An open file, or the target of a link. */
@@ -122,20 +120,20 @@ export class VersionBlobs {
   }
 
   /** Stores a file or link of a workspace in the form that takes the least space. Returns null if it cannot be opened. */
-  async keepFile(workspace: string, path: string, { last, object, maxBytes }: KeepOptions): Promise<Required<Version> | null> {
+  async keepFile(workspace: string, path: string, { last, object }: KeepOptions): Promise<Required<Version> | null> {
     let file = await openVersion(workspace, path);
     if (file === null) return null;
     const isLargeChange = last !== undefined && file.size > WHOLE_BYTES;
-    if (object !== undefined || isLargeChange || file.size > maxBytes) {
+    if (object !== undefined || isLargeChange) {
       const measured = await measure(file, object !== undefined);
       const { version } = measured;
-      if (version.hash === last || version.size > maxBytes) return version;
+      if (version.hash === last || version.size > LIMITS.iterationBytes) return version;
       if (object !== undefined && measured.object === object) return this.refer([[version.hash, object]]).then(() => version);
       if (object !== undefined && (await this.shareLfsContent(version.hash))) return version;
       file = await openVersion(workspace, path);
       if (file === null) return null;
     }
-    return isLargeChange && file.size <= maxBytes ? this.#keepPieces(file) : this.keep(file, last);
+    return isLargeChange && file.size <= LIMITS.iterationBytes ? this.#keepPieces(file) : this.keep(file, last);
   }
 
   /** Records that objects of the checkpoints have the content of versions. */

@@ -133,7 +133,7 @@ SKILL_CHECK_TIME: Final = 3000
 """Maximum CPU time for reading a skill and its header. In ms."""
 
 ITERATION_BYTES: Final = 104857600
-"""Maximum size of a file whose versions are stored. For larger files, only size and hash are recorded. In a repository, `fileBytes` applies instead to files that no checkpoint contains. In bytes."""
+"""Maximum size of a file whose versions are stored. For larger files, only size and hash are recorded. In bytes."""
 
 WORKSPACE_FILES: Final = 20000
 """Maximum number of files in a workspace that are checked for changes. In a repository, unchanged files of its checkpoints do not count. In files."""
