@@ -50,7 +50,9 @@ test("a session moves with its repository, and its next turn has the remote, the
   const imported = await there.ada.import(archive);
   expect([imported.problems, countsOf(imported)]).toEqual([[], { sessions: "1 done", repositories: "1 done" }]);
   expect(await there.ada.call("GET", `repositories/${repositoryId}`)).toMatchObject(tests);
-  expect(Object.keys(await entriesOf(archive))).toContain(`sessions/${id}/versions/${createHash("sha256").update("a\n").digest("hex")}`);
+  await writeFile(join(here.gateway.dataDir, "sessions", id, "workspace/.git/HEAD"), "damaged");
+  const version = `sessions/${id}/versions/${createHash("sha256").update("a\n").digest("hex")}`;
+  for (const one of [archive, (await here.ada.export()).archive]) expect(Object.keys(await entriesOf(one))).toContain(version);
   expect((await there.ada.export()).report?.contentHash).toBe(report?.contentHash);
   const more = `cat .cache/setup .git/lfs/objects/*/*/${hash}; git fetch -q origin && git commit -qm More && git rev-list --count HEAD`;
   expect(await there.shell(id, `${STATE}; ${more}`)).toBe(`${state}\ndone\nlarge3`);
