@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { mkdir, readdir, rm } from "node:fs/promises";
+import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { SECTION } from "../../../../packages/event-log/wal-format.ts";
@@ -51,6 +51,21 @@ test("new databases are written whole, each with its own events, and keep their 
   expect(await readdir(stage.layout.sessionData(second))).toEqual(["session.db", "workspace"]);
   expect(stage.applier.hydrate(TENANT, second)?.row).toMatchObject({ epoch, lastSeq: 1, inputTokens: 0 });
   expect(stage.applier.hydrate(TENANT, first)?.row).toMatchObject({ lastSeq: 2, inputTokens: 3 });
+});
+
+test("the file of a new database has no bytes of the one before it", async () => {
+  const stage = await WriterStage.set();
+  const [first, second] = [await stage.session(), await stage.session()];
+  const sections = (sessionId: string, word: string) =>
+    [1, 10, 5000, 100, 300, 300].map((count, index) => ({
+      ...events(sessionId, index + 1),
+      texts: [`{"type":"x","seq":${index + 1},"ts":1,"text":"${word.repeat(count)}"}`],
+    }));
+  stage.applier.ingest(await stage.write(0, [...sections(first, "private"), ...sections(second, "b")]));
+  expect(stage.applier.applyAll()).toEqual([]);
+  expect((await readFile(stage.layout.sessionDatabase(first))).includes("private")).toBe(true);
+  const content = await readFile(stage.layout.sessionDatabase(second));
+  expect([content.includes("private"), content.includes(first)]).toEqual([false, false]);
 });
 
 test("a segment that cannot be removed is reported, and does not affect sessions", async () => {
