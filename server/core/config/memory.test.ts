@@ -1,16 +1,29 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { ALLOCATOR, HEAP_FLAGS } from "./memory.ts";
+import { ALLOCATOR, HEAP_FLAGS, heapFlagsBeside } from "./memory.ts";
 
 test.each([
-  ["package.json", HEAP_FLAGS],
   ["deploy/diminuendo.service", HEAP_FLAGS],
   // `NODE_OPTIONS` permits only the first flag.
   ["deploy/Dockerfile", HEAP_FLAGS.slice(0, 1)],
 ])("%s starts the gateway with the memory settings", (path, flags) => {
   const text = readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
   for (const setting of [...flags, ...Object.entries(ALLOCATOR).map((pair) => pair.join("="))]) expect(text).toContain(setting);
+});
+
+test("npm start has the memory settings, and those of the user take precedence", () => {
+  const { scripts } = JSON.parse(readFileSync(new URL("../../../package.json", import.meta.url), "utf8")) as { scripts: { start: string } };
+  const script = `node() { echo "$MALLOC_ARENA_MAX $MALLOC_MMAP_THRESHOLD_ $MALLOC_TRIM_THRESHOLD_" $NODE_OPTIONS "$1"; }; ${scripts.start}`;
+  const started = (env: NodeJS.ProcessEnv) => execFileSync("/bin/sh", ["-c", script], { env }).toString().trim().split(" ");
+  expect(started({})).toEqual([...Object.values(ALLOCATOR), ...HEAP_FLAGS]);
+  const own = { MALLOC_ARENA_MAX: "8", MALLOC_MMAP_THRESHOLD_: "1", MALLOC_TRIM_THRESHOLD_: "2", NODE_OPTIONS: "--max-semi-space-size=32" };
+  expect(started(own)).toEqual(["8", "1", "2", HEAP_FLAGS[0], own.NODE_OPTIONS, HEAP_FLAGS[1]]);
+});
+
+test("no flag overrides the size in NODE_OPTIONS", () => {
+  expect(heapFlagsBeside(undefined)).toEqual(HEAP_FLAGS);
+  expect(heapFlagsBeside("--no-warnings --max_semi_space_size=32")).toEqual(["--no-parallel-scavenge"]);
 });
 
 test("the heap flags keep the precompiled modules of Node.js valid, without which each thread starts more slowly", () => {

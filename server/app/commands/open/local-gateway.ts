@@ -13,7 +13,7 @@ import { recordOfferedAssistant } from "../../../agents/default-assistant.ts";
 import { type Environment, withUserEnvironment } from "../../../agents/process/process-environment.ts";
 import { KEY_PROVIDERS } from "../../../agents/sandbox/keys/key-providers.ts";
 import { readAssistant } from "../../../core/config/assistant.ts";
-import { ALLOCATOR, HEAP_FLAGS } from "../../../core/config/memory.ts";
+import { ALLOCATOR, heapFlagsBeside } from "../../../core/config/memory.ts";
 import { VARIABLES } from "../../../core/config/variable-definitions.ts";
 import type { Env } from "../../../core/config/variables.ts";
 import { isFolderLocked, lockFolder } from "../../../core/storage/data-folder/folder-lock.ts";
@@ -68,7 +68,8 @@ async function start(dataDir: string, user: Environment): Promise<() => Promise<
   const env = withUserEnvironment(own, Object.fromEntries(Object.entries(user).filter(([name]) => !isGatewaySetting(name))));
   await forgetProcess(dataDir);
   const log = await open(logPath(dataDir), "w", 0o600);
-  const child = spawn(process.execPath, [...HEAP_FLAGS, GATEWAY], { cwd: dataDir, env, detached: true, stdio: ["ignore", log.fd, log.fd] });
+  const args = [...heapFlagsBeside(env["NODE_OPTIONS"]), GATEWAY];
+  const child = spawn(process.execPath, args, { cwd: dataDir, env, detached: true, stdio: ["ignore", log.fd, log.fd] });
   child.unref();
   await log.close();
   return async () => {
