@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
+import { shellAgents } from "../../test/fixtures/git-repository.ts";
 import { SseClient } from "../../test/fixtures/sse-client.ts";
 import { RawClient } from "../../transports/acp/testing/raw-client.ts";
 import { ADA, BOB, call, startPair } from "../relay/testing/test-gateways.ts";
+import { PATIENT, startTwoGateways } from "../work/testing/two-gateways.ts";
 
 test("a session that becomes private is withdrawn from the clients of another gateway, and an administrator opens it there", async () => {
   const { agents, owner, other } = await startPair();
@@ -34,4 +36,25 @@ test("a session that becomes private is withdrawn from the clients of another ga
 
   expect((await call(other, ADA, "POST", `private-sessions/${sessionId}/open`)).body).toMatchObject({ members: ["ada"] });
   expect((await watcher.next("session_created")).session.name).toBe("secret");
+});
+
+test("a prepared session is taken over through another gateway, and is removed with its member", async () => {
+  const { cluster, owner, worker } = await startTwoGateways({ catalogue: shellAgents(), logLevel: "error" });
+  const body = { agentType: "shell" };
+  const hidden = () => cluster.query<{ id: string; status: string }>("SELECT id, status FROM registry_sessions WHERE is_copying = 1");
+  const prepare = async () => {
+    expect((await call(owner, BOB, "PUT", "prepared-session", body)).status).toBe(204);
+    await expect.poll(hidden, PATIENT).toMatchObject([{ status: "ready" }]);
+    return (await hidden())[0]?.id;
+  };
+  await call(worker, ADA, "GET", "sessions");
+
+  const id = await prepare();
+  const client = await worker.connect(BOB);
+  expect(await client.createSession("shell")).toBe(id);
+  expect((await call(worker, ADA, "GET", "sessions")).body["items"]).toMatchObject([{ id, status: "ready" }]);
+
+  await prepare();
+  expect((await call(worker, ADA, "DELETE", "members/bob")).status).toBe(204);
+  await expect.poll(hidden, PATIENT).toEqual([]);
 });

@@ -82,6 +82,11 @@ export class PreparedSessions {
   constructor(options: PreparedSessionsOptions) {
     this.#options = options;
     options.gateways.onDrain(() => this.discardAll());
+    options.storage.onNotification("journal.entry_added", ({ entryType, subject }, { tenantId }) => {
+      if (entryType !== "member.removed") return;
+      const preparation = this.#preparations.get(`${tenantId}/${subject.slice("members/".length)}`);
+      if (preparation !== undefined) this.discard(preparation.call);
+    });
   }
 
   /** Call it before the other methods. @throws OwnedElsewhereError if another gateway has the caller's prepared session */

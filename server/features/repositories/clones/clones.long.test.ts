@@ -71,6 +71,7 @@ test("a prepared session is hidden, runs no program of its repository, and is us
   const stale = await prepare("status = 'ready'");
   for (const list of ["sessions", "private-sessions"]) expect(await (await call("GET", list)).json()).toMatchObject({ items: [] });
   expect((await call("GET", `sessions/${stale}`)).status).toBe(404);
+  expect((await call("POST", `private-sessions/${stale}/open`)).status).toBe(404);
   await writeFile(join(folder, ".env"), "2");
   expect((await create()).id).not.toBe(stale);
 

@@ -87,7 +87,7 @@ export class PrivateSessionsOperations implements rest.PrivateSessionsOperations
     // An attempt has no readers that its session lacks. If another gateway owns the attempt, it finds this step done.
     if (origin !== undefined && !maySee(userId, origin)) await this.#open(origin.id, call);
     const opened = await directory.find(tenantId, sessionId).catch(nullIfDeleted);
-    if (opened === null) return null;
+    if (opened === null || opened.state.isPrepared) return null;
     const admit = (record: SessionRecord) => (maySee(userId, record) ? record.members : withMember(record, userId));
     opened.runningRequests++;
     return sessions.changeMembers(call.forSession(opened), admit, true).finally(() => opened.runningRequests--);
