@@ -19,7 +19,7 @@ const SHARED = /\b(outgoingAgent|outgoingSocketOptions|socketOptions)\(/;
 /** Files that reach only this machine or the cluster. */
 const DIRECT = [
   /^server\/cluster\/(peers|relay|rooms)\//,
-  /^server\/agents\/(process\/no-sandbox|sandbox\/runner\/runner-connection)\.ts$/,
+  /^server\/agents\/(process\/no-sandbox|sandbox\/runner\/runner-(client|connection))\.ts$/,
   /^server\/sessions\/hosting\/(host-link|port-tunnel)\.ts$/,
   /^server\/transports\/(previews\/forward|rest\/identity-routes)\.ts$/,
 ];
