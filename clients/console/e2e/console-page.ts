@@ -19,7 +19,7 @@ export async function openConsole(browser: Browser, url: string, options: Browse
   const page = await context.newPage();
   const complaints: string[] = [];
   // Without the digits of the URL, which tests would mistake for a status.
-  const complain = (text: string, place: string) => isOptional(place) || complaints.push(`${text} ${place.replace(/\d+/g, "#")}`);
+  const complain = (text: string, place: string) => isIgnored(text, place) || complaints.push(`${text} ${place.replace(/\d+/g, "#")}`);
   page.on("console", (message) => {
     if (message.type() !== "error" && message.type() !== "warning") return;
     // This message does not say which request it is about, so `onConflict` reports it.
@@ -30,15 +30,15 @@ export async function openConsole(browser: Browser, url: string, options: Browse
   page.on("requestfailed", (request) => {
     const reason = request.failure()?.errorText;
     // The page was left before the request had ended.
-    if (reason !== "net::ERR_ABORTED" && !isOptional(request.url())) complaints.push(`${request.url()} ${reason}`);
+    if (reason !== "net::ERR_ABORTED" && !isIgnored(reason ?? "", request.url())) complaints.push(`${request.url()} ${reason}`);
   });
   await page.goto(url);
   return { page, complaints };
 }
 
-/** Whether the console ignores the failures of a request. Whether it sends this one depends on the speed of a test. */
-function isOptional(url: string): boolean {
-  return url.endsWith("/prepared-session");
+/** Whether a failure is that of a preparation, which is sent or not by the speed of a test. A fault of the gateway always counts. */
+function isIgnored(failure: string, url: string): boolean {
+  return url.endsWith("/prepared-session") && !failure.includes("status of 500");
 }
 
 /** Reports requests that get the status 409. Omits the SDK's repetitions of a slow request, which get it until that one is answered. */

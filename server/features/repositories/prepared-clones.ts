@@ -70,7 +70,8 @@ export class PreparedClones implements PreparedRepositories {
     if ((source?.pullRequest ?? source?.remote) !== undefined) return null;
     const remote = await this.#options.remotes.ofSession(tenantId, session);
     if (remote === null) return "";
-    if (remote.kind !== "folder") return listRefs(this.#options, remote, fullNames((source ?? repository)?.ref ?? ""));
+    // A ref that the server does not list, such as a detached `HEAD`, would seem never to change.
+    if (remote.kind !== "folder") return (await listRefs(this.#options, remote, fullNames((source ?? repository)?.ref ?? ""))) || null;
     return this.#stateOfFolder(remote, source?.includeUncommitted === true).catch((error: unknown) => {
       if (error instanceof GitError) return null;
       throw error;

@@ -168,6 +168,8 @@ export class PreparedSessions {
     // The journal omits the events that count as copied.
     const marks = () => [setSessionFields(id, { isCopying: true, copiedSeq: plan.events.length })];
     const session = await directory.create(tenantId, { ...plan.session, ...hidden }, marks);
+    // Keeps it in memory, and lets a drain wait until it is created or removed.
+    session.runningRequests++;
     session.setPrepared(true);
     session.append(plan.events);
     return { session, sequence: entry?.newest ?? 0, state, isUsable: this.#fill(session, startsAgent).catch(this.#failed(call, false)) };
@@ -213,6 +215,7 @@ export class PreparedSessions {
     ]);
     Object.assign(record, fields);
     session.setPrepared(false);
+    session.runningRequests--;
     return session;
   }
 
@@ -226,7 +229,7 @@ export class PreparedSessions {
   #remove({ call, draft }: Preparation): void {
     const remove = async () => {
       const { session } = (await draft) ?? {};
-      if (session !== undefined) await this.#options.remover.remove(call.forSession(session));
+      if (session !== undefined) await this.#options.remover.remove(call.forSession(session)).finally(() => session.runningRequests--);
     };
     const removal = this.#work.run(ownerOf(call), remove).catch(this.#failed(call, undefined));
     this.#removals.add(removal);

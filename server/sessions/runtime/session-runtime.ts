@@ -229,8 +229,7 @@ export class SessionRuntime {
 
   /** Whether the session can be dropped from memory without losing state. */
   get canUnload(): boolean {
-    const { queue, isPrepared } = this.#loop.state;
-    return queue.length === 0 && !isPrepared && this.runningRequests === 0 && this.isSettled;
+    return this.#loop.state.queue.length === 0 && this.runningRequests === 0 && this.isSettled;
   }
 
   /** Whether nothing runs, and everything is committed, including the queued turns. */
@@ -439,7 +438,7 @@ export class SessionRuntime {
     return this.#services.hosts.endProcesses(this.record.id);
   }
 
-  /** See `SessionState.isPrepared`. A prepared session stays in memory. */
+  /** See `SessionState.isPrepared`. */
   setPrepared(isPrepared: boolean): void {
     this.#loop.dispatch({ kind: "prepared", isPrepared });
   }
