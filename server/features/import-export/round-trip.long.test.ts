@@ -137,8 +137,8 @@ test("a tenant moves to another gateway with everything, where its export has th
   turn.complete();
   await there.socket.turnEnd(turnId);
   const changes = there.socket.eventsOf(coding).filter((event) => event.type === "file_changed");
-  expect(changes.map(({ path }) => path).sort()).toEqual(["before.txt", "data.bin", "zeros"]);
-  expect(changes.find(({ path }) => path === "before.txt")).toMatchObject({ iteration: 2, baseline: { hash: sha256("from the start") } });
+  // The workspace has `.git`, so what was written between the turns is no change of this one.
+  expect(changes).toMatchObject([{ path: "before.txt", iteration: 2, baseline: { hash: sha256("from the start") } }]);
   const journal = await there.ada.items<{ type: string }>("journal");
   expect(journal.filter(({ type }) => type === "session.imported")).toHaveLength(2);
   const turnsStarted = async () => (await there.ada.items<{ type: string }>("journal")).filter(({ type }) => type === "turn.started");
