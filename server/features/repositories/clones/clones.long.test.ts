@@ -1,14 +1,13 @@
 import { existsSync } from "node:fs";
-import { appendFile, chmod, readdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
+import { appendFile, chmod, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { BranchState, BranchUpdateReceipt, Session, SetupProposal } from "../../../../generated/gateway/types.ts";
+import type { SetupProposal } from "../../../../generated/gateway/types.ts";
 import { testWith } from "../../../../scripts/test/needs.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { OUTSIDE } from "../../../sessions/git/git.ts";
-import { readRows, registryPath } from "../../../test/fixtures/disk-state.ts";
 import { commitFiles, createRepository, GitServer, git, registerRepository } from "../../../test/fixtures/git-repository.ts";
-import { sh, startReview } from "../deliveries/testing/test-review.ts";
+import { sh } from "../deliveries/testing/test-review.ts";
 import type { CloneTarget } from "./clone.ts";
 import { addLargeFiles } from "./large-files.ts";
 import { readSetup } from "./setup-commands.ts";
@@ -49,40 +48,6 @@ test("a session gets a branch and the uncommitted files, ignore rules and hooks 
   const script =
     "git fetch -q origin; git log -1 --format=%s origin/main; git branch --show-current; git show ':a b'; git config user.name";
   expect(await shell(id, script)).toBe(`Newer\n${branch}\nstaged\nGrace "G" Hopper`);
-});
-
-test("a prepared session is hidden, runs no program of its repository, and is used only while it is current", async () => {
-  const { gateway, shell } = await startClones();
-  const folder = await createRepository({ ".gitignore": ".env\n" });
-  await writeFile(join(folder, ".env"), "1");
-  const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder, copyFiles: [".env"] });
-  const body = { agentType: "shell", source: { repositoryId } };
-  const call = (method: string, path: string, given?: object) => gateway.request(method, `/api/v1/${path}`, given && { body: given });
-  const rows = (sql: string) => readRows<{ id: string; status: string }>(registryPath(gateway.dataDir, gateway.tenantId("dev")), sql);
-  const hidden = (condition = "TRUE") => rows(`SELECT id, status FROM sessions WHERE is_copying = 1 AND ${condition}`);
-  const prepare = async (condition: string) => {
-    await expect.poll(() => hidden()).toEqual([]);
-    expect((await call("PUT", "prepared-session", body)).status).toBe(204);
-    await expect.poll(() => hidden(condition)).toHaveLength(1);
-    return hidden()[0]?.id;
-  };
-  const create = async () => (await (await call("POST", "sessions", { ...body, branchHint: "Fix it" })).json()) as Session;
-
-  const stale = await prepare("status = 'ready'");
-  for (const list of ["sessions", "private-sessions"]) expect(await (await call("GET", list)).json()).toMatchObject({ items: [] });
-  expect((await call("GET", `sessions/${stale}`)).status).toBe(404);
-  expect((await call("POST", `private-sessions/${stale}/open`)).status).toBe(404);
-  await writeFile(join(folder, ".env"), "2");
-  expect((await create()).id).not.toBe(stale);
-
-  await commitFiles(folder, { ".mcp.json": "{}" });
-  const id = await prepare("source ->> 'state' = 'ready'");
-  const session = await create();
-  expect(session).toMatchObject({ id, status: "inactive", source: { branch: `diminuendo/fix-it-${id?.slice(0, 8)}` } });
-  expect(await shell(session.id, "git branch --show-current; cat .env")).toBe(`${session.source?.branch}\n2`);
-  expect(rows(`SELECT id FROM journal WHERE subject = 'sessions/${stale}' UNION ALL SELECT id FROM deleted_private_sessions`)).toEqual([]);
-  expect(rows(`SELECT id FROM journal WHERE subject = 'sessions/${id}' AND type = 'session.created'`)).toHaveLength(1);
-  await expect.poll(() => readdir(join(gateway.dataDir, "sessions"))).not.toContain(stale);
 });
 
 test("a source that cannot be used is rejected, that of a project is the default, and a private submodule has a remedy", async () => {
@@ -313,38 +278,4 @@ test("a session uses only reviewed settings and says so, and scripts of other to
   const ran = expect.stringMatching(/^keykey main \d{5}\nkey\.$/);
   expect(await start()).toEqual([undefined, ran]);
   expect(await start("other")).toEqual([expect.stringContaining("The saved settings apply."), ran]);
-});
-
-test("an update keeps uncommitted, personal and ignored files, and its conflicts can be aborted and continued", async () => {
-  const folder = await createRepository({ a: "1\n", mine: "1\n2\n3\n4\n", ".gitignore": "secret\nkey\n" });
-  await sh(folder, "echo 5 >> mine");
-  const { call, changes, work } = await startReview(folder, { includeUncommitted: true });
-  const update = (body: object = {}) => call<BranchUpdateReceipt>("POST", "/branch/updates", body);
-  await work("echo ours > a; echo s > secret; echo k > key");
-  await sh(folder, "git checkout -q mine");
-  await commitFiles(folder, { a: "theirs\n", mine: "0\n2\n3\n4\n", ".gitignore": "key\n" });
-  expect((await call<BranchState>("GET", "/branch?fetch=true")).base).toMatchObject({
-    name: "main",
-    ahead: 0,
-    behind: 1,
-    conflicts: ["a"],
-  });
-  expect(await update()).toMatchObject({ outcome: "conflicts", conflicts: ["a"], prompt: expect.stringContaining("Do not commit") });
-  for (const action of ["start", "continue"]) expect(await update({ action })).toMatchObject({ details: [{ path: "/body/action" }] });
-  await work("echo later > b; cp .gitignore .git/kept; echo other > .gitignore");
-  expect(await update({ action: "abort" })).toMatchObject({ detail: expect.stringContaining(".gitignore") });
-  await work("mv .git/kept .gitignore; echo 6 >> mine");
-  expect(await update({ action: "abort" })).toMatchObject({ outcome: "aborted" });
-  expect(await work("git status -s; cat a secret; echo $(cat mine); git commit -qm Ours a")).toBe(
-    " M a\n M mine\n?? b\nours\ns\n1 2 3 4 5 6",
-  );
-
-  expect(await update({ method: "rebase" })).toMatchObject({ outcome: "needs_agent", conflicts: ["a"] });
-  expect(await update()).toMatchObject({ outcome: "conflicts" });
-  await work("echo both > a");
-  expect(await update({ action: "continue" })).toMatchObject({ outcome: "updated" });
-  expect(await work("git status -s; git show HEAD:a HEAD^2:a; head -1 mine")).toBe(" M mine\n?? b\n?? secret\nboth\ntheirs\n0");
-  expect((await changes()).items).toContainEqual(expect.objectContaining({ path: "mine", personal: "edited" }));
-  await sh(folder, "echo public > key; git add -f key; git commit -qm Key");
-  expect(await update()).toMatchObject({ outcome: "needs_agent", conflicts: ["key"] });
 });

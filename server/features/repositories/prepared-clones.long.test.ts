@@ -1,0 +1,41 @@
+import { readdir, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import type { Session } from "../../../generated/gateway/types.ts";
+import { readRows, registryPath } from "../../test/fixtures/disk-state.ts";
+import { commitFiles, createRepository, registerRepository } from "../../test/fixtures/git-repository.ts";
+import { startClones } from "./clones/testing/test-clones.ts";
+
+test("a prepared session is hidden, runs no program of its repository, and is used only while it is current", async () => {
+  const { gateway, shell } = await startClones();
+  const folder = await createRepository({ ".gitignore": ".env\n" });
+  await writeFile(join(folder, ".env"), "1");
+  const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder, copyFiles: [".env"] });
+  const body = { agentType: "shell", source: { repositoryId } };
+  const call = (method: string, path: string, given?: object) => gateway.request(method, `/api/v1/${path}`, given && { body: given });
+  const rows = (sql: string) => readRows<{ id: string; status: string }>(registryPath(gateway.dataDir, gateway.tenantId("dev")), sql);
+  const hidden = (condition = "TRUE") => rows(`SELECT id, status FROM sessions WHERE is_copying = 1 AND ${condition}`);
+  const prepare = async (condition: string) => {
+    await expect.poll(() => hidden()).toEqual([]);
+    expect((await call("PUT", "prepared-session", body)).status).toBe(204);
+    await expect.poll(() => hidden(condition)).toHaveLength(1);
+    return hidden()[0]?.id;
+  };
+  const create = async () => (await (await call("POST", "sessions", { ...body, branchHint: "Fix it" })).json()) as Session;
+
+  const stale = await prepare("status = 'ready'");
+  for (const list of ["sessions", "private-sessions"]) expect(await (await call("GET", list)).json()).toMatchObject({ items: [] });
+  expect((await call("GET", `sessions/${stale}`)).status).toBe(404);
+  expect((await call("POST", `private-sessions/${stale}/open`)).status).toBe(404);
+  await writeFile(join(folder, ".env"), "2");
+  expect((await create()).id).not.toBe(stale);
+
+  await commitFiles(folder, { ".mcp.json": "{}" });
+  const id = await prepare("source ->> 'state' = 'ready'");
+  const session = await create();
+  expect(session).toMatchObject({ id, status: "inactive", source: { branch: `diminuendo/fix-it-${id?.slice(0, 8)}` } });
+  expect(await shell(session.id, "git branch --show-current; cat .env")).toBe(`${session.source?.branch}\n2`);
+  expect(rows(`SELECT id FROM journal WHERE subject = 'sessions/${stale}' UNION ALL SELECT id FROM deleted_private_sessions`)).toEqual([]);
+  expect(rows(`SELECT id FROM journal WHERE subject = 'sessions/${id}' AND type = 'session.created'`)).toHaveLength(1);
+  await expect.poll(() => readdir(join(gateway.dataDir, "sessions"))).not.toContain(stale);
+});
