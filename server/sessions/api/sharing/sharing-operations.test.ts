@@ -8,7 +8,7 @@ import { PrivateSessionsOperations, SessionInvitationsOperations } from "./shari
 
 /** Returns the requests of `bob` about a session of `ada`. Everybody but `stranger` is a member of the tenant. */
 function sharing(members: readonly string[], visibility = "private") {
-  const session = { record: { createdBy: "ada", visibility, members }, runningRequests: 0 };
+  const session = { record: { createdBy: "ada", visibility, members }, state: { isPrepared: false }, runningRequests: 0 };
   const options = stub({
     directory: { find: async (_tenantId: string, id: string) => (id === "s" ? session : Promise.reject(sessionNotFound(id))) },
     records: { find: async () => session },
@@ -58,6 +58,13 @@ test.each([
   const { session, open } = sharing(["eve"], visibility);
   expect([await open(), await open("missing")]).toEqual(["passed", expect.stringContaining("NOT_FOUND")]);
   expect(session).toMatchObject({ record: { members }, runningRequests: 0 });
+});
+
+test("a prepared session cannot be opened", async () => {
+  const { session, open } = sharing([]);
+  session.state.isPrepared = true;
+  expect(await open()).toContain("NOT_FOUND");
+  expect(session.record.members).toEqual([]);
 });
 
 test("the private sessions of a tenant are listed in pages, with their members and without their content", async () => {
