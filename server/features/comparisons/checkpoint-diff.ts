@@ -10,6 +10,7 @@ import { markGenerated } from "../../sessions/changes/generated-files.ts";
 import { resolveRevisions } from "../../sessions/changes/store-queries.ts";
 import { changedFiles, changedPaths, changeTotals, fingerprintedFiles, type TreeChange } from "../../sessions/changes/tree-diff.ts";
 import { decodeLines, Git } from "../../sessions/git/git.ts";
+import { objectHeaders, readObjects } from "../../sessions/git/read-objects.ts";
 import type { FileChange } from "./verdicts/file-change.ts";
 
 export const MAX_TEXT_BYTES = 2 * 1024 * 1024;
@@ -95,24 +96,18 @@ function missingCheckpoint(): GatewayError {
 
 /** Returns the texts of blobs by their IDs. Leaves out binary and oversized ones, and the largest ones if all together are too large. */
 export async function readTexts(git: Git, ids: ReadonlySet<string>): Promise<Map<string, string>> {
-  const listed = await git.text(["cat-file", "--batch-check"], { input: [...ids, ""].join("\n") });
-  const blobs = [...listed.matchAll(/^(\w+) blob (\d+)$/gm)].map(([header, id = "", size]) => ({ header, id, size: Number(size) }));
+  const blobs = (await objectHeaders(git, [...ids])).filter(({ type }) => type === "blob");
   let total = 0;
   const wanted = blobs
     .sort((one, other) => one.size - other.size)
     .filter(({ size }) => {
       total += size;
       return size <= MAX_TEXT_BYTES && total <= MAX_TOTAL_BYTES;
-    });
-  const output = await git.bytes(["cat-file", "--batch"], { input: wanted.map(({ id }) => `${id}\n`).join("") });
+    })
+    .map(({ id }) => id);
   const texts = new Map<string, string>();
-  let next = 0;
-  for (const { header, id, size } of wanted) {
+  for (const [id, bytes] of await readObjects(git, wanted)) {
     await yieldIfBusy();
-    // A line feed follows the header and the content.
-    const start = next + header.length + 1;
-    next = start + size + 1;
-    const bytes = output.subarray(start, start + size);
     if (!bytes.subarray(0, SNIFFED_BYTES).includes(0)) texts.set(id, decodeLines(bytes));
   }
   return texts;

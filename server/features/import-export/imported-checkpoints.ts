@@ -3,7 +3,9 @@ import { mkdir, rm, writeFile } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ArchivedCheckpoints } from "../../../generated/gateway/types.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
+import { resolveRevisions } from "../../sessions/changes/store-queries.ts";
 import { type Git, GitError } from "../../sessions/git/git.ts";
+import { objectHeaders, readObjects } from "../../sessions/git/read-objects.ts";
 import { adoptSessionBranch, isBranchNameFor, sessionBranch } from "../../sessions/git/session-branch.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import { sessionEntries, waitingPack } from "./archive/archive-format.ts";
@@ -119,20 +121,17 @@ interface TreeSize {
  * @throws GitError
  */
 async function treeSizes(git: Git, revisions: readonly string[], signal: AbortSignal): Promise<TreeSize[]> {
-  const run = (args: readonly string[], lines: readonly string[]) =>
-    git.bytes(args, { input: lines.map((line) => `${line}\n`).join(""), signal });
-  const linesOf = async (...call: Parameters<typeof run>) => (await run(...call)).toString().split("\n").slice(0, -1);
   const named = revisions.map((revision) => `${revision}^{tree}`);
-  const roots = await linesOf(["cat-file", "--batch-check=%(objectname)"], named);
-  const present = roots.filter((line) => !line.endsWith(" missing"));
-  const objects = await linesOf(["rev-list", "--objects", "--no-object-names", "--stdin"], present);
+  const roots = await resolveRevisions(git, named, signal);
+  const input = roots.flatMap((id) => (id === null ? [] : [`${id}\n`])).join("");
+  const objects = (await git.text(["rev-list", "--objects", "--no-object-names", "--stdin"], { input, signal })).split("\n");
   const sizes = new Map<string, TreeSize>();
   const treeIds: string[] = [];
-  for (const [id = "", type, size] of (await linesOf(["cat-file", "--batch-check"], objects)).map((line) => line.split(" "))) {
+  for (const { id, type, size } of await objectHeaders(git, objects, signal)) {
     if (type === "tree") treeIds.push(id);
-    else sizes.set(id, { entries: 0, bytes: Number(size) });
+    else sizes.set(id, { entries: 0, bytes: size });
   }
-  const trees = splitObjects(await run(["cat-file", "--batch"], treeIds));
+  const trees = await readObjects(git, treeIds, signal);
   const sizeOf = (id: string, depth: number): TreeSize => {
     const known = sizes.get(id);
     if (known !== undefined) return known;
@@ -146,19 +145,7 @@ async function treeSizes(git: Git, revisions: readonly string[], signal: AbortSi
     sizes.set(id, size);
     return size;
   };
-  return roots.map((id) => sizeOf(id, 0));
-}
-
-/** Returns the contents in the output of `cat-file --batch`, by ID. */
-function splitObjects(output: Buffer): Map<string, Buffer> {
-  const contents = new Map<string, Buffer>();
-  for (let at = 0; at < output.length; ) {
-    const start = output.indexOf("\n", at) + 1;
-    const [id = "", , size] = output.toString("latin1", at, start - 1).split(" ");
-    contents.set(id, output.subarray(start, start + Number(size)));
-    at = start + Number(size) + 1;
-  }
-  return contents;
+  return roots.map((id) => sizeOf(id ?? "", 0));
 }
 
 /** Yields the IDs of the entries of a tree. Each follows the NUL that ends its name. */

@@ -2,7 +2,6 @@ import { isUtf8 } from "node:buffer";
 import { createHash, randomUUID } from "node:crypto";
 import { mkdir, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import type { Readable } from "node:stream";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { FileMode } from "../../../generated/gateway/types.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
@@ -12,10 +11,9 @@ import { type Content, type StoredObjects, type Version, VersionBlobs } from "..
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import type { TakenCheckpoint } from "./checkpoint.ts";
 import { STORED_LFS_CONTENT } from "./checkpoint-store.ts";
-import { expectSuccess, Git, GitError, splitBytes } from "./git.ts";
+import { Git, splitBytes } from "./git.ts";
 import { contentPath, copyVerified } from "./lfs-content.ts";
-
-type UseObject = Parameters<StoredObjects["read"]>[1];
+import { streamObjects } from "./read-objects.ts";
 
 const MODES: Readonly<Record<string, FileMode>> = { "100644": "file", "100755": "executable", "120000": "link" };
 const SUBMODULE = "160000";
@@ -136,10 +134,8 @@ export class CheckpointFiles implements CheckpointSource {
     return this.#git.text(["hash-object", "-w", "--no-filters", "--stdin"], { input: bytes });
   }
 
-  async read(objects: readonly string[], use: UseObject): Promise<void> {
-    if (objects.length === 0) return;
-    const input = `${objects.join("\n")}\n`;
-    expectSuccess(await this.#git.read(["cat-file", "--batch", "--buffer"], { input }, (output) => readBatch(output, objects.length, use)));
+  read(...request: Parameters<StoredObjects["read"]>): Promise<void> {
+    return streamObjects(this.#git, ...request);
   }
 
   lfsFile(hash: string): string {
@@ -221,40 +217,4 @@ async function lfsContent(text: string, workspace: string, blobs: VersionBlobs):
   if ((await statWorkspaceEntry(workspace, contentPath(hash)))?.size !== content.size) return null;
   if (content.size <= LIMITS.iterationBytes) await copyVerified(workspace, contentPath(hash), blobs.fileOf(hash), hash);
   return content;
-}
-
-/** Reads the output of `cat-file --batch` for a number of names. */
-async function readBatch(output: Readable, count: number, use: UseObject): Promise<void> {
-  const source: AsyncIterator<Buffer> = output[Symbol.asyncIterator]();
-  let rest: Buffer = Buffer.alloc(0);
-  const readMore = async () => {
-    const { done, value } = await source.next();
-    if (done) throw new GitError("The checkpoints cannot be read.");
-    rest = rest.length === 0 ? value : Buffer.concat([rest, value]);
-  };
-  const readLine = async () => {
-    while (!rest.includes("\n")) await readMore();
-    const line = rest.toString("latin1", 0, rest.indexOf("\n"));
-    rest = rest.subarray(line.length + 1);
-    return line;
-  };
-  async function* readBytes(size: number): AsyncGenerator<Buffer> {
-    for (let left = size; left > 0; ) {
-      if (rest.length === 0) await readMore();
-      const piece = rest.subarray(0, left);
-      rest = rest.subarray(piece.length);
-      left -= piece.length;
-      yield piece;
-    }
-    await readLine();
-  }
-  try {
-    for (let index = 0; index < count; index++) {
-      const size = /^[0-9a-f]{40} \w+ (\d+)$/.exec(await readLine())?.[1];
-      if (size !== undefined) await use(index, readBytes(Number(size)), Number(size));
-    }
-    await source.next();
-  } finally {
-    await source.return?.();
-  }
 }

@@ -12,6 +12,7 @@ import { stub } from "../../core/request/testing/access-checks.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { decodeLines, decodePath, Git, GitError, joinRecords, splitBytes } from "./git.ts";
 import { globalIgnoreRules } from "./global-ignore-rules.ts";
+import { objectHeaders, readObjects } from "./read-objects.ts";
 
 /** Returns git that writes these pieces to standard error, and ends. */
 function ending(exitCode: number | null, errors: readonly string[] = [], output = "") {
@@ -106,6 +107,15 @@ test("records are split and joined, and bytes that are not UTF-8 stay distinct",
   expect(String(joinRecords([latin("a"), latin("b")]))).toBe("a\0b\0");
   expect([Buffer.from("größe"), latin("\x7f\x80\xff")].map(decodePath)).toEqual(["größe", "\x7f\\x80\\xff"]);
   expect(["\xc3\xa9\n\xe8\n", "\xe8\n\n\xc3\xa9"].map(latin).map(decodeLines)).toEqual(["é\nè\n", "è\n\né"]);
+});
+
+test("objects are read by their sizes, whatever they contain, and missing ones are omitted", async () => {
+  const [id, nested] = ["a".repeat(64), "a blob 1\nx\n"];
+  const output = `${id} blob ${nested.length}\n${nested}\nb c 1 missing\n${id} tree 0\n\n`;
+  const contents = await readObjects(ending(0, [], output), ["one", "b c 1", "empty"]);
+  expect([...contents].map(String)).toEqual([`one,${nested}`, "empty,"]);
+  await expect(readObjects(ending(0, [], `${id} blob 9\nshort`), [id])).rejects.toBeInstanceOf(GitError);
+  expect(await objectHeaders(ending(0, [], `b missing\n${id} blob 7\n`), ["b", id])).toEqual([{ id, type: "blob", size: 7 }]);
 });
 
 test("only a session in place has the user's ignore rules, from the file that the last settings name", async () => {

@@ -10,11 +10,11 @@ import { openContent } from "../../files/workspace/versions/version-blobs.ts";
 import { copyToWorkspace, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { type CheckpointStore, STORED_LFS_CONTENT } from "./checkpoint-store.ts";
 import { type Git, GitError } from "./git.ts";
+import { objectHeaders, readObjects } from "./read-objects.ts";
 
 const CONTENT = ".git/lfs/objects";
 const MAX_POINTER_BYTES = 1024;
-/** A pointer in the output of `cat-file --batch`. */
-const POINTER = /^[0-9a-f]{40} blob \d+\nversion https:\/\/git-lfs\.github\.com\/spec\/v1\n(?:ext-.*\n)*oid sha256:([0-9a-f]{64})$/gm;
+const POINTER = /^version https:\/\/git-lfs\.github\.com\/spec\/v1\n(?:ext-.*\n)*oid sha256:([0-9a-f]{64})(?:\n|$)/;
 
 /** Copies the content of the LFS pointers among some objects of a workspace to its store. @throws GitError if it is too large */
 export async function storeLfsContent(
@@ -60,10 +60,11 @@ export function contentPath(hash: string): string {
 }
 
 export async function pointersAmong(git: Git, objects: readonly string[], signal?: AbortSignal): Promise<Set<string>> {
-  const sizes = await git.text(["cat-file", "--batch-check"], { input: `${objects.join("\n")}\n`, signal });
-  const small = [...sizes.matchAll(/^(\w+) blob (\d+)$/gm)].filter(([, , size]) => Number(size) < MAX_POINTER_BYTES);
-  const contents = await git.text(["cat-file", "--batch"], { input: small.map(([, id]) => `${id}\n`).join(""), signal });
-  return new Set([...contents.matchAll(POINTER)].map(([, hash = ""]) => hash));
+  const small = (await objectHeaders(git, objects, signal)).flatMap(({ id, type, size }) =>
+    type === "blob" && size < MAX_POINTER_BYTES ? [id] : [],
+  );
+  const contents = await readObjects(git, small, signal);
+  return new Set([...contents.values()].flatMap((content) => POINTER.exec(content.toString("latin1"))?.[1] ?? []));
 }
 
 /** Returns false if the workspace has no file with this hash at the path. */

@@ -6,6 +6,7 @@ import { yieldIfBusy } from "../../../core/util/time-slice.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { readInside } from "../../../files/workspace/workspace-path.ts";
 import { Git } from "../../../sessions/git/git.ts";
+import { readObjects } from "../../../sessions/git/read-objects.ts";
 import { folderGit } from "../folders/folder-git.ts";
 import type { Remote } from "../remotes/remote.ts";
 import { committedTree, listRecords, workingPaths } from "../remotes/remote-paths.ts";
@@ -85,21 +86,13 @@ async function committedFiles(remote: Remote, ref: string | undefined): Promise<
   const read = async (paths: readonly string[]) => {
     const listed = paths.length === 0 ? [] : await listRecords(git, ["--literal-pathspecs", "ls-tree", "-z", "-l", commit, "--", ...paths]);
     const entries = listed.map((record) => {
-      const [mode = "", , id, size] = record.split(/\s+/, 4);
+      const [mode = "", , id = "", size] = record.split(/\s+/, 4);
       const isReadable = mode.startsWith("100") && Number(size) <= MAX_FILE_BYTES;
-      return { path: record.slice(record.indexOf("\t") + 1), id, size: Number(size), isReadable };
+      return { path: record.slice(record.indexOf("\t") + 1), id, isReadable };
     });
-    const input = entries.flatMap(({ id, isReadable }) => (isReadable ? [`${id}\n`] : [])).join("");
-    const output = await git.bytes(["cat-file", "--batch"], { input });
-    const contents = new Map<string, Buffer | null>();
-    let next = 0;
-    for (const { path, size, isReadable } of entries) {
-      // A line feed follows the header and the content.
-      const start = output.indexOf("\n", next) + 1;
-      contents.set(path, isReadable ? output.subarray(start, start + size) : null);
-      if (isReadable) next = start + size + 1;
-    }
-    return contents;
+    const readable = entries.flatMap(({ id, isReadable }) => (isReadable ? [id] : []));
+    const contents = await readObjects(git, readable);
+    return new Map(entries.map(({ path, id, isReadable }) => [path, isReadable ? (contents.get(id) ?? null) : null]));
   };
   return { paths: await listRecords(git, ["ls-tree", "-r", "-z", "--name-only", commit]), read };
 }
