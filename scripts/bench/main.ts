@@ -1,13 +1,14 @@
-import { existsSync } from "node:fs";
+import { existsSync, statfsSync } from "node:fs";
 import { readdir, writeFile } from "node:fs/promises";
-import { cpus, totalmem } from "node:os";
+import { constants, cpus, totalmem } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { orElse } from "../../server/agents/process/process-table.ts";
 import { updateBundle } from "../build/bundle.ts";
 import { CONCORDANCE, GATEWAY } from "../build/bundles.ts";
 import { CHECKOUT } from "./gateway-process.ts";
 import { type Options, parseOptions } from "./options.ts";
-import type { RowResult } from "./result.ts";
+import { type RowResult, secondsSince } from "./result.ts";
 import { runRow } from "./run-row.ts";
 import { lines, table } from "./table.ts";
 import { BASELINE_COMMIT, installCommit } from "./whole/baseline.ts";
@@ -17,22 +18,30 @@ import { BASELINE_COMMIT, installCommit } from "./whole/baseline.ts";
  */
 
 const ROWS = fileURLToPath(new URL("rows/", import.meta.url));
+/** Row that works in memory if there is room. A disk can take minutes to remove its 340,000 files, and is slower afterwards. */
+const IN_MEMORY = { row: "large-repository", folder: "/dev/shm", bytes: 3 * 2 ** 30 };
 
 const { rows, baseline, json, minutes, tiny } = await readOptions().catch((error: Error) => exitWithUsage(error.message));
 const compared = await findBaseline();
 const environment = { BENCH_BASELINE: compared.checkout ?? "", BENCH_TINY: String(tiny) };
 // Measure what `npm ci` installs, even if the sources have changed since.
 await Promise.all([GATEWAY, CONCORDANCE].map(updateBundle));
-const results: RowResult[] = [];
-for (const name of rows) {
-  console.error(`${name} …`);
-  const began = performance.now();
-  const result = await runRow(`${ROWS}${name}.ts`, AbortSignal.timeout(Math.ceil(minutes * 60_000)), environment).catch((error: Error) => {
-    process.exitCode = 1;
-    return { row: name, figures: [{ name: "failed", value: null, unit: "", note: error.message }] };
+const notes = [compared.note, ...(tiny ? ["With --tiny, the figures only show that the rows run."] : [])];
+const interruption = new AbortController();
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
+  process.on(signal, () => {
+    process.exitCode = 128 + constants.signals[signal];
+    interruption.abort(new Error("The run was interrupted."));
   });
+}
+const results: RowResult[] = [];
+for (const [index, name] of rows.entries()) {
+  if (interruption.signal.aborted) break;
+  console.error(`${name} (${index + 1} of ${rows.length}) …`);
+  const began = performance.now();
+  const result = await measure(name);
   results.push(result);
-  console.error([...lines(result), `${name} took ${Math.round((performance.now() - began) / 1000)} s.`].join("\n"));
+  console.error([...lines(result), `${name} took ${secondsSince(began)} s, the run so far ${secondsSince(0)} s.`].join("\n"));
 }
 const machine = {
   cpu: cpus()[0]?.model ?? "unknown",
@@ -40,9 +49,26 @@ const machine = {
   memoryGiB: Math.round(totalmem() / 2 ** 30),
   node: process.version,
 };
-const notes = [compared.note, ...(tiny ? ["With --tiny, the figures only show that the rows run."] : [])];
 console.log([table(machine, results), ...notes].join("\n\n"));
 if (json !== undefined) await writeFile(json, `${JSON.stringify({ machine, notes, results }, null, 2)}\n`);
+
+/** Runs a row. If it fails, its only figure has the reason. */
+async function measure(row: string): Promise<RowResult> {
+  const isInMemory = row === IN_MEMORY.row && orElse(() => freeBytesIn(IN_MEMORY.folder), 0) >= IN_MEMORY.bytes;
+  if (isInMemory) notes.push(`The files of ${row} were in memory.`);
+  const timeLimit = AbortSignal.timeout(Math.ceil(minutes * 60_000));
+  const variables = isInMemory ? { ...environment, TMPDIR: IN_MEMORY.folder } : environment;
+  return runRow(`${ROWS}${row}.ts`, AbortSignal.any([interruption.signal, timeLimit]), variables).catch((error: Error) => {
+    process.exitCode ??= 1;
+    const note = timeLimit.aborted ? "The row exceeded its time limit; --minutes raises it." : error.message;
+    return { row, figures: [{ name: "failed", value: null, unit: "", note }] };
+  });
+}
+
+function freeBytesIn(folder: string): number {
+  const { bavail, bsize } = statfsSync(folder);
+  return bavail * bsize;
+}
 
 async function readOptions(): Promise<Options> {
   const available = (await readdir(ROWS)).filter((name) => name.endsWith(".ts")).map((name) => name.slice(0, -3));

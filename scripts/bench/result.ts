@@ -39,6 +39,16 @@ export function percentile(samples: number[], point: number): number {
   return samples[Math.min(samples.length - 1, Math.floor(samples.length * point))] ?? Number.NaN;
 }
 
+/** Returns the whole seconds since a time of `performance.now()`. */
+export function secondsSince(time: number): number {
+  return Math.round((performance.now() - time) / 1000);
+}
+
+/** Writes the step that a row begins to standard error, with the time since its start. */
+export function progress(step: string): void {
+  console.error(`  ${secondsSince(0)} s: ${step}`);
+}
+
 /** Writes the result of a row to standard output for `main.ts`. */
 export function report(result: RowResult): void {
   process.stdout.write(`${JSON.stringify(result)}\n`);

@@ -21,19 +21,21 @@ test("the result of a row is its last line, and a row without one fails", async 
   await expect(runRow(await rowWith("process.exit(1);"), signal)).rejects.toThrow("no result");
 });
 
-test("a row that never ends fails at its time limit, and leaves neither processes nor files", async () => {
+test("an aborted row leaves no files and no processes, not even one that has outlived its parent", async () => {
   const server = createServer().listen(0, "127.0.0.1");
   onTestFinished(() => void server.close());
   await once(server, "listening");
   const load = `net.connect(${(server.address() as AddressInfo).port}, "127.0.0.1").write(os.tmpdir())`;
+  const gateway = `child_process.spawn(process.execPath, ["-e", '${load}', os.tmpdir() + "/data"], { detached: true, stdio: "ignore" }).unref()`;
+  const source = `require("child_process").spawnSync(process.execPath, ["-e", ${JSON.stringify(gateway)}]); setInterval(() => {}, 1000);`;
   const timeLimit = new AbortController();
-  const row = runRow(await rowWith(`require("child_process").spawn(process.execPath, ["-e", '${load}']);`), timeLimit.signal);
+  const row = runRow(await rowWith(source), timeLimit.signal);
   const [socket] = (await once(server, "connection")) as [Socket];
   const folder = String((await once(socket, "data"))[0]);
   expect(existsSync(folder)).toBe(true);
 
   const closed = once(socket, "close");
-  timeLimit.abort();
+  timeLimit.abort(new Error("time limit"));
   await expect(row).rejects.toThrow("time limit");
   await closed;
   expect(existsSync(folder)).toBe(false);

@@ -1,47 +1,40 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { chmodSync, mkdtempSync, rmSync } from "node:fs";
-import { constants, tmpdir } from "node:os";
+import { chmodSync, mkdtempSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { signalGroup } from "../../server/agents/process/process-group.ts";
+import { fileURLToPath } from "node:url";
 import type { RowResult } from "./result.ts";
 
-const STOP_SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
+const CLEAN_UP = fileURLToPath(new URL("programs/clean-up.ts", import.meta.url));
 
 /**
- * Runs a row in its own process, so that rows do not share a heap. However the row ends, its process group is killed and its
- * temporary files are removed, so that they do not disturb the next row.
+ * Runs a row in its own process, so that rows do not share a heap. However the row or this process ends, the row's processes are killed
+ * and its temporary files are removed.
  *
  * @param path program of the row
- * @param timeLimit ends the row when it is aborted
- * @param environment further variables
- * @throws Error if the row reports no result, or not in time
+ * @param signal ends the row when it is aborted
+ * @param environment further variables. The row gets its own folder below `TMPDIR`
+ * @throws Error if the row reports no result, or the reason of the signal
  */
-export async function runRow(path: string, timeLimit: AbortSignal, environment: Record<string, string> = {}): Promise<RowResult> {
-  const folder = mkdtempSync(join(tmpdir(), "bench-"));
+export async function runRow(path: string, signal: AbortSignal, environment: Record<string, string> = {}): Promise<RowResult> {
+  const folder = mkdtempSync(join(environment["TMPDIR"] ?? tmpdir(), "bench-"));
   // PostgreSQL runs as another user if this one is root.
   chmodSync(folder, 0o711);
   const env = { ...process.env, ...environment, TMPDIR: folder };
-  const child = spawn(process.execPath, [path], { env, stdio: ["ignore", "pipe", "inherit"], detached: true });
-  const cleanUp = () => {
-    if (child.pid !== undefined) signalGroup(child.pid, "SIGKILL");
-    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
-  };
-  // The row has its own process group, which the signals of a terminal do not reach.
-  const stop = (signal: (typeof STOP_SIGNALS)[number]) => {
-    cleanUp();
-    process.exit(128 + constants.signals[signal]);
-  };
-  for (const signal of STOP_SIGNALS) process.on(signal, stop);
-  const output = text(child.stdout);
+  const row = spawn(process.execPath, [path], { env, stdio: ["ignore", "pipe", "inherit"], detached: true });
+  // Detached, so that a signal to the process group of the benchmark does not end it.
+  const cleanUp = spawn(process.execPath, [CLEAN_UP, String(row.pid), folder], { stdio: ["pipe", "ignore", "inherit"], detached: true });
+  const cleaned = once(cleanUp, "exit");
+  const output = text(row.stdout);
   try {
-    await once(child, "exit", { signal: timeLimit });
+    await once(row, "exit", { signal });
   } catch (error) {
-    throw timeLimit.aborted ? new Error("The row exceeded its time limit; --minutes raises it.") : error;
+    throw signal.aborted ? signal.reason : error;
   } finally {
-    for (const signal of STOP_SIGNALS) process.off(signal, stop);
-    cleanUp();
+    cleanUp.stdin.end();
+    await cleaned;
   }
   const last = (await output).trimEnd().split("\n").at(-1) ?? "";
   if (!last.startsWith("{")) throw new Error("The row reported no result; its error is above the table.");

@@ -9,9 +9,10 @@ import { ScriptedModel } from "../../verify-agents/model/scripted-model.ts";
 import { AGENTS } from "../../verify-agents/rig/agents.ts";
 import { isIsolated } from "../../verify-agents/rig/isolation.ts";
 import { callRest, GatewayClient } from "../gateway-client.ts";
+import { CHECKOUT } from "../gateway-process.ts";
 import { inTemporaryFolder } from "../processes.ts";
-import { type Figure, report } from "../result.ts";
-import { alternate, compare, type Lineup, type Sample } from "../whole/compare.ts";
+import { type Figure, progress, report } from "../result.ts";
+import { alternate, compare, forAllSystems, type Lineup, type Sample } from "../whole/compare.ts";
 import { joinSession } from "../whole/echo-load.ts";
 import { type MeasuredGateway, withAndWithoutSandbox } from "../whole/gateway.ts";
 import { generateRepository, registerRepository, WARM_UP_BRANCH } from "../whole/repository.ts";
@@ -50,34 +51,36 @@ const { entry } = AGENTS.claude((await ScriptedModel.start()).url);
 const figures = await inTemporaryFolder(async (folder) => {
   const [origin, home] = [join(folder, "origin"), join(folder, "home")];
   await Promise.all([generateRepository(origin, FILES), mkdir(home)]);
-  return withAndWithoutSandbox(entry, (gateways) => measure(gateways, origin, home), KEYS);
+  return withAndWithoutSandbox(entry, [CHECKOUT], (gateways) => measure(gateways, origin, home), KEYS);
 });
 report({ row: "claude-code", figures });
 process.exit(0);
 
 async function measure(gateways: Lineup<MeasuredGateway>, origin: string, home: string): Promise<Figure[]> {
-  const sides = await Promise.all(gateways.map((gateway) => gateway && conversationsOn(gateway, origin)));
-  const conversations = [() => talkDirectly(origin, home), sides[0]?.prepared, sides[2]?.prepared, ...sides.map((side) => side?.plain)];
-  const samples = await alternate(rounds(), conversations, (converse) => converse());
-  const [alone, prepared, preparedInSandbox, ours, baseline, sandboxed, sandboxedBaseline] = samples;
+  const direct = () => talkDirectly(origin, home);
+  progress("warming up");
+  const [[own, ofBaseline, inSandbox]] = await Promise.all([
+    forAllSystems(gateways, (gateway) => conversationsOn(gateway, origin)),
+    direct(),
+  ]);
+  progress("conversations");
+  const conversations = [direct, own?.prepared, own?.plain, ofBaseline?.plain, inSandbox?.prepared];
+  const [alone, prepared, plain, baseline, sandboxed] = await alternate(rounds(), conversations, (converse) => converse());
   const beside = { name: "agent alone" };
-  const figuresOf = (prefix: string, [early, ...late]: typeof samples) => [
-    ...compare(
-      [early, late[1], alone],
-      [{ key: "first", name: `${prefix}Send to first text, wall time`, unit: "ms", beside: { ...beside, maxRatio: 1.1 } }],
-    ),
-    ...compare(
-      [...late, alone],
-      [
-        { key: "first", name: "the same without preparation", unit: "ms", beside },
-        { key: "later", name: "the same in a later turn", unit: "ms", beside },
-      ],
-    ),
+  const first = { key: "first", unit: "ms", beside: { ...beside, maxRatio: 1.1 } } as const;
+  const later = { key: "later", name: "the same in a later turn", unit: "ms", beside } as const;
+  const figures = [
+    ...compare([prepared, baseline, alone], [{ ...first, name: "Send to first text, wall time" }]),
+    ...compare([plain, baseline, alone], [{ ...first, name: "the same without preparation", beside }, later]),
   ];
-  const inSandbox = sandboxed === undefined ? [] : figuresOf("in a sandbox: ", [preparedInSandbox, sandboxed, sandboxedBaseline]);
-  return [...figuresOf("", [prepared, ours, baseline]), ...inSandbox];
+  if (sandboxed === undefined) return figures;
+  return [
+    ...figures,
+    ...compare([sandboxed, undefined, alone], [{ ...first, name: "in a sandbox: Send to first text, wall time" }, later]),
+  ];
 }
 
+/** Returns the conversations of a gateway, after a first one, which pays for the mirror and the start of the agent host. */
 async function conversationsOn({ pid, port }: MeasuredGateway, origin: string): Promise<Record<"plain" | "prepared", Conversation>> {
   const source = await registerRepository(port, origin);
   const client = await GatewayClient.connect(port);
@@ -85,9 +88,9 @@ async function conversationsOn({ pid, port }: MeasuredGateway, origin: string): 
     const text = client.event("text_delta").then(({ text }) => timeOfAnswer(text, began));
     return (await Promise.all([text, client.runTurn(sessionId, TASK)]))[0];
   };
-  const plain = async () => {
+  const plain = async (from = source) => {
     const began = performance.now();
-    const { sessionId } = await joinSession(client, await client.createSession("measured", source));
+    const { sessionId } = await joinSession(client, await client.createSession("measured", from));
     const first = await firstText(sessionId, began);
     await sleep(READING_MS);
     const later = await firstText(sessionId, performance.now());
@@ -100,8 +103,7 @@ async function conversationsOn({ pid, port }: MeasuredGateway, origin: string): 
     await sleep(TYPING_MS);
     return plain();
   };
-  const { sessionId } = await joinSession(client, await client.createSession("echo", { ...source, ref: WARM_UP_BRANCH }));
-  await client.runTurn(sessionId, TASK);
+  await plain({ ...source, ref: WARM_UP_BRANCH });
   return { plain, prepared };
 }
 

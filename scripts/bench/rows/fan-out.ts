@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { onPath } from "../../test/find-programs.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { inTemporaryFolder, Program } from "../processes.ts";
-import { type Figure, notMeasured, report } from "../result.ts";
-import { alternate, compare, forEachSystem, type Sample } from "../whole/compare.ts";
+import { type Figure, notMeasured, progress, report } from "../result.ts";
+import { alternate, compare, forAllSystems, type Sample } from "../whole/compare.ts";
 import { joinSession } from "../whole/echo-load.ts";
 import { CHECKOUTS } from "../whole/gateway.ts";
 import { rounds, size } from "../whole/settings.ts";
@@ -30,7 +30,7 @@ report({ row: "fan-out", figures: await inTemporaryFolder(measure) });
 process.exit(0);
 
 async function measure(folder: string): Promise<Figure[]> {
-  const gateways = await forEachSystem(CHECKOUTS, (checkout) => openGateway(checkout, folder));
+  const gateways = await forAllSystems(CHECKOUTS, (checkout) => openGateway(checkout, folder));
   const payload = gateways[0]?.payload ?? "";
   const bun = onPath("bun");
   const peers = [
@@ -39,10 +39,11 @@ async function measure(folder: string): Promise<Figure[]> {
     bun === null ? undefined : await openPeer(Program.start("bun-publish.js", [], [bun]), payload, "/"),
   ];
   const publishers = gateways.map((gateway) => gateway?.publish);
-  // Warm up.
-  await alternate(size(1, 0), [...publishers, ...peers], (publish) => publish(25));
+  progress("warming up");
+  await forAllSystems([...publishers, ...peers], (publish) => publish(25));
   const figures: Figure[] = [];
   for (const perTick of BURSTS) {
+    progress(`${perTick} a tick`);
     const [ours, baseline] = await alternate(rounds(5), publishers, (publish) => publish(perTick));
     const [ofSocketIo, ofBun] = await alternate(rounds(), peers, (publish) => publish(perTick));
     const name = `event to ${CLIENTS.toLocaleString("en-US")} clients, ${perTick} a tick, CPU time`;

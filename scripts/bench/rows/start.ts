@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { report } from "../result.ts";
+import { progress, report } from "../result.ts";
 import { alternate, compare, forEachSystem, type Sample } from "../whole/compare.ts";
 import { firstTurn } from "../whole/echo-load.ts";
 import { CHECKOUTS, type MeasuredGateway, withCheckouts, withGateway } from "../whole/gateway.ts";
@@ -12,7 +12,9 @@ import { usageOf } from "../whole/usage.ts";
 
 // Fill the compile cache.
 await alternate(size(1, 0), CHECKOUTS, (checkout) => withGateway(checkout, start));
+progress("starts");
 const starts = await alternate(rounds(5), CHECKOUTS, (checkout) => withGateway(checkout, start));
+progress("idle memory");
 const idles = await withCheckouts(async (gateways) => {
   await forEachSystem(gateways, start);
   await sleep(size(7000, 0));

@@ -1,6 +1,7 @@
+import { CHECKOUT } from "../gateway-process.ts";
 import { inTemporaryFolder, Program } from "../processes.ts";
-import { type Figure, report } from "../result.ts";
-import { alternate, compare, forEachSystem, type Lineup } from "../whole/compare.ts";
+import { type Figure, progress, report } from "../result.ts";
+import { alternate, compare, forAllSystems, type Lineup } from "../whole/compare.ts";
 import { type MeasuredGateway, SHELL_AGENT, withAndWithoutSandbox } from "../whole/gateway.ts";
 import { rounds } from "../whole/settings.ts";
 import { AGENTS, StreamLoad } from "../whole/stream-load.ts";
@@ -9,15 +10,20 @@ import { AGENTS, StreamLoad } from "../whole/stream-load.ts";
  * Measures agents that stream text and tool calls to their watchers, through the gateway and through `floor.ts`.
  */
 
-const figures = await inTemporaryFolder((folder) => withAndWithoutSandbox(SHELL_AGENT, (gateways) => measure(gateways, folder)));
+const figures = await inTemporaryFolder((folder) =>
+  withAndWithoutSandbox(SHELL_AGENT, [CHECKOUT], (gateways) => measure(gateways, folder)),
+);
 report({ row: "stream", figures });
 process.exit(0);
 
 async function measure(gateways: Lineup<MeasuredGateway>, folder: string): Promise<Figure[]> {
   const program = Program.start("floor.ts", [folder, SHELL_AGENT.command, ...SHELL_AGENT.args]);
   const { port } = await program.next<{ port: number }>();
-  const loads = await forEachSystem([{ pid: Number(program.child.pid), port }, ...gateways], StreamLoad.open);
-  const [floor, ours, baseline, sandboxed, sandboxedBaseline] = await alternate(rounds(), loads, (load) => load.measure());
+  progress("starting agents");
+  const loads = await forAllSystems([{ pid: Number(program.child.pid), port }, ...gateways], StreamLoad.open);
+  progress("streaming");
+  const [floor, ours, baseline, sandboxed] = await alternate(rounds(), loads, (load) => load.measure());
+  progress("stopping agents");
   const beside = { name: "floor" };
   const plain = compare(
     [ours, baseline, floor],
@@ -31,7 +37,7 @@ async function measure(gateways: Lineup<MeasuredGateway>, folder: string): Promi
   );
   if (sandboxed === undefined) return plain;
   const inSandbox = compare(
-    [sandboxed, sandboxedBaseline, ours],
+    [sandboxed, undefined, ours],
     [{ key: "cpu", name: "in a sandbox: CPU time per piece", unit: "µs", beside: { name: "no sandbox", maxRatio: 1.3 } }],
   );
   return [...plain, ...inSandbox];

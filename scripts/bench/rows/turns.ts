@@ -1,5 +1,5 @@
-import { report } from "../result.ts";
-import { alternate, compare, forEachSystem, type Sample } from "../whole/compare.ts";
+import { progress, report } from "../result.ts";
+import { alternate, compare, forAllSystems, type Sample } from "../whole/compare.ts";
 import { firstTurn, preparePacedTurns } from "../whole/echo-load.ts";
 import { type MeasuredGateway, withCheckouts } from "../whole/gateway.ts";
 import { rounds, size } from "../whole/settings.ts";
@@ -12,7 +12,10 @@ import { costOf } from "../whole/usage.ts";
 const NEW_SESSIONS = size(100, 2);
 
 const figures = await withCheckouts(async (gateways) => {
-  const paced = await alternate(rounds(), await forEachSystem(gateways, preparePacedTurns), async (measure) => ({ cpu: await measure() }));
+  const warm = await forAllSystems(gateways, preparePacedTurns);
+  progress("echo turns");
+  const paced = await alternate(rounds(), warm, async (measure) => ({ cpu: await measure() }));
+  progress("new sessions");
   const created = await alternate(rounds(), gateways, newSessions);
   return [
     ...compare(paced, [{ key: "cpu", name: "echo turn at 10 a second, CPU time", unit: "ms", maxRatio: 1.1 }]),

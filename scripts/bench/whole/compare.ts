@@ -24,6 +24,11 @@ export async function forEachSystem<System, T>(systems: Lineup<System>, run: (sy
   return results;
 }
 
+/** Calls a function for all available systems at once. For preparations, whose cost is not measured. */
+export function forAllSystems<System, T>(systems: Lineup<System>, run: (system: System) => Promise<T>): Promise<Lineup<T>> {
+  return Promise.all(systems.map((system) => (system === undefined ? undefined : run(system))));
+}
+
 /** Measures systems one after the other, in the opposite order in every second round. Returns the medians of each. */
 export async function alternate<System, Key extends string>(
   rounds: number,

@@ -1,5 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
@@ -41,7 +42,7 @@ export function withGateway<T>(
 ): Promise<T> {
   return inTemporaryFolder(async (folder) => {
     const dataDir = join(folder, "data");
-    const env = { HOME: folder, HOST: "127.0.0.1", SANDBOX: "off", LOG_LEVEL: "info", ...environment };
+    const env = { HOME: folder, TMPDIR: tmpdir(), HOST: "127.0.0.1", SANDBOX: "off", LOG_LEVEL: "info", ...environment };
     const startedAt = performance.now();
     const { child, port, end } = await startGateway(dataDir, 0, env, checkout);
     // Discard the log, which would fill the pipe.
@@ -58,21 +59,28 @@ export function withGateway<T>(
   });
 }
 
-/** Runs a measurement with a gateway of each of `CHECKOUTS`. Both run at the same time, so that their loads can alternate. */
-export function withCheckouts<T>(measure: (gateways: Lineup<MeasuredGateway>) => Promise<T>, environment?: Environment): Promise<T> {
-  const withBaseline = (ours: MeasuredGateway) =>
-    BASELINE === undefined ? measure([ours, undefined]) : withGateway(BASELINE, (baseline) => measure([ours, baseline]), environment);
-  return withGateway(CHECKOUT, withBaseline, environment);
+/** Runs a measurement with a gateway of each checkout. All run at the same time, so that their loads can alternate. */
+export function withCheckouts<T>(
+  measure: (gateways: Lineup<MeasuredGateway>) => Promise<T>,
+  environment?: Environment,
+  checkouts = CHECKOUTS,
+): Promise<T> {
+  if (checkouts.length === 0) return measure([]);
+  const [checkout, ...rest] = checkouts;
+  const withRest = (first?: MeasuredGateway) => withCheckouts((others) => measure([first, ...others]), environment, rest);
+  return checkout === undefined ? withRest() : withGateway(checkout, withRest, environment);
 }
 
 /**
- * Runs a measurement with four gateways: those of `CHECKOUTS` without a sandbox, and then with one. If this machine has no sandboxes,
- * the last two are undefined, and a further figure reports the reason.
+ * Runs a measurement with the gateways of `CHECKOUTS` without a sandbox, followed by those with one. If this machine has no sandboxes,
+ * the latter are absent, and a further figure reports the reason.
  *
  * @param entry the gateways' agent, whose type is `measured`
+ * @param inSandbox checkouts of the gateways with a sandbox
  */
 export function withAndWithoutSandbox(
   entry: Omit<AcpAgent, "runtime">,
+  inSandbox: Lineup<string>,
   measure: (gateways: Lineup<MeasuredGateway>) => Promise<Figure[]>,
   environment: Environment = {},
 ): Promise<Figure[]> {
@@ -81,8 +89,8 @@ export function withAndWithoutSandbox(
     await writeFile(env.AGENTS_FILE, JSON.stringify({ measured: { runtime: "acp", ...entry } }));
     const problem = sandboxProblem();
     return withCheckouts(async (plain) => {
-      if (problem !== null) return [...(await measure([...plain, undefined, undefined])), notMeasured("in a sandbox", problem)];
-      return withCheckouts((sandboxed) => measure([...plain, ...sandboxed]), { ...env, SANDBOX: "required" });
+      if (problem !== null) return [...(await measure(plain)), notMeasured("in a sandbox", problem)];
+      return withCheckouts((sandboxed) => measure([...plain, ...sandboxed]), { ...env, SANDBOX: "required" }, inSandbox);
     }, env);
   });
 }

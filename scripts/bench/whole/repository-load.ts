@@ -6,10 +6,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { cpuTimeOfChildren } from "../cpu-time.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { inTemporaryFolder } from "../processes.ts";
-import type { Figure } from "../result.ts";
-import { alternate, compare, type Lineup, type Sample } from "./compare.ts";
+import { type Figure, progress } from "../result.ts";
+import { alternate, compare, forAllSystems, type Lineup, type Sample } from "./compare.ts";
 import { joinSession } from "./echo-load.ts";
-import { type MeasuredGateway, SHELL_AGENT, withAndWithoutSandbox } from "./gateway.ts";
+import { CHECKOUTS, type MeasuredGateway, SHELL_AGENT, withAndWithoutSandbox } from "./gateway.ts";
 import { generateRepository, git, registerRepository, WARM_UP_BRANCH } from "./repository.ts";
 import { rounds, size } from "./settings.ts";
 import { BRIEFLY, cpuTimeWithSandboxes, settle } from "./usage.ts";
@@ -49,17 +49,21 @@ export function measureRepository(plan: RepositoryPlan): Promise<Figure[]> {
     const origin = join(folder, "origin");
     await generateRepository(origin, plan.files);
     const bare = await plainGit(origin, join(folder, "worktrees"));
-    return withAndWithoutSandbox(SHELL_AGENT, async (gateways) =>
-      measure(plan, [bare, ...(await Promise.all(gateways.map((gateway) => gateway && gatewayWith(origin, gateway))))]),
+    progress("starting gateways");
+    return withAndWithoutSandbox(SHELL_AGENT, CHECKOUTS, async (gateways) =>
+      measure(plan, [bare, ...(await forAllSystems(gateways, (gateway) => gatewayWith(origin, gateway)))]),
     );
   });
 }
 
 /** Removes no checkout before the end, because a file system is slower after many deletions. */
 async function measure(plan: RepositoryPlan, systems: Lineup<System>): Promise<Figure[]> {
+  progress("first turns");
   const first = await alternate(plan.sessions, systems, firstTurn);
+  progress("later turns");
   await sleep(RACY_MS);
   const later = await alternate(rounds(), systems, (system) => laterTurn(system, plan.turnsPerRound));
+  progress("removing files");
   const worktree = "`git worktree add`";
   const figuresAt = (index: number, prefix: string) => [
     ...compare(
@@ -117,6 +121,7 @@ async function gatewayWith(origin: string, { pid, port, dataDir }: MeasuredGatew
     await turn();
   };
   await begin(WARM_UP_BRANCH);
+  await turn();
   await settle(pid, BRIEFLY);
   return {
     folder: dataDir,

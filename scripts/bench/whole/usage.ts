@@ -8,6 +8,8 @@ import { size } from "./settings.ts";
 const IDLE_MS = size(1200, 20);
 const IDLE_SHARE = 0.03;
 const MAX_SETTLE_MS = size(8000, 20);
+/** Interval at which `settle` reads the usage. */
+const SETTLE_POLL_MS = size(100, 20);
 /** Interval at which `cpuTimeWithSandboxes` reads the processes. */
 const POLL_MS = 20;
 
@@ -63,11 +65,12 @@ export function costBetween(before: Usage, after: Usage): Cost {
 /** Waits until the background work of a server has ended, and returns its usage. */
 export async function settle(pid: number, { idleMs = IDLE_MS, maxMs = MAX_SETTLE_MS } = {}): Promise<Usage> {
   const deadline = performance.now() + maxMs;
-  for (let before = await usageOf(pid); ; ) {
-    await sleep(idleMs);
+  for (const readings = [await usageOf(pid)]; ; ) {
+    await sleep(SETTLE_POLL_MS);
     const after = await usageOf(pid);
-    if (costBetween(before, after).cpuMs < idleMs * IDLE_SHARE || after.at > deadline) return after;
-    before = after;
+    const before = readings.findLast(({ at }) => after.at - at >= idleMs);
+    if ((before !== undefined && costBetween(before, after).cpuMs < idleMs * IDLE_SHARE) || after.at > deadline) return after;
+    readings.push(after);
   }
 }
 
