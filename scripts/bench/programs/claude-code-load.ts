@@ -65,7 +65,7 @@ async function measure(gateways: Lineup<MeasuredGateway>, origin: string, home: 
   ]);
   progress("conversations");
   const conversations = [direct, own?.prepared, own?.plain, ofBaseline?.plain, inSandbox?.prepared];
-  const [alone, prepared, plain, baseline, sandboxed] = await alternate(rounds(), conversations, (converse) => converse());
+  const [alone, prepared, plain, baseline, sandboxed] = await alternate(rounds(2), conversations, (converse) => converse());
   const beside = { name: "agent alone" };
   const first = { key: "first", unit: "ms", beside: { ...beside, maxRatio: 1.1 } } as const;
   const later = { key: "later", name: "the same in a later turn", unit: "ms", beside } as const;

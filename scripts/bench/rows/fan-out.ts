@@ -45,7 +45,7 @@ async function measure(folder: string): Promise<Figure[]> {
   for (const perTick of BURSTS) {
     progress(`${perTick} a tick`);
     const [ours, baseline] = await alternate(rounds(5), publishers, (publish) => publish(perTick));
-    const [ofSocketIo, ofBun] = await alternate(rounds(), peers, (publish) => publish(perTick));
+    const [ofSocketIo, ofBun] = await alternate(rounds(1), peers, (publish) => publish(perTick));
     const name = `event to ${CLIENTS.toLocaleString("en-US")} clients, ${perTick} a tick, CPU time`;
     figures.push(
       ...compare([ours, baseline, ofSocketIo], [{ key: "cpu", name, unit: "µs", maxRatio: 1.1, beside: { name: "Socket.IO" } }]),

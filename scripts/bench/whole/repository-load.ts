@@ -58,7 +58,6 @@ export function measureRepository(plan: RepositoryPlan): Promise<Figure[]> {
 
 /** Removes no checkout before the end, because a file system is slower after many deletions. */
 async function measure(plan: RepositoryPlan, systems: Lineup<System>): Promise<Figure[]> {
-  progress("first turns");
   const first = await alternate(plan.sessions, systems, firstTurn);
   progress("later turns");
   await sleep(RACY_MS);
@@ -94,6 +93,7 @@ async function measure(plan: RepositoryPlan, systems: Lineup<System>): Promise<F
 }
 
 async function firstTurn(system: System): Promise<Sample<"cpu" | "wall" | "disk">> {
+  progress("a first turn");
   const before = diskMiB(system.folder);
   let wall = 0;
   const cpu = await system.cpuTimeOf(async () => {
