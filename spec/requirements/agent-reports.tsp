@@ -23,3 +23,10 @@ enum AgentReportRules {
   /** Only the gateway sets `code` and `host` of `agent.notice`. A notice of the agent has neither, even if the agent sends them. */
   `WS-REPORT-5`,
 }
+
+/** Plans of agents. */
+@requirements("gateway-v3")
+enum PlanRules {
+  /** `plan` of `state_snapshot` is the latest `plan.updated` of the session, also after its turn has ended. */
+  `WS-PLAN-1`,
+}

@@ -51,6 +51,9 @@ export const OUTPUT_MUTANTS: readonly Mutant[] = [
     if (frame["type"] === "text_delta") return changed(frame, { text: String(frame["text"]).replace(/^\n\n/, "") });
     return frame["type"] === "turn_complete" ? changed(frame, { finalText: String(frame["finalText"]).replaceAll("\n\n", "") }) : frame;
   }),
+  onServerFrame({ name: "plan-forgotten", rule: "WS-PLAN-1", about: "A snapshot lacks the plan." }, (frame) =>
+    frame["type"] === "state_snapshot" ? changed(frame, { plan: undefined }) : frame,
+  ),
   onSocket({ name: "terminal-redraws-unpaced", rule: "WS-REDRAW-1", about: "Sends an event for each redraw of a line." }, () =>
     repeating("terminal.stream"),
   ),
