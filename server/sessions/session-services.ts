@@ -20,7 +20,7 @@ export interface SessionServices extends Pick<ModuleContext, "storage" | "gate" 
   readonly sandboxPolicy: Pick<SandboxPolicy, "isolationOf">;
   readonly launchSettings: LaunchSettings;
   readonly hosts: AgentHosts;
-  readonly checkpoints: Pick<Checkpoints, "beforeTurn" | "afterTurn" | "stop">;
+  readonly checkpoints: Pick<Checkpoints, "besideStart" | "beforeTurn" | "afterTurn" | "stop">;
   readonly uploads: Uploads;
   readonly credits: Pick<CreditLedger, "forSession" | "releaseOrphans">;
   readonly approvers: Approvers;

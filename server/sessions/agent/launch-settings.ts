@@ -23,6 +23,8 @@ export interface StartingSession {
   readonly report?: AgentContext["starting"];
   /** Set if a terminal starts instead of the agent, which may be running. It needs the workspace and the home, and receives no credentials. */
   readonly isTerminal?: boolean;
+  /** See `SessionState.isPrepared`. */
+  readonly isPrepared?: boolean;
   /** Set if the agent starts only to delete conversations: in the folders that sessions share, or in the private home of a session. */
   readonly deletesIn?: "shared" | { readonly sessionId: string } | undefined;
 }

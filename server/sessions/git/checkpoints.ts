@@ -22,10 +22,11 @@ import { CheckpointStore } from "./checkpoint-store.ts";
 import { copyObjects } from "./copy-objects.ts";
 import { GitError } from "./git.ts";
 import type { GitPlace, GitSandboxes } from "./git-sandboxes.ts";
+import type { IndexCopy } from "./index-copy.ts";
 import { restoreCheckpoint } from "./restore-checkpoint.ts";
 import { existingMirror } from "./session-base.ts";
 import type { Snapshot } from "./snapshot.ts";
-import { type CleanCheckout, storeCheckout, takeCheckpoint } from "./take-checkpoint.ts";
+import { type CleanCheckout, copyFirstIndex, storeCheckout, takeCheckpoint } from "./take-checkpoint.ts";
 
 export interface CheckpointsOptions extends Pick<ModuleContext, "storage" | "logger"> {
   readonly sandboxes: GitSandboxes;
@@ -56,6 +57,8 @@ interface Known {
   newest: Checkpoint | null;
   /** The last reading of the working files. */
   snapshot?: Snapshot | undefined;
+  /** See `SnapshotRequest`. */
+  firstCopy?: IndexCopy;
   /** The `touched` files of the checkpoints since the last start or end of a turn. The next one passes them on. */
   touched?: readonly string[];
   /** Stops the checkpoints that have begun. */
@@ -64,6 +67,8 @@ interface Known {
 
 /** Time for which a turn waits for the store after the files have been read, in ms. The first checkpoint may copy a long history. */
 const STORE_GRACE_MS = 3_000;
+/** Age from which the copy of an index can be kept, in ms. See `currentCopy`. */
+const INDEX_AGE_MS = 1_050;
 
 /** Takes and restores the checkpoints of workspaces that are git repositories, one at a time for each session. */
 export class Checkpoints {
@@ -108,6 +113,20 @@ export class Checkpoints {
     checkout?: CleanCheckout,
   ): Promise<TakenCheckpoint | null> {
     return this.#hasRepository(session) ? this.#take(tenantId, session, { moment: "other", signal, checkout }) : null;
+  }
+
+  /** Opens the sandbox and copies the index while a slow agent starts, so that its first turn waits only for the reading of the files. */
+  besideStart(tenantId: string, session: CheckpointedSession): void {
+    const { record } = session;
+    const known = this.#knownOf(session);
+    const { signal: closed } = known.stop;
+    const copy = async (signal: AbortSignal) => {
+      if (session.state.status !== "activating" || known.snapshot !== undefined || !this.#hasRepository(session)) return;
+      known.firstCopy = await this.#options.sandboxes.reuse(tenantId, record, (place) => copyFirstIndex({ place, signal }));
+    };
+    // The checkpoint repeats what fails here, and reports it.
+    const run = () => this.#work.run(record.id, () => limited("Copying the index", [closed], copy)).catch(() => undefined);
+    setTimeout(run, INDEX_AGE_MS).unref();
   }
 
   /**
@@ -249,7 +268,7 @@ export class Checkpoints {
       const previous = known.newest ?? (logged === undefined ? null : await store.read(logged));
       const { onRead = () => undefined, checkout } = occasion;
       const read = async (place: GitPlace) => {
-        const request = { place, store, previous, earlier: known.snapshot, onRead, signal };
+        const request = { place, store, previous, earlier: known.snapshot, firstCopy: known.firstCopy, onRead, signal };
         const { paths, ...snapshot } = await takeCheckpoint(request);
         known.snapshot = snapshot;
         return { checkpoint: snapshot.checkpoint, paths };

@@ -23,6 +23,8 @@ export interface SnapshotRequest extends IndexRequest {
   readonly store: CheckpointStore;
   /** An earlier snapshot of the workspace, whose checkpoint the store has. */
   readonly earlier: Snapshot | undefined;
+  /** A copy of the index that was made for the first snapshot. */
+  readonly firstCopy?: IndexCopy | undefined;
 }
 
 /** An index with the staged tree. It has no times, so git reads exactly the files that it is given. */
@@ -48,7 +50,7 @@ export async function snapshot(request: SnapshotRequest, git: Git): Promise<Snap
   if (branch === ".invalid") throw new GitError("The repository stores its branches as a reftable, which is not supported.");
   if (head === null && branch === null) throw new GitError("The repository is damaged: it has no valid HEAD.");
   if (head !== null && !OBJECT_ID.test(head)) throw new GitError("The repository uses SHA-256, which is not supported.");
-  const copy = await currentCopy(request, git, earlier?.copy);
+  const copy = await currentCopy(request, git, earlier?.copy ?? request.firstCopy);
   const { changes, touched } = await compareFiles(request, git, copy);
   const merging = await mergingCommits(git, workspace, signal);
   const pathsOf = (kinds: RegExp) => [...changes].filter(([, kind]) => kinds.test(kind)).map(([path]) => path);

@@ -6,6 +6,7 @@ import { ALTERNATES, alternatesLine, type CheckpointStore } from "./checkpoint-s
 import { copyObjects } from "./copy-objects.ts";
 import { GitError } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
+import { currentCopy, type IndexCopy, type IndexRequest } from "./index-copy.ts";
 import { storeLfsContent } from "./lfs-content.ts";
 import { type SnapshotRequest, snapshot } from "./snapshot.ts";
 import { openWorkTree } from "./work-tree.ts";
@@ -47,6 +48,12 @@ export async function takeCheckpoint(request: CheckpointRequest): ReturnType<typ
   });
   if (!isCopied) await store.keep([checkpoint.id], signal);
   return taken;
+}
+
+/** Does the part of a first checkpoint that reads no working file. @throws GitError */
+export async function copyFirstIndex(request: IndexRequest): Promise<IndexCopy> {
+  await checkBorrowing(request.place);
+  return currentCopy(request, await openWorkTree(request.place), undefined);
 }
 
 /** Adds the checkpoint of a clean checkout to the store. Needs no sandbox, and reads no working file. @throws GitError */

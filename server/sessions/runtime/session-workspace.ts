@@ -45,7 +45,17 @@ export class SessionWorkspace {
     await createWorkspace(layout, sessionId);
     const filesPlaced = (folder: string) => files.captureBaseline(folder, signal);
     const report = (elapsedMs: number, output?: string) => loop.dispatch({ kind: "starting", elapsedMs, ...omitUndefined({ output }) });
-    const provided = await launchSettings.collect({ tenantId, session: session.record, workspace, filesPlaced, signal, report });
+    const { isPrepared } = loop.state;
+    const provided = await launchSettings.collect({
+      tenantId,
+      session: session.record,
+      workspace,
+      filesPlaced,
+      signal,
+      report,
+      isPrepared,
+    });
+    services.checkpoints.besideStart(tenantId, session);
     // Without a baseline, the first turn reports the files as created.
     await files.prepareForAgent(signal).catch((error: unknown) => logger.warn({ error }, "storing the first versions of files failed"));
     const warn = (message: string, error: unknown) => logger.warn({ error }, message);
