@@ -50,9 +50,11 @@ export interface SessionRepositories {
 export interface PreparedRepositories {
   /** Returns a text that changes whenever a new clone would differ; null if that is unknown, so that the clone cannot be prepared. */
   stateOf(tenantId: string, session: Pick<SessionRecord, "source" | "repository">): Promise<string | null>;
-  /** Clones the repository, if there is one. The clone is `active` if the start of an agent may run programs of the repository. */
-  clone(session: SessionRuntime): Promise<"passive" | "active" | "failed">;
-  /** Renames the session's branch in its clone. @throws GitError */
+  /** Stores the uncommitted files that the session begins with, if any. @throws GatewayError */
+  keepUncommitted(session: SessionRuntime): Promise<void>;
+  /** Clones the repository, if there is one. Resolves with whether the agent can then start without running a program of it. */
+  clone(session: SessionRuntime): Promise<boolean>;
+  /** Renames the session's branch in its record and its clone, which may still be running. @throws GitError */
   renameBranch(session: SessionRuntime, name: string): Promise<void>;
 }
 

@@ -24,7 +24,8 @@ const CHANGEABLE: Columns<Required<SessionChange>> = {
   projectId: "project_id",
   metadata: json("metadata"),
   archived: flag("archived"),
-  visibility: "visibility",
+  // See `IS_PREPARED` for the third value.
+  visibility: { read: (row) => (row["visibility"] === "tenant" ? "tenant" : "private"), write: (value) => [["visibility", value]] },
   members: json("members"),
 };
 
@@ -181,7 +182,7 @@ async function candidatesByName(storage: Reader, tenantId: string, words: string
 
 /** Lists private sessions, by ID. @param after ID of the last one of the previous page */
 export async function privateSessions(storage: Reader, tenantId: string, after: string, limit: number): Promise<SessionRecord[]> {
-  const sql = `SELECT * FROM sessions WHERE visibility = 'private' AND NOT ${IS_PREPARED} AND id > ? ORDER BY id LIMIT ?`;
+  const sql = "SELECT * FROM sessions WHERE visibility = 'private' AND id > ? ORDER BY id LIMIT ?";
   return fromRows(RECORD, await query(storage, tenantId, sql, [after, limit]));
 }
 
@@ -197,7 +198,7 @@ export async function allSessionIds(storage: Reader, tenantId: string): Promise<
 
 /** Returns the ID of a user's newest prepared session; null if there is none. */
 export async function preparedSessionId(storage: Reader, tenantId: string, userId: string): Promise<string | null> {
-  const sql = `SELECT id, created_at FROM sessions WHERE ${IS_PREPARED} AND created_by = ?`;
+  const sql = `SELECT id, created_at FROM sessions WHERE is_copying = 1 AND ${IS_PREPARED} AND created_by = ?`;
   const rows = await query<{ id: string; created_at: number }>(storage, tenantId, sql, [userId]);
   return rows.toSorted((one, other) => other.created_at - one.created_at)[0]?.id ?? null;
 }
@@ -278,6 +279,15 @@ export function setSessionFields(
 ): Statement {
   const { assignments, values } = toSql(COLUMNS, fields);
   return { sql: `UPDATE sessions SET ${assignments} WHERE id = ?`, params: [...values, id] };
+}
+
+/**
+ * Returns the statement that marks a new session as prepared. It also counts as incomplete, so the next gateway removes it after a crash.
+ *
+ * @param events number of its first events, which the journal omits
+ */
+export function markPrepared(id: string, events: number): Statement {
+  return { sql: "UPDATE sessions SET visibility = 'prepared', is_copying = 1, copied_seq = ? WHERE id = ?", params: [events, id] };
 }
 
 /** Returns the statement that replaces the name of a session. It fails if the session has another name by now. */

@@ -9,8 +9,8 @@ type Condition = [sql: string, ...params: SqlValue[]];
 export const IS_VISIBLE = `(visibility = 'tenant' OR (created_by = ? AND excludes_creator = 0)
   OR EXISTS (SELECT 1 FROM json_each(sessions.members) WHERE value = ?))`;
 
-/** Condition on a row of `sessions`, without parameters: the session is prepared, and nobody has created it yet. */
-export const IS_PREPARED = "(is_copying = 1 AND excludes_creator = 1 AND attempt_of IS NULL)";
+/** Condition on a row of `sessions`, without parameters: the session is prepared. It gets another visibility when it is created. */
+export const IS_PREPARED = "visibility = 'prepared'";
 
 /** Condition on a row of `journal`. All three parameters are the user. */
 const IS_ENTRY_VISIBLE = `(substr(subject, 1, 9) <> 'sessions/' OR coalesce(

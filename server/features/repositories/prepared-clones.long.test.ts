@@ -1,12 +1,13 @@
 import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import type { Session } from "../../../generated/gateway/types.ts";
 import { readRows, registryPath } from "../../test/fixtures/disk-state.ts";
 import { commitFiles, createRepository, registerRepository } from "../../test/fixtures/git-repository.ts";
 import { startClones } from "./clones/testing/test-clones.ts";
+import { WorkspaceFiller } from "./clones/workspace-filler.ts";
 
-test("a prepared session is hidden, runs no program of its repository, and is used only while it is current", async () => {
+async function startPreparing() {
   const { gateway, shell } = await startClones();
   const folder = await createRepository({ ".gitignore": ".env\n" });
   await writeFile(join(folder, ".env"), "1");
@@ -22,7 +23,11 @@ test("a prepared session is hidden, runs no program of its repository, and is us
     return hidden()[0]?.id;
   };
   const create = async () => (await (await call("POST", "sessions", { ...body, branchHint: "Fix it" })).json()) as Session;
+  return { gateway, shell, folder, call, rows, prepare, create };
+}
 
+test("a prepared session is hidden, runs no program of its repository, and is used only while it is current", async () => {
+  const { gateway, shell, folder, call, rows, prepare, create } = await startPreparing();
   const stale = await prepare("status = 'ready'");
   for (const list of ["sessions", "private-sessions"]) expect(await (await call("GET", list)).json()).toMatchObject({ items: [] });
   expect((await call("GET", `sessions/${stale}`)).status).toBe(404);
@@ -38,4 +43,23 @@ test("a prepared session is hidden, runs no program of its repository, and is us
   expect(rows(`SELECT id FROM journal WHERE subject = 'sessions/${stale}' UNION ALL SELECT id FROM deleted_private_sessions`)).toEqual([]);
   expect(rows(`SELECT id FROM journal WHERE subject = 'sessions/${id}' AND type = 'session.created'`)).toHaveLength(1);
   await expect.poll(() => readdir(join(gateway.dataDir, "sessions"))).not.toContain(stale);
+});
+
+test("a new session takes over a clone that is still running, which gets its branch before the first turn", async () => {
+  const { shell, prepare, create } = await startPreparing();
+  const [filled, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  onTestFinished(() => released.resolve());
+  const { fill } = WorkspaceFiller.prototype;
+  const spy = vi.spyOn(WorkspaceFiller.prototype, "fill").mockImplementation(async function (this: WorkspaceFiller, ...given) {
+    const result = await fill.apply(this, given).finally(filled.resolve);
+    await released.promise;
+    return result;
+  });
+  const id = await prepare("TRUE");
+  await filled.promise;
+  const session = await create();
+  expect(session).toMatchObject({ id, source: { state: "cloning", branch: `diminuendo/fix-it-${id?.slice(0, 8)}` } });
+  released.resolve();
+  expect(await shell(session.id, "git branch --show-current")).toBe(session.source?.branch);
+  expect(spy).toHaveBeenCalledOnce();
 });

@@ -1,4 +1,4 @@
-import { hash } from "node:crypto";
+import { hash, randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
 import { lstat, stat } from "node:fs/promises";
 import { join, resolve } from "node:path";
@@ -9,8 +9,8 @@ import { parsedRecord } from "../../core/util/json.ts";
 import { readInside } from "../../files/workspace/workspace-path.ts";
 import type { LaunchSettingsSource } from "../../sessions/agent/launch-settings.ts";
 import { GitError } from "../../sessions/git/git.ts";
+import { stampOf } from "../../sessions/git/work-tree.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
-import type { SessionGit } from "../../sessions/session-git.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { PreparedRepositories } from "../../sessions/session-repositories.ts";
 import { findAgentFiles } from "./clones/agent-files.ts";
@@ -22,7 +22,6 @@ import { readSetup } from "./clones/setup-commands.ts";
 import { fullNames, listRefs } from "./clones/source-finder.ts";
 import { folderGit } from "./folders/folder-git.ts";
 import { folderSettings } from "./folders/user-git.ts";
-import { renameInClone } from "./remotes/branch-names.ts";
 import type { GitAccess } from "./remotes/git-access.ts";
 import type { Remote } from "./remotes/remote.ts";
 import type { Remotes } from "./remotes/remotes.ts";
@@ -31,8 +30,7 @@ export interface PreparedClonesOptions extends Pick<ModuleContext, "storage" | "
   readonly remotes: Pick<Remotes, "ofSession">;
   readonly gitAccess: Pick<GitAccess, "forGateway">;
   readonly clones: Pick<SessionClones, "keepUncommitted">;
-  readonly queue: Pick<CloneQueue, "run">;
-  readonly git: Pick<SessionGit, "sandboxes">;
+  readonly queue: Pick<CloneQueue, "run" | "renameBranch">;
 }
 
 /** Entries of a project by which agents start hooks, plugins or MCP servers. */
@@ -50,12 +48,12 @@ const STARTED = [
 const SETTINGS = [".claude/settings.json", ".claude/settings.local.json"];
 const PASSIVE_KEYS = ["$schema", "permissions", "model", "attribution", "includeCoAuthoredBy"];
 
-/** Instruction for an agent that may have read the name of its branch before the task gave it another one. */
-const RENAMED_BRANCH = "The git branch may have been renamed since your start. Before you name it, run `git branch --show-current`.";
-
-/** Informs the agent of a prepared session, which is hidden from its creator without being an attempt, that its branch is not final. */
-export const branchOfPrepared: LaunchSettingsSource = async ({ session: { source, excludesCreator, attemptOf } }) =>
-  source !== null && excludesCreator && attemptOf === null ? { instructions: RENAMED_BRANCH } : {};
+/** Informs an agent that starts before its task that the task may rename its branch. Claude Code keeps the name from its start. */
+export const provisionalBranch: LaunchSettingsSource = async ({ session: { source }, isPrepared }) => {
+  if (!isPrepared || source === null) return {};
+  const remedy = "Do not use that name unless `git branch --show-current` prints it.";
+  return { instructions: `The git branch had the provisional name ${source.branch} when you started. ${remedy}` };
+};
 
 /** Clones repositories for sessions that are not created yet, and finds out whether such a clone is still current. */
 export class PreparedClones implements PreparedRepositories {
@@ -78,19 +76,20 @@ export class PreparedClones implements PreparedRepositories {
     });
   }
 
-  async clone(session: SessionRuntime): ReturnType<PreparedRepositories["clone"]> {
-    const { storage, clones, queue } = this.#options;
-    const { id, source, repository } = session.record;
-    const { tenantId } = session.log;
-    if ((source ?? repository) === null) return "passive";
-    if (source?.includeUncommitted) await session.besideTurns(() => clones.keepUncommitted(tenantId, id, source));
-    if (session.deletion !== null || (await queue.run(tenantId, id, true)) !== null) return "failed";
-    return (await readSetup(storage.layout, id)) !== null || (await namesPrograms(storage.layout.workspace(id))) ? "active" : "passive";
+  async keepUncommitted(session: SessionRuntime): Promise<void> {
+    const { id, source } = session.record;
+    if (source?.includeUncommitted) await session.besideTurns(() => this.#options.clones.keepUncommitted(session.log.tenantId, id, source));
   }
 
-  async renameBranch({ record, log }: SessionRuntime, name: string): Promise<void> {
-    const former = record.source?.branch ?? name;
-    if (former !== name) await this.#options.git.sandboxes.reuse(log.tenantId, record, (place) => renameInClone(place, former, name));
+  async clone({ record: { id, source, repository }, log: { tenantId }, deletion }: SessionRuntime): Promise<boolean> {
+    const { storage, queue } = this.#options;
+    if ((source ?? repository) === null) return true;
+    if (deletion !== null || (await queue.run(tenantId, id, true)) !== null) return false;
+    return (await readSetup(storage.layout, id)) === null && !(await namesPrograms(storage.layout.workspace(id)));
+  }
+
+  renameBranch({ record, log }: SessionRuntime, name: string): Promise<void> {
+    return this.#options.queue.renameBranch(log.tenantId, record, name);
   }
 
   /** Returns a hash of the refs and settings of a folder, and of the times of the files that a clone copies from it. */
@@ -114,15 +113,15 @@ export class PreparedClones implements PreparedRepositories {
       includeUncommitted ? list(["diff-files", "--ignore-submodules=dirty", "--name-only", "-z"]) : [],
     ]);
     const files: string[] = [];
-    for (const path of paths.flat()) files.push(`${path} ${await stampOf(resolve(folder, path))}`);
+    for (const path of paths.flat()) files.push(`${path} ${await stateOfFile(resolve(folder, path))}`);
     return hash("sha256", JSON.stringify([refs, settings, index, files]));
   }
 }
 
-/** Returns a text that changes with a file or a link, also if a program restores its size and modification time. */
-async function stampOf(path: string): Promise<string> {
-  const found = await Promise.all([lstat(path, { bigint: true }), stat(path, { bigint: true })].map((facts) => facts.catch(() => null)));
-  return found.map((facts) => facts && `${facts.ino} ${facts.size} ${facts.ctimeNs}`).join();
+/** Returns a text that changes with an entry and with the target of a link. That of a file without a stamp never recurs. */
+async function stateOfFile(path: string): Promise<string> {
+  const found = await Promise.all([lstat(path), stat(path)].map((stats) => stats.catch(() => null)));
+  return found.map((stats) => stats && (stats.isDirectory() ? stats.ctimeMs : (stampOf(stats) ?? randomUUID()))).join();
 }
 
 /** Whether an agent may run programs of a project when it starts there. Settings that cannot be read count as such. */

@@ -16,7 +16,7 @@ import { DraftsOperations } from "./drafts/drafts-operations.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { FoldersOperations } from "./folders/folders-operations.ts";
 import { deleteRulesOf, PermissionRules } from "./permission-rules/permission-rules.ts";
-import { branchOfPrepared, PreparedClones } from "./prepared-clones.ts";
+import { PreparedClones, provisionalBranch } from "./prepared-clones.ts";
 import { pullRequestParts } from "./pull-requests/pull-requests-parts.ts";
 import { unpushedCommits } from "./pull-requests/push/folder-remote.ts";
 import type { ProposalParts } from "./pull-requests/unattended-proposals.ts";
@@ -67,13 +67,13 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     pullRequests: pullRequests.service,
   });
   parts.launchSettings.add(conventions.provide);
-  parts.launchSettings.add(branchOfPrepared);
+  parts.launchSettings.add(provisionalBranch);
 
   return {
     folders,
     permissionRules,
     repositories: clones.service,
-    preparedClones: new PreparedClones({ ...context, remotes, gitAccess, clones: clones.service, queue: clones.queue, git: parts.git }),
+    preparedClones: new PreparedClones({ ...context, remotes, gitAccess, clones: clones.service, queue: clones.queue }),
     filler: clones.filler,
     registry: { store, registration },
     proposalParts: { owners: parts.owners, diffs: changes.diffs, commits, pullRequests: pullRequests.service },

@@ -16,7 +16,7 @@ import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { SessionCall } from "../session-call.ts";
 import type { NewSession, SessionRecord } from "../session-record.ts";
 import type { PreparedRepositories } from "../session-repositories.ts";
-import { preparedSessionId, setSessionFields } from "../session-store.ts";
+import { markPrepared, preparedSessionId, setSessionFields } from "../session-store.ts";
 import type { SessionRemover } from "./session-remover.ts";
 
 export interface PreparedSessionsOptions extends Pick<ModuleContext, "storage" | "gateways" | "logger" | "now"> {
@@ -44,8 +44,8 @@ interface Draft {
   readonly sequence: number;
   /** See `PreparedRepositories.stateOf`. */
   readonly state: string;
-  /** Resolves when the clone has ended, with whether it can be used. The agent has then begun to start, if it may. */
-  readonly isUsable: Promise<boolean>;
+  /** Resolves with whether the first events and the uncommitted files are stored, as they are when a session is created. */
+  readonly isStored: Promise<boolean>;
 }
 
 interface Preparation {
@@ -58,8 +58,8 @@ interface Preparation {
 
 /** Maximum number of users for whom a gateway prepares sessions at a time. Each may have an agent. */
 const MAX_PREPARED = 16;
-/** Time for which a new session waits for the prepared clone and its check, in ms. */
-const WAIT_MS = 10_000;
+/** Time for which a new session waits for the check that the prepared one is current, in ms. */
+const CHECK_MS = 10_000;
 
 const NEWEST_ENTRY = "SELECT max(sequence) AS newest FROM journal";
 /** Finds a change that may affect the start of a session: any but those of sessions, files, rooms and preferences. */
@@ -68,8 +68,8 @@ const LATER_CHANGE = `SELECT 1 FROM journal WHERE sequence > ? AND change IS NOT
   AND NOT (substr(type, 1, 14) = 'configuration.' AND substr(subject, 1, 8) = 'members/') LIMIT 1`;
 
 /**
- * Clones the repository and starts the agent of a session before it is created. Until then it is a private session without readers that is
- * marked as incomplete, so it has no entry in the journal, and the next gateway removes it after a crash.
+ * Clones the repository and starts the agent of a session before it is created. Until then its row is marked by `markPrepared`, and it has
+ * no entry in the journal.
  */
 export class PreparedSessions {
   readonly #options: PreparedSessionsOptions;
@@ -128,7 +128,7 @@ export class PreparedSessions {
   }
 
   /**
-   * Makes the caller's prepared session the planned one. Returns null if there is none that equals a new one.
+   * Makes the caller's prepared session the planned one. Its clone may still be running. Returns null if none equals a new one.
    *
    * @param also returns further statements of the transaction that completes it
    */
@@ -138,8 +138,9 @@ export class PreparedSessions {
     // Before the first `await`, so that a concurrent request does not get it too.
     this.#withdraw(call);
     const adopt = async () => {
-      const session = await waitAtMost(this.#current(preparation), WAIT_MS);
-      if (session == null) return null;
+      const draft = await waitAtMost(this.#current(preparation), CHECK_MS);
+      if (draft == null || !(await draft.isStored) || hasFailed(draft.session)) return null;
+      const { session } = draft;
       await this.#options.clones.renameBranch(session, plan.branchOf(session.record.id));
       return this.#reveal(call, session, plan, also);
     };
@@ -165,50 +166,47 @@ export class PreparedSessions {
       visibility: "private",
       excludesCreator: true,
     } as const;
-    // The journal omits the events that count as copied.
-    const marks = () => [setSessionFields(id, { isCopying: true, copiedSeq: plan.events.length })];
-    const session = await directory.create(tenantId, { ...plan.session, ...hidden }, marks);
+    const session = await directory.create(tenantId, { ...plan.session, ...hidden }, () => [markPrepared(id, plan.events.length)]);
     // Keeps it in memory, and lets a drain wait until it is created or removed.
     session.runningRequests++;
     session.setPrepared(true);
     session.append(plan.events);
-    return { session, sequence: entry?.newest ?? 0, state, isUsable: this.#fill(session, startsAgent).catch(this.#failed(call, false)) };
+    const stored = Promise.all([session.log.whenPersisted(), clones.keepUncommitted(session)]);
+    const isStored = stored.then(() => true, this.#failed(call, false));
+    const start = async () => {
+      const mayStart = (await isStored) && (await clones.clone(session)) && startsAgent;
+      // If it has been created meanwhile, it may have left the memory.
+      if (mayStart) await (await directory.find(tenantId, id)).agent.activate();
+    };
+    start().catch(this.#failed(call, undefined));
+    return { session, sequence: entry?.newest ?? 0, state, isStored };
   }
 
-  async #fill(session: SessionRuntime, startsAgent: boolean): Promise<boolean> {
-    const { clones } = this.#options;
-    await session.log.whenPersisted();
-    const clone = await clones.clone(session);
-    if (startsAgent && clone === "passive") session.agent.activate().catch(() => undefined);
-    return clone !== "failed";
-  }
-
-  /** Returns the session of a preparation if nothing that it was made from has changed; else null. */
-  async #current({ call, draft: building }: Preparation): Promise<SessionRuntime | null> {
+  /** Returns the draft of a preparation if nothing that it was made from has changed; else null. */
+  async #current({ call, draft: building }: Preparation): Promise<Draft | null> {
     const { storage, clones } = this.#options;
     const { tenantId } = call.membership;
     const draft = await building;
-    if (draft === null || !(await draft.isUsable)) return null;
+    if (draft === null) return null;
     const { session, sequence, state } = draft;
     const [changes, current] = await Promise.all([
       storage.query({ kind: "registry", tenantId }, LATER_CHANGE, [sequence]),
       clones.stateOf(tenantId, session.record),
     ]);
-    return changes.length === 0 && current === state && session.state.status !== "error" ? session : null;
+    return changes.length === 0 && current === state ? draft : null;
   }
 
   async #reveal(call: SessionCall, session: SessionRuntime, plan: SessionPlan, also: (record: SessionRecord) => Statement[]) {
     const { storage, now } = this.#options;
     const { record, log } = session;
     const { name, metadata, visibility } = plan.session;
-    const source = record.source && { ...record.source, branch: plan.branchOf(record.id) };
+    await log.whenPersisted();
     const time = now();
-    const fields = { name, metadata, visibility, source, excludesCreator: false, createdAt: time, updatedAt: time };
+    const fields = { name, metadata, visibility, excludesCreator: false, createdAt: time, updatedAt: time };
     const events = plan.events.map((event) => ({ ...event, sessionId: record.id, ts: time }) as DurableEvent);
     const created = { ...record, ...fields };
-    await log.whenPersisted();
     await storage.transact({ kind: "registry", tenantId: log.tenantId }, [
-      setSessionFields(record.id, { ...fields, isCopying: false }),
+      setSessionFields(record.id, { ...fields, source: record.source, isCopying: false }),
       creationEntry(call.actor, created),
       ...journalStatements(events, record.agentType),
       ...also(created),
@@ -243,6 +241,11 @@ export class PreparedSessions {
       return result;
     };
   }
+}
+
+/** Whether the clone or the agent of a session has failed, which a new one may not. */
+function hasFailed({ record: { source, repository }, state }: SessionRuntime): boolean {
+  return (source ?? repository)?.state === "failed" || state.status === "error";
 }
 
 function ownerOf({ membership: { tenantId, userId } }: SessionCall): string {

@@ -67,8 +67,7 @@ export function updateTotals(session: Omit<ProjectedSession, "epoch"> & { epoch:
 }
 
 /**
- * Returns the statements that remove the row of a session, and record it. A prepared session leaves nothing: neither an entry, nor the row
- * that a trigger keeps of a private one.
+ * Returns the statements that remove the row of a session, and record it. A prepared session leaves no entry.
  *
  * @param entries precede that of the deletion
  */
@@ -76,7 +75,7 @@ export function deletionOf(sessionId: string, actor: Actor, entries: readonly St
   const deleted = { type: "session.deleted", subject: `sessions/${sessionId}`, data: {}, before: {}, after: null } as const;
   const params = [sessionId];
   return [
-    { sql: `UPDATE sessions SET visibility = 'tenant' WHERE id = ? AND ${IS_PREPARED}`, params },
+    // An entry is added only if the statement before it has changed a row.
     { sql: `DELETE FROM sessions WHERE id = ? AND ${IS_PREPARED}`, params },
     { sql: "DELETE FROM sessions WHERE id = ?", params },
     ...entries,

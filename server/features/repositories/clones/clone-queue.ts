@@ -10,13 +10,14 @@ import type { SessionDirectory } from "../../../sessions/directory/session-direc
 import { GitError } from "../../../sessions/git/git.ts";
 import type { SessionGit } from "../../../sessions/session-git.ts";
 import type { GitFields, SessionRecord } from "../../../sessions/session-record.ts";
+import { renameInClone } from "../remotes/branch-names.ts";
 import { isUnconfigured } from "./clone-config.ts";
 import type { WorkspaceFiller } from "./workspace-filler.ts";
 
 export interface CloneQueueOptions extends Pick<ModuleContext, "logger"> {
   readonly filler: Pick<WorkspaceFiller, "fill">;
   readonly directory: Pick<SessionDirectory, "find">;
-  readonly git: Pick<SessionGit, "checkpoints" | "setFields">;
+  readonly git: Pick<SessionGit, "checkpoints" | "sandboxes" | "setFields">;
   readonly layout: Layout;
 }
 
@@ -83,6 +84,20 @@ export class CloneQueue {
     return done;
   }
 
+  /**
+   * Renames the branch of a prepared session in its record, which the caller stores, and in its clone. A running clone follows at its end.
+   *
+   * @throws GitError
+   */
+  async renameBranch(tenantId: string, record: SessionRecord, branch: string): Promise<void> {
+    if (record.source?.state === "ready") await this.#moveBranch(tenantId, record, record.source.branch, branch);
+    record.source &&= { ...record.source, branch };
+  }
+
+  async #moveBranch(tenantId: string, record: SessionRecord, former: string, name: string): Promise<void> {
+    if (former !== name) await this.#options.git.sandboxes.reuse(tenantId, record, (place) => renameInClone(place, former, name));
+  }
+
   #queueOf(key: string): BulkheadPolicy {
     const queue = this.#queues.get(key) ?? bulkhead(CLONES_AT_ONCE, Number.POSITIVE_INFINITY);
     this.#queues.set(key, queue);
@@ -101,6 +116,7 @@ export class CloneQueue {
       if (!(await needsClone(layout, record))) return null;
       report = (next) => git.setFields(tenantId, sessionId, withState(record, next));
       if ((record.source ?? record.repository)?.state !== "cloning") await report({ state: "cloning" });
+      const first = record.source?.branch ?? "";
       let shown = 0;
       const { notes, checkout, ...start } = await filler.fill(tenantId, record, signal, (progress) => {
         if (progress < shown + STEP) return;
@@ -109,6 +125,8 @@ export class CloneQueue {
       });
       await git.checkpoints.take(tenantId, session, signal, checkout).catch(warn("the first checkpoint of a clone failed"));
       await session.cloned(signal).catch(warn("storing the first versions of files failed"));
+      // Directly before the report, from which on `renameBranch` changes the clone itself.
+      if (record.source !== null && record.source.branch !== first) await this.#moveBranch(tenantId, record, first, record.source.branch);
       if (signal.aborted) return CANCELLED;
       await report({ state: "ready", ...start, ...(notes.length > 0 && { message: safeMessage(notes.join("\n")) }) });
       const used = [layout.uncommitted(sessionId), layout.pendingSetup(sessionId)];
