@@ -71,20 +71,23 @@ async function optionsOrUsage(): Promise<ChatOptions | number> {
 
 async function enter(client: DiminuendoClient, options: ChatOptions): Promise<JoinedSession> {
   const { sessionId: given, continues, agentType, name, repository, settings } = options;
+  const { rest } = clientsOf(options);
   if (given !== null || continues) {
-    const { rest } = clientsOf(options);
     const sessionId = await (given === null ? latestSession(rest) : findSession(rest, given));
     if (settings !== undefined) await rest.sessionSettings.update({ sessionId, body: settings });
     return client.join(sessionId);
   }
-  const { session } = await client.createSession({
-    agentType: agentType ?? (await defaultAgent(clientsOf(options).rest)),
+  const body = {
+    agentType: agentType ?? (await defaultAgent(rest)),
     ...(name === null ? {} : { name }),
     ...(repository === null ? {} : { repository }),
-    ...(await readSource(clientsOf(options).rest, options.source ?? {})),
+    ...(await readSource(rest, options.source ?? {})),
     ...(settings === undefined ? {} : { settings }),
     ...readMcpConfig(options.mcpConfig),
-  });
+  };
+  // Lets the agent start while the person types the first task. The creation reports what is wrong with the request.
+  if (process.stdin.isTTY) await rest.preparedSession.prepare({ body }).catch(() => undefined);
+  const { session } = await client.createSession(body);
   return client.join(session.id);
 }
 
