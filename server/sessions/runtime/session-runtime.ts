@@ -10,6 +10,7 @@ import { uncoveredAgents } from "../../billing/budget.ts";
 import { TurnCharges, type TurnCredits } from "../../billing/turn-charges.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { OpenTurns } from "../../core/storage/projections/session-database.ts";
+import { FileEditor } from "../../files/workspace/versions/file-editor.ts";
 import { FileVersions } from "../../files/workspace/versions/file-versions.ts";
 import type { FileSave, SaveResult } from "../../files/workspace/versions/save-file.ts";
 import { AgentDriver } from "../agent/agent-driver.ts";
@@ -94,6 +95,7 @@ export class SessionRuntime {
   /** The agent if it runs in the gateway; null if it runs in an agent host. */
   readonly #localAgent: DrivenAgent | null;
   readonly #files: FileVersions;
+  readonly #editor: FileEditor;
   readonly #telemetry: SessionTelemetry;
   readonly #driver: SessionDriver;
   readonly #projection: SessionProjection;
@@ -122,6 +124,7 @@ export class SessionRuntime {
     this.#localAgent = operator.entries.has(agentType) && operator.outliving(agentType) === null ? operator.driven(agentType) : null;
     const checkpoints = new CheckpointFiles(storage.layout, sessionId);
     this.#files = new FileVersions(storage, sessionId, { isNew, hasRunTurns, project: record, checkpoints });
+    this.#editor = new FileEditor(this.#files);
     this.#telemetry = new SessionTelemetry(services, tenantId, record);
     this.#projection = new SessionProjection(record);
     this.lastSettings = new LastSettings({ storage, sessionId, isNew, logger });
@@ -390,15 +393,15 @@ export class SessionRuntime {
     if (this.#files.hasRunTurns) await this.#files.captureBaseline("", stop);
   }
 
-  /** Restores files of the workspace. See `FileVersions`. */
-  restoreFiles(...restore: Parameters<FileVersions["restore"]>): Promise<void> {
-    return this.#files.restore(...restore);
+  /** Restores files of the workspace. See `FileEditor`. */
+  restoreFiles(...restore: Parameters<FileEditor["restore"]>): Promise<void> {
+    return this.#editor.restore(...restore);
   }
 
-  /** Saves a user's content as a file of the workspace, and appends the events. See `FileVersions`. */
+  /** Saves a user's content as a file of the workspace, and appends the events. See `FileEditor`. */
   saveFile(save: FileSave, userId: string): Promise<SaveResult> {
     const turnId = () => this.#loop.state.active?.turn.turnId;
-    return this.#files.save(save, {
+    return this.#editor.save(save, {
       isInTurn: () => turnId() !== undefined,
       changed: (change) => this.append([{ type: "file_changed", turnId: turnId() ?? "", ...change }]),
       saved: (file) => this.append([{ type: "file_saved", ...file, userId }]),

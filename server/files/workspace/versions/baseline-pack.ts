@@ -37,7 +37,7 @@ export interface AddOptions {
 }
 
 /**
- * Stores the versions of files that no event has reported, all in one file. When a turn changes such a file, `FileVersions` copies the
+ * Stores the versions of files that no event has reported, all in one file. When a turn changes such a file, `NewestVersions` copies the
  * version to the reported ones.
  */
 export class BaselinePack {

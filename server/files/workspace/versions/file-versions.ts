@@ -1,26 +1,24 @@
 import { lstat } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import type { FileChanged, FileMode, FileRestored, FileSaved, FilesSkipped } from "../../../../generated/gateway/types.ts";
+import type { FileChanged, FilesSkipped } from "../../../../generated/gateway/types.ts";
 import type { LogBody } from "../../../../generated/runtime/handler-types.ts";
-import type { Logger } from "../../../core/observability/logger.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
-import { isSameMode, isVersioned, modeField } from "../file-mode.ts";
+import { SerialQueue } from "../../../core/util/queues.ts";
+import { isVersioned } from "../file-mode.ts";
 import { IgnoredFolders } from "../ignored-folders.ts";
 import { readPlacedSkills } from "../placed-skills.ts";
 import { type ProjectRef, projectFolder } from "../project-folder.ts";
 import { Spellings } from "../spellings.ts";
 import { statWorkspaceEntry } from "../workspace.ts";
 import { normalizePath, resolveInside, withEntry } from "../workspace-path.ts";
-import { BaselinePack, MAX_READ_BYTES, type PackedVersion } from "./baseline-pack.ts";
 import type { CheckpointReading, CheckpointSource, TreeFile } from "./checkpoint-source.ts";
 import { EarlierState, fileSystemTime } from "./earlier-state.ts";
-import { forget, isNewest, isUnreported, type KnownFile, nextUnreported, restoredVersion, toPackEntry } from "./known-file.ts";
+import { isNewest, type KnownFile } from "./known-file.ts";
+import { type ListedFile, NewestVersions, type VersionPlaces } from "./newest-versions.ts";
 import { listPresentFiles, type PresentFile, type PresentFiles, presentFile, type Selection, unlistedReason } from "./present-files.ts";
-import { type FileSave, findTarget, openSource, type SaveResult, saveResult, writeTarget } from "./save-file.ts";
-import { type RestoreOptions, type RestoreTarget, StagedRestore } from "./staged-restore.ts";
 import { type Comparison, TrackedFiles } from "./tracked-files.ts";
-import { hashContent, openVersion, openVersions, VersionBlobs, WHOLE_BYTES } from "./version-blobs.ts";
+import { hashContent, openVersion, VersionBlobs } from "./version-blobs.ts";
 
 /** A file changed by a turn: the event `file_changed` without its turn. */
 export type FileChange = Omit<LogBody<FileChanged>, "type" | "turnId">;
@@ -28,16 +26,12 @@ export type FileChange = Omit<LogBody<FileChanged>, "type" | "turnId">;
 /** Files whose version could not be stored: the event `files_skipped` without its turn. */
 export type SkippedFiles = Omit<LogBody<FilesSkipped>, "type" | "turnId">;
 
-/** A restored file: the event `file_restored` without its user. */
-export type RestoredFile = Omit<LogBody<FileRestored>, "type" | "userId">;
-
-/** Connection of a save to the log of its session. */
-export interface SaveReport {
+/** Connection to the running turn of a session. */
+export interface TurnReport {
   /** Whether a turn is running. */
   isInTurn(): boolean;
-  /** Reports a change that the running turn has made to the file before the save. */
+  /** Reports a change that the running turn has made. */
   changed(change: FileChange): void;
-  saved(file: Omit<LogBody<FileSaved>, "type" | "userId">): void;
 }
 
 /** Callbacks for the results of `captureAll`. */
@@ -55,23 +49,6 @@ export interface FileVersionsOptions {
   project?: ProjectRef;
   checkpoints: CheckpointSource;
 }
-
-type ListedFile = readonly [path: string, file: PresentFile];
-
-interface FileRow {
-  path: string;
-  iteration: number;
-  size: number;
-  hash: string;
-  mode: FileMode | null;
-  deleted: number;
-}
-
-/** The mode of a version is in the event that has reported it. */
-// @reads events: no other table has the modes.
-const NEWEST_VERSIONS = `
-  SELECT path, iteration, files.size, files.hash, json ->> '$.mode' AS mode, deleted FROM files
-  LEFT JOIN file_iterations USING (path, iteration) LEFT JOIN events USING (seq)`;
 
 // @reads events: no other table has the reason why a turn has ended.
 const LAST_END = `
@@ -91,15 +68,13 @@ const LISTING_BLOCKS_MS = 1;
  * event can be read back. In a repository, the checkpoints show which files have changed and have their content; see `TrackedFiles`.
  */
 export class FileVersions {
-  readonly #storage: Storage;
-  readonly #sessionId: string;
-  readonly #workspace: string;
+  readonly places: VersionPlaces;
+  /** Use it only within `exclusively`. */
+  readonly newest: NewestVersions;
   readonly #project: ProjectRef;
   readonly #isInPlace: boolean;
-  readonly #blobs: VersionBlobs;
-  readonly #pack: BaselinePack;
   readonly #tracked: TrackedFiles;
-  #known: Map<string, KnownFile> | undefined;
+  readonly #queue = new SerialQueue();
   /** The latest listing of the workspace, without the `TrackedFiles`; undefined if there is none, or if it is outdated. */
   #listing: PresentFiles | undefined;
   /** Result of `fileSystemTime` at the start of the latest turn. */
@@ -107,21 +82,17 @@ export class FileVersions {
   #hasRunTurns: boolean;
   /** Whether the last turn has left changes that the next one has to report; undefined if only the log has the answer. */
   #hasUnreported: boolean | undefined;
-  #queue: Promise<unknown> = Promise.resolve();
 
   constructor(storage: Storage, sessionId: string, { isNew, hasRunTurns, project = {}, checkpoints }: FileVersionsOptions) {
     const { inPlaceFolder = null } = project;
     this.#project = project;
-    this.#storage = storage;
-    this.#sessionId = sessionId;
-    this.#workspace = inPlaceFolder ?? storage.layout.workspace(sessionId);
+    const workspace = inPlaceFolder ?? storage.layout.workspace(sessionId);
+    this.places = { storage, sessionId, workspace, blobs: new VersionBlobs(storage.layout, sessionId, checkpoints) };
+    this.newest = new NewestVersions(this.places, isNew);
     this.#isInPlace = inPlaceFolder !== null;
-    this.#blobs = new VersionBlobs(storage.layout, sessionId, checkpoints);
-    this.#pack = new BaselinePack(storage.layout, sessionId);
-    this.#tracked = new TrackedFiles({ storage, sessionId, workspace: this.#workspace, checkpoints, blobs: this.#blobs });
+    this.#tracked = new TrackedFiles({ ...this.places, checkpoints });
     this.#hasRunTurns = hasRunTurns;
     if (!hasRunTurns) this.#hasUnreported = false;
-    if (isNew) this.#known = new Map();
   }
 
   /** Whether `prepareForAgent` no longer records the content of files. */
@@ -131,20 +102,20 @@ export class FileVersions {
 
   /** Records the start of a turn. Files from before it are not its own. */
   noteTurnStart(): void {
-    const { layout } = this.#storage;
-    this.#turnStartedAt = fileSystemTime(layout.session(this.#sessionId), layout.hasLocalFiles);
+    const { layout } = this.places.storage;
+    this.#turnStartedAt = fileSystemTime(layout.session(this.places.sessionId), layout.hasLocalFiles);
   }
 
   /** Records which files exist, and their content unless a turn has run. Call it before an agent starts. No-op in a repository. */
   prepareForAgent(stop: AbortSignal): Promise<void> {
-    return this.#serialize(async () => {
+    return this.exclusively(async () => {
       if (await this.#isRepository()) return;
       if (!this.#hasRunTurns || this.#tracked.mayExist) return this.#recordFolder("", this.#limited(stop));
       if (this.#listing !== undefined) return;
       const listing = await this.#list();
       this.#listing = listing;
       // Versions without a recorded mode have that of their file, so that a turn's change of it is noticed.
-      for (const [path, file] of await this.#knownFiles()) {
+      for (const [path, file] of await this.newest.all()) {
         const mode = listing.present.get(path)?.mode;
         if (mode !== undefined && mode !== "link") file.mode ??= mode;
       }
@@ -158,18 +129,18 @@ export class FileVersions {
    * @param hasUsersEdits whether a user may have edited files, in a project or a terminal
    */
   beforeTurn(reading: CheckpointReading | null, hasUsersEdits: boolean, stop: AbortSignal): Promise<void> {
-    return this.#serialize(async () => {
+    return this.exclusively(async () => {
       if (reading !== null) return this.#recordCheckpoint(reading, hasUsersEdits, stop);
       if (stop.aborted) return;
       const lacksEntries = this.#tracked.mayExist || (this.#tracked.tree === undefined && (await this.#isRepository()));
       if (lacksEntries) return this.#recordFolder("", this.#limited(stop));
       if (!hasUsersEdits) return;
-      const known = await this.#knownFiles();
+      const known = await this.newest.all();
       const earlier = this.#listing;
       const listing = await this.#list();
       this.#listing = listing;
       const edited = changedFiles(listing, known).filter(([path]) => known.has(path) || earlier?.present.has(path) === false);
-      await this.#addToBaseline(edited, await this.#removedFiles(listing), stop);
+      await this.newest.addToBaseline(edited, await this.#removedFiles(listing), stop);
     });
   }
 
@@ -181,9 +152,9 @@ export class FileVersions {
    * @param stop once aborted, the remaining files are skipped; the next turn reports them as created
    */
   captureBaseline(folder = "", stop: AbortSignal = new AbortController().signal): Promise<void> {
-    return this.#serialize(async () => {
+    return this.exclusively(async () => {
       const start = normalizePath(folder);
-      await resolveInside(this.#workspace, start);
+      await resolveInside(this.places.workspace, start);
       if (start === "") this.#hasUnreported = false;
       if (!(await this.#isRepository())) await this.#recordFolder(start, stop);
       else if (this.#tracked.tree === null) this.#tracked.tree = undefined;
@@ -198,9 +169,9 @@ export class FileVersions {
    */
   captureAll(stop: AbortSignal, report: CaptureReport, taken?: Promise<CheckpointReading | null>): Promise<void> {
     this.#hasRunTurns = true;
-    return this.#serialize(async () => {
+    return this.exclusively(async () => {
       this.#hasUnreported = true;
-      const known = await this.#knownFiles();
+      const known = await this.newest.all();
       const earlier = await this.#earlierState();
       const before = await this.#tracked.treeOfTurn();
       const reading = before === null ? null : await taken;
@@ -208,7 +179,7 @@ export class FileVersions {
         if (before !== null && stop.aborted) return report.skipped({ reason: "stopped", count: 1 });
         this.#listing = undefined;
         if (before !== null) await this.#tracked.addAllEntries(before, known, await this.#ignoredFolders());
-        if (before !== null) await this.#writeIndex();
+        if (before !== null) await this.newest.writeIndex();
         return this.#captureListed(await this.#list(), earlier, new Map(), stop, report);
       }
       this.#tracked.tree = reading.tree;
@@ -221,15 +192,15 @@ export class FileVersions {
       const unchanged = [...added].flatMap(([path, entry]) => (known.get(path) === entry ? [path] : []));
       const needless = unchanged.filter((path) => !this.#hasUnreported && listing.present.get(path)?.permissions === undefined);
       for (const path of needless) for (const files of [known, listing.present]) files.delete(path);
-      if (needless.length < unchanged.length) await this.#writeIndex();
+      if (needless.length < unchanged.length) await this.newest.writeIndex();
     });
   }
 
   /** Stores the new version of a file. Returns null if the file is unchanged or ignored, or is left to the end of the turn. */
   captureOne(given: string): Promise<FileChange | null> {
-    return this.#serialize(async () => {
-      const stored = await new Spellings(this.#workspace).of(normalizePath(given));
-      const found = await withEntry(this.#workspace, stored, {}, async ({ path, facts }) => ({ path, facts }));
+    return this.exclusively(async () => {
+      const stored = await new Spellings(this.places.workspace).of(normalizePath(given));
+      const found = await withEntry(this.places.workspace, stored, {}, async ({ path, facts }) => ({ path, facts }));
       if (!found?.facts?.isFile() || (await (await this.#ignoredFolders()).containsFile(found.path))) return null;
       return this.#captureInTurn(found.path, presentFile(found.facts), await this.#earlierState());
     });
@@ -241,14 +212,14 @@ export class FileVersions {
    * @param reading a checkpoint of the present state; null if there is none
    */
   unrecordedPaths(reading: CheckpointReading | null = null): Promise<string[]> {
-    return this.#serialize(async () => {
-      const known = await this.#knownFiles();
+    return this.exclusively(async () => {
+      const known = await this.newest.all();
       const before = reading && (await this.#tracked.treeOfTurn());
       const comparison = reading && before ? await this.#tracked.compare(before, { ...reading, touched: [] }, known) : undefined;
       const listing = await this.#list(comparison?.candidates);
       const paths = comparison ? await this.#tracked.deleted(comparison, known, await this.#ignoredFolders()) : [];
       for (const [path] of changedFiles(listing, known)) {
-        const file = await openVersion(this.#workspace, path);
+        const file = await openVersion(this.places.workspace, path);
         if (file === null) continue;
         // Only files with the size of their version are read: a command can create terabytes of holes or hard links.
         const hasSameSize = known.get(path)?.size === file.size;
@@ -259,81 +230,29 @@ export class FileVersions {
     });
   }
 
-  /**
-   * Restores stored versions of files. Content that they replace gets a version if it has none.
-   *
-   * @param commit records the restore. `left` has the paths whose version is not stored. If it throws, nothing is changed.
-   */
-  restore(
-    given: readonly RestoreTarget[],
-    options: RestoreOptions,
-    commit: (changes: RestoredFile[], left: string[]) => Promise<void>,
-    logger: Logger,
-  ): Promise<void> {
-    return this.#serialize(async () => {
-      const known = await this.#knownFiles();
-      const targets = withRemovedLinks(given, known);
-      const place = { sessionId: this.#sessionId, workspace: this.#workspace };
-      const staged = await StagedRestore.stage(this.#storage.layout, place, targets, options, this.#blobs);
-      const restored: RestoredFile[] = [];
-      for (const target of staged.targets) {
-        const last = known.get(target.path);
-        const baseline = await this.#keepUnrecorded(target, last);
-        const file = restoredVersion(
-          target,
-          baseline ? { ...baseline, iteration: nextUnreported(last), deleted: false, stamp: null } : last,
-        );
-        if (file !== null) restored.push({ ...file, ...(baseline ? { baseline } : await this.#reportBaseline(last)) });
-      }
-      const stagedTargets = new Set(staged.targets);
-      const left = targets.flatMap((target) => (stagedTargets.has(target) ? [] : [target.path]));
-      try {
-        await commit(restored, left);
-      } catch (error) {
-        await staged.discard();
-        throw error;
-      }
-      for (const { path, iteration, size, hash, mode, change } of restored) {
-        known.set(path, { iteration, size, hash, ...modeField(mode), deleted: change === "deleted", stamp: null });
-      }
-      await staged.apply(logger);
-      // Without a listing, the next turn only records less about the files that it creates.
-      if (!(await this.#isRepository())) this.#listing = await this.#list().catch(() => undefined);
+  /** Runs captures, saves and restores one after the other. Concurrent ones could assign two numbers to the same version. */
+  exclusively<T>(run: () => Promise<T>): Promise<T> {
+    return this.#queue.run(this.places.sessionId, () => {
+      // Throws if the folder may no longer be used.
+      projectFolder(this.#project);
+      return run();
     });
   }
 
-  /**
-   * Writes a user's content to a file, and stores it as a version. Content that it replaces gets a version if it has none. The file is
-   * written before it is reported: after a crash in between, it counts as edited by hand.
-   *
-   * @throws GatewayError see `findTarget`
-   */
-  save(save: FileSave, report: SaveReport): Promise<SaveResult> {
-    return this.#serialize(async () => {
-      const known = await this.#knownFiles();
-      const target = await findTarget(this.#workspace, save);
-      const { path } = target;
-      if (target.version === save.hash) return { path, version: save.hash };
-      if (report.isInTurn()) await this.#captureForTurn(path, report);
-      const last = known.get(path);
-      const baseline = await this.#keepUnrecorded({ path, size: 0, hash: null }, last);
-      const reported = baseline ? { baseline } : await this.#reportBaseline(last);
-      const { size, hash } = await this.#blobs.keep(await openSource(save));
-      const replaced = baseline ?? last;
-      await Promise.all([this.#blobs.sync(hash), replaced && this.#blobs.sync(replaced.hash)]);
-      await writeTarget(this.#workspace, target, save);
-      const version = { size, hash, mode: target.mode };
-      const iteration = (baseline ? nextUnreported(last) : (last?.iteration ?? 0)) + 1;
-      known.set(path, { ...version, iteration, deleted: false, stamp: null });
-      report.saved({ path, iteration, ...version, change: baseline || last?.deleted === false ? "modified" : "created", ...reported });
-      return saveResult(this.#workspace, target, save);
-    });
+  /** Records that a restore has changed the workspace. Call it within `exclusively`. */
+  async noteRestore(): Promise<void> {
+    this.#tracked.forgetListing();
+    // Without a listing, the next turn only records less about the files that it creates.
+    if (!(await this.#isRepository())) this.#listing = await this.#list().catch(() => undefined);
   }
 
-  /** Reports the running turn's change of a file now. As the baseline of a save, a rewind would take it for the state before the turn. */
-  async #captureForTurn(path: string, report: SaveReport): Promise<void> {
-    const known = await this.#knownFiles();
-    const [facts, earlier] = [await statWorkspaceEntry(this.#workspace, path), await this.#earlierState()];
+  /**
+   * Reports the running turn's change of a file now. As the baseline of a save, a rewind would take it for the state before the turn. Call it
+   * within `exclusively`.
+   */
+  async captureForTurn(path: string, report: TurnReport): Promise<void> {
+    const known = await this.newest.all();
+    const [facts, earlier] = [await statWorkspaceEntry(this.places.workspace, path), await this.#earlierState()];
     if (!facts?.isFile() || (await (await this.#ignoredFolders()).containsFile(path))) return;
     const [file, last] = [presentFile(facts), known.get(path)];
     if (earlier === undefined ? last === undefined : earlier.isUntouched(file)) return;
@@ -345,7 +264,7 @@ export class FileVersions {
   }
 
   async #captureInTurn(path: string, file: PresentFile, earlier: EarlierState | undefined): Promise<FileChange | null> {
-    const known = await this.#knownFiles();
+    const known = await this.newest.all();
     const tree = await this.#tracked.treeOfTurn();
     if (tree !== null) {
       // The checkpoint after the turn stores a large file, and shows where a moved one comes from.
@@ -365,7 +284,7 @@ export class FileVersions {
     stop: AbortSignal,
     report: CaptureReport,
   ): Promise<void> {
-    const known = await this.#knownFiles();
+    const known = await this.newest.all();
     this.#listing = listing;
     const skipped = new SkippedCount();
     if (!listing.isWhole) skipped.add("files");
@@ -378,7 +297,7 @@ export class FileVersions {
     const isOldLink = (path: string, file: PresentFile) =>
       file.mode === "link" && !known.has(path) && !differences.has(path) && earlier?.isUntouched(file);
     const uncovered = changed.filter(([path, file]) => isUsers(file) || isOldLink(path, file) || earlier?.isUncovered(path, file));
-    const recorded = await this.#addToBaseline(uncovered, [], stop, newFiles(differences)).catch((error) => void skipReason(error));
+    const recorded = await this.newest.addToBaseline(uncovered, [], stop, newFiles(differences)).catch((error) => void skipReason(error));
     changed = changed.filter(([path, file]) => !recorded?.has(path) && !isUsers(file));
     const capture = ([path, file]: ListedFile) =>
       this.#capture(path, file, earlier, differences.get(path)?.after?.object, differences.get(path)?.isMoved).catch(skipReason);
@@ -403,17 +322,17 @@ export class FileVersions {
 
   /** Records all files of a folder without events. */
   async #recordFolder(start: string, stop: AbortSignal): Promise<void> {
-    const known = await this.#knownFiles();
+    const known = await this.newest.all();
     const listing = await this.#list(start);
     this.#listing = start === "" ? listing : undefined;
     if (start === "") this.#tracked.tree = null;
-    await this.#addToBaseline(changedFiles(listing, known), await this.#removedFiles(listing, start), stop);
+    await this.newest.addToBaseline(changedFiles(listing, known), await this.#removedFiles(listing, start), stop);
   }
 
   /** Continues from the checkpoint before a turn, and records the files that it does not describe without events. */
   async #recordCheckpoint(reading: CheckpointReading, hasUsersEdits: boolean, stop: AbortSignal): Promise<void> {
     const { tree } = reading;
-    const known = await this.#knownFiles();
+    const known = await this.newest.all();
     const before = this.#listing && this.#tracked.tree;
     const leavesChanges = !hasUsersEdits && (await this.#hasUnreportedChanges());
     if (before && leavesChanges) return;
@@ -430,19 +349,20 @@ export class FileVersions {
     const objects = new Map([...newFiles(differences), ...(await this.#tracked.sift(tree, unsure, found, known, outside))]);
     for (const [path, file] of found.present) listing.present.set(path, file);
     const { edited = [], added = [] } = Object.groupBy(changedFiles(found, known), ([path]) => (known.has(path) ? "edited" : "added"));
-    await this.#addToBaseline(edited, await this.#removedFiles(listing), stop, objects);
-    await this.#addToBaseline(added, [], this.#limited(stop), objects);
+    await this.newest.addToBaseline(edited, await this.#removedFiles(listing), stop, objects);
+    await this.newest.addToBaseline(added, [], this.#limited(stop), objects);
   }
 
   async #hasUnreportedChanges(): Promise<boolean> {
-    const query = () => this.#storage.query<{ code: string | null }>({ kind: "session", sessionId: this.#sessionId }, LAST_END, []);
-    if (this.#hasUnreported === undefined) await this.#storage.applyWal({ sessionId: this.#sessionId });
+    const query = () =>
+      this.places.storage.query<{ code: string | null }>({ kind: "session", sessionId: this.places.sessionId }, LAST_END, []);
+    if (this.#hasUnreported === undefined) await this.places.storage.applyWal({ sessionId: this.places.sessionId });
     this.#hasUnreported ??= (await query())[0]?.code === "GATEWAY_RESTARTED";
     return this.#hasUnreported;
   }
 
   async #isRepository(): Promise<boolean> {
-    return (await lstat(join(this.#workspace, ".git")).catch(() => null))?.isDirectory() === true;
+    return (await lstat(join(this.places.workspace, ".git")).catch(() => null))?.isDirectory() === true;
   }
 
   /** Adds the time limit for the first versions of a user's project. */
@@ -450,95 +370,19 @@ export class FileVersions {
     return this.#isInPlace ? AbortSignal.any([stop, AbortSignal.timeout(PROJECT_BASELINE_MS)]) : stop;
   }
 
-  /** Runs captures one after the other. Concurrent ones could assign two numbers to the same version. */
-  #serialize<T>(run: () => Promise<T>): Promise<T> {
-    const result = this.#queue.then(() => {
-      // Throws if the folder may no longer be used.
-      projectFolder(this.#project);
-      return run();
-    });
-    this.#queue = result.catch(() => undefined);
-    return result;
-  }
-
-  async #knownFiles(): Promise<Map<string, KnownFile>> {
-    if (this.#known !== undefined) return this.#known;
-    const database = { kind: "session", sessionId: this.#sessionId } as const;
-    const rows = await this.#storage.query<FileRow>(database, NEWEST_VERSIONS, []);
-    const known = new Map<string, KnownFile>(
-      rows.map(({ path, mode, deleted, ...version }) => [path, { ...version, ...modeField(mode), deleted: deleted === 1, stamp: null }]),
-    );
-    for (const [path, entry] of await this.#pack.readIndex()) if (isUnreported(entry, known.get(path))) known.set(path, entry);
-    this.#known = known;
-    return known;
-  }
-
   async #list(part: Selection | string = ""): Promise<PresentFiles> {
-    const isLocal = this.#storage.layout.hasLocalFiles && !this.#isInPlace;
-    return listPresentFiles(this.#workspace, await this.#ignoredFolders(), part, isLocal ? LISTING_BLOCKS_MS : 0);
+    const isLocal = this.places.storage.layout.hasLocalFiles && !this.#isInPlace;
+    return listPresentFiles(this.places.workspace, await this.#ignoredFolders(), part, isLocal ? LISTING_BLOCKS_MS : 0);
   }
 
   async #earlierState(): Promise<EarlierState | undefined> {
     return this.#listing && new EarlierState(this.#listing, await this.#turnStartedAt);
   }
 
-  /**
-   * Records versions and removals without events. Returns the versions that it has added, by path.
-   *
-   * @param objects the files in the newest checkpoint
-   */
-  async #addToBaseline(
-    files: readonly ListedFile[],
-    removed: readonly string[],
-    stop: AbortSignal,
-    objects: ReadonlyMap<string, TreeFile> = new Map(),
-  ): Promise<ReadonlyMap<string, unknown>> {
-    const known = await this.#knownFiles();
-    const unchanged = new Set<string>();
-    const isKnown = (path: string, version: Omit<PackedVersion, "size" | "offset">) => {
-      if (isNewest(known.get(path), version)) unchanged.add(path);
-      return unchanged.has(path);
-    };
-    // The pack would have a whole copy of these.
-    const isUnpacked = ([path, { size }]: ListedFile) => objects.has(path) || (size > WHOLE_BYTES && known.has(path));
-    const added = await this.#pack.add(
-      files.flatMap((file) => (isUnpacked(file) ? [] : [file[0]])),
-      { openFiles: (paths) => openVersions(this.#workspace, paths), isKnown, stop },
-    );
-    let readBytes = 0;
-    for (const [path, { size }] of files.filter(isUnpacked)) {
-      if (stop.aborted || readBytes > MAX_READ_BYTES) break;
-      readBytes += size;
-      const version = await this.#keep(path, known.get(path), objects.get(path)?.object);
-      if (version !== null && !isKnown(path, version)) added.set(path, { ...version, offset: null });
-    }
-    for (const [path, { stamp, mode }] of files) {
-      const [version, last] = [added.get(path), known.get(path)];
-      // All files of a fork have new stamps. Without this, each scan would read them again.
-      if (last !== undefined && unchanged.has(path)) Object.assign(last, { stamp, mode: last.mode ?? mode });
-      if (version === undefined || isNewest(last, version)) continue;
-      known.set(path, { ...version, iteration: nextUnreported(last), deleted: false, stamp });
-    }
-    for (const path of removed) forget(known, path);
-    if (added.size > 0 || removed.length > 0) await this.#writeIndex(new Set(removed));
-    return added;
-  }
-
-  /** Stores the entries that no event has reported. Keeps those that events have replaced: forks from before a change need them. */
-  async #writeIndex(removed: ReadonlySet<string> = new Set()): Promise<void> {
-    const known = await this.#knownFiles();
-    const replaced = [...(await this.#pack.readIndex())].filter(([path]) => !removed.has(path) && known.get(path)?.offset === undefined);
-    await this.#pack.writeIndex([...replaced, ...[...known].flatMap(toPackEntry)]);
-  }
-
-  #keep(path: string, last: KnownFile | undefined, object: string | undefined): ReturnType<VersionBlobs["keepFile"]> {
-    return this.#blobs.keepFile(this.#workspace, path, { last: last?.deleted ? undefined : last?.hash, object });
-  }
-
   async #ignoredFolders(): Promise<IgnoredFolders> {
-    const placed = await readPlacedSkills(this.#storage.layout, this.#sessionId);
+    const placed = await readPlacedSkills(this.places.storage.layout, this.places.sessionId);
     return new IgnoredFolders(
-      this.#workspace,
+      this.places.workspace,
       placed.map(({ folder }) => folder),
     );
   }
@@ -546,7 +390,7 @@ export class FileVersions {
   /** Returns the files of a folder that have a version and no longer exist. */
   async #removedFiles(listing: PresentFiles, start = ""): Promise<string[]> {
     const removed: string[] = [];
-    for (const [path, file] of await this.#knownFiles()) {
+    for (const [path, file] of await this.newest.all()) {
       const isInFolder = start === "" || path.startsWith(`${start}/`);
       if (isInFolder && !file.deleted && (await this.#isDeleted(path, listing))) removed.push(path);
     }
@@ -556,7 +400,7 @@ export class FileVersions {
   /** Whether a file no longer exists. One that a listing has left out may still be there. */
   async #isDeleted(path: string, listing: PresentFiles): Promise<boolean> {
     const reason = unlistedReason(listing, path);
-    if (reason === "excluded") return !isVersioned(await statWorkspaceEntry(this.#workspace, path));
+    if (reason === "excluded") return !isVersioned(await statWorkspaceEntry(this.places.workspace, path));
     return reason !== "unreadable" && !listing.present.has(path);
   }
 
@@ -571,13 +415,13 @@ export class FileVersions {
     object: string | undefined,
     isMoved = false,
   ): Promise<FileChange | "unreadable" | null> {
-    const files = await this.#knownFiles();
+    const files = await this.newest.all();
     const known = files.get(path);
     const { stamp } = found;
-    const kept = await this.#keep(path, known, object);
+    const kept = await this.newest.keep(path, known, object);
     if (kept === null) {
       // The file may also have been deleted meanwhile.
-      return !state?.isUntouched(found) && (await statWorkspaceEntry(this.#workspace, path))?.isFile() ? "unreadable" : null;
+      return !state?.isUntouched(found) && (await statWorkspaceEntry(this.places.workspace, path))?.isFile() ? "unreadable" : null;
     }
     if (known !== undefined && isNewest(known, kept) && !state?.isExposed(path, found)) {
       known.mode = kept.mode;
@@ -586,7 +430,7 @@ export class FileVersions {
     }
     const iteration = (known?.iteration ?? 0) + 1;
     const change = known === undefined || known.deleted ? "created" : "modified";
-    const reported = await this.#reportBaseline(known);
+    const reported = await this.newest.reportBaseline(known);
     const earlier = change === "created" ? state?.earlierOf(path, found, files, isMoved) : undefined;
     files.set(path, { ...kept, iteration, deleted: false, stamp });
     return {
@@ -602,34 +446,10 @@ export class FileVersions {
 
   async #captureDeletion(path: string, file: KnownFile): Promise<FileChange> {
     const { iteration, size, hash } = file;
-    const reported = await this.#reportBaseline(file);
-    this.#known?.set(path, { iteration, size, hash, deleted: true, stamp: null });
+    const reported = await this.newest.reportBaseline(file);
+    (await this.newest.all()).set(path, { iteration, size, hash, deleted: true, stamp: null });
     return { path, iteration, size: 0, hash, change: "deleted", ...reported };
   }
-
-  /** Stores the content that a restore would destroy, such as an edit by hand after the last turn. Returns null if there is none. */
-  async #keepUnrecorded({ path, hash, mode }: RestoreTarget, last: KnownFile | undefined): Promise<FileChange["baseline"] | null> {
-    const file = await openVersion(this.#workspace, path);
-    if (file === null) return null;
-    const kept = await this.#blobs.keep(file, last?.deleted ? undefined : last?.hash);
-    return (kept.hash === hash && isSameMode(kept.mode, mode)) || isNewest(last, kept) ? null : kept;
-  }
-
-  /** Stores the version of a file that no event has reported, and returns it for the event of the file's next change. */
-  async #reportBaseline(file: KnownFile | undefined): Promise<Pick<FileChange, "baseline">> {
-    if (file?.offset === undefined || file.deleted) return {};
-    const { size, hash, mode, offset } = file;
-    const content = await this.#pack.read({ size, hash, offset });
-    if (content !== null) await this.#blobs.keepBytes(content);
-    return { baseline: { size, hash, ...modeField(mode) } };
-  }
-}
-
-/** Adds a deletion for each link with a version that is in the way of a target. */
-function withRemovedLinks(targets: readonly RestoreTarget[], known: ReadonlyMap<string, KnownFile>): RestoreTarget[] {
-  const links = new Set(targets.flatMap(({ obstacles = [] }) => obstacles.filter((path) => known.get(path)?.deleted === false)));
-  for (const { path } of targets) links.delete(path);
-  return [...[...links].map((path) => ({ path, size: 0, hash: null })), ...targets];
 }
 
 /** Returns the files of a listing that may differ from their newest version. */

@@ -1,18 +1,14 @@
 import { existsSync } from "node:fs";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import type { Storage } from "../../../core/storage/storage.ts";
 import type { IgnoredFolders } from "../ignored-folders.ts";
 import type { CheckpointReading, CheckpointSource, TreeDifference, TreeFile } from "./checkpoint-source.ts";
 import type { KnownFile } from "./known-file.ts";
+import type { VersionPlaces } from "./newest-versions.ts";
 import { type PresentFile, type PresentFiles, Selection } from "./present-files.ts";
-import { openVersion, type VersionBlobs } from "./version-blobs.ts";
+import { openVersion } from "./version-blobs.ts";
 
-export interface TrackedFilesOptions {
-  readonly storage: Storage;
-  readonly sessionId: string;
-  readonly workspace: string;
+export interface TrackedFilesOptions extends VersionPlaces {
   readonly checkpoints: CheckpointSource;
-  readonly blobs: VersionBlobs;
 }
 
 /** The changes between an earlier tree and a checkpoint. */
