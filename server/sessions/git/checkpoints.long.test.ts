@@ -122,6 +122,16 @@ test("a file that changes within the second of the index is noticed, and so is o
   expect([await store.git.text(["show", `${checkpoint.tree}:a`]), paths.touched]).toEqual(["x", expect.arrayContaining(["a", "d/b"])]);
 });
 
+test("a chmod counts within the second of the file's last change, and in a new scratch folder after git has seen it", async () => {
+  const { sh, read } = await repository(FIRST);
+  const first = await read({});
+  sh("chmod 600 a");
+  const second = await read({ earlier: first }, { scratch: first.copy.scratch });
+  sh("chmod 600 d/b; touch -t 200101010000 d/b; git status");
+  const third = await read({ earlier: second });
+  expect([second.paths.touched, third.paths.touched]).toEqual([expect.arrayContaining(["a"]), expect.arrayContaining(["d/b"])]);
+});
+
 test("edits that the index hides are in no checkpoint, and outlast a restore with their marks", async () => {
   const { sh, read, take, restore } = await repository(FIRST);
   const clean = await take();

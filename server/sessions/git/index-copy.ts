@@ -1,4 +1,4 @@
-import { lstatSync } from "node:fs";
+import { lstatSync, type Stats } from "node:fs";
 import { link, lutimes } from "node:fs/promises";
 import { join } from "node:path";
 import { deflateSync } from "node:zlib";
@@ -64,11 +64,13 @@ export async function currentCopy({ place, signal }: IndexRequest, git: Git, ear
 /**
  * Compares the working files with a copy.
  *
+ * @param since `comparedAt` of the last call
  * @returns `changes`, the paths that differ by the letter of their status, with `?` for untracked and `!` for ignored ones, where nested
  * repositories and ignored folders end with a slash; and `touched`, files whose metadata has changed since the last call
  * @throws GitError
  */
-export async function compareFiles({ place: { scratch }, signal }: IndexRequest, git: Git, { tree }: IndexCopy) {
+export async function compareFiles({ place, signal }: IndexRequest, git: Git, { tree }: IndexCopy, since: number | undefined) {
+  const { scratch } = place;
   await writeWorkspaceFile(scratch, `${OWN_GIT}/HEAD`, `${headOf(tree).id}\n`);
   const compared = (await statWorkspaceEntry(scratch, COMPARED)) ?? (await keepCompared(scratch));
   const began = Date.now() - CLOCK_LAG_MS;
@@ -79,13 +81,29 @@ export async function compareFiles({ place: { scratch }, signal }: IndexRequest,
   const updated = await statWorkspaceEntry(scratch, INDEX);
   // A file can have changed again between its comparison and the update of the index.
   if (updated !== null && updated.mtimeMs > began) await setTime(scratch, INDEX, began);
-  if (compared === null || compared.ino === updated?.ino) return { changes, touched: [] };
+  const hasRecent = since !== undefined && compared !== null && secondOf(compared.mtimeMs) >= secondOf(since);
+  const recent = hasRecent ? await recentlyTouched(place, since) : [];
+  if (compared === null || compared.ino === updated?.ino) return { changes, touched: recent, comparedAt: began };
   // Without a time, git reads no file.
   await setTime(scratch, COMPARED, 0);
   const environment = { GIT_INDEX_FILE: join(scratch, COMPARED) };
   const touched = fields(await git.bytes(["diff-files", "-z", "--name-only", "--ignore-submodules"], { environment, signal }));
   await keepCompared(scratch);
-  return { changes, touched };
+  return { changes, touched: [...touched, ...recent], comparedAt: began };
+}
+
+/**
+ * Returns the files that have changed since a time, although `COMPARED` may fit them: git counts only seconds, and in a new scratch folder
+ * it is a copy of an index that may have been refreshed.
+ */
+async function recentlyTouched({ workspace, scratch }: GitPlace, since: number): Promise<string[]> {
+  const index = await readInside(scratch, COMPARED, MAX_COPIED_BYTES);
+  const touched: string[] = [];
+  await visitRecentEntries(workspace, index ?? Buffer.alloc(0), since, (path, _entry, stats) => {
+    // Some file systems store whole seconds.
+    if (stats === null || stats.ctimeMs >= since || stats.ctimeMs % SECOND_MS === 0) touched.push(path.toString("latin1"));
+  });
+  return touched;
 }
 
 /** Returns the metadata of the new `COMPARED`; null if there is no index, or the file system has no hard links. */
@@ -112,8 +130,8 @@ function headOf(tree: string): GitObject {
   return encodeCommit(tree, [], "Index");
 }
 
-/** @param time of the original's last change, in ms */
-async function copyIndex({ workspace, scratch }: GitPlace, time: number | undefined): Promise<void> {
+/** Copies the index of a workspace to a scratch folder. @param time of the original's last change, in ms */
+export async function copyIndex({ workspace, scratch }: GitPlace, time: number | undefined): Promise<void> {
   await removeTreeInside(scratch, INDEX);
   const index = await readInside(workspace, ".git/index", MAX_COPIED_BYTES);
   if (time === undefined || index === null) return;
@@ -137,7 +155,23 @@ async function copyIndex({ workspace, scratch }: GitPlace, time: number | undefi
  * @param time of the index, in ms
  * @returns false if the index has another format
  */
-async function markDoubtfulFiles(workspace: string, index: Buffer, time: number): Promise<boolean> {
+function markDoubtfulFiles(workspace: string, index: Buffer, time: number): Promise<boolean> {
+  return visitRecentEntries(workspace, index, time, (_path, entry, stats) => {
+    if (stats === null || isDoubtful(stats, entry, time)) entry.writeUInt32BE(0, ENTRY.size);
+  });
+}
+
+/**
+ * Calls a function for the entries of an index from the second of a time or later, with the metadata of their file; null if it is missing.
+ *
+ * @returns false if the index has another format
+ */
+async function visitRecentEntries(
+  workspace: string,
+  index: Buffer,
+  time: number,
+  visit: (path: Buffer, entry: Buffer, stats: Stats | null) => void,
+): Promise<boolean> {
   if (index.length < ENTRY.first || ![2, 3].includes(index.readUInt32BE(4))) return false;
   const root = Buffer.from(`${workspace}/`);
   for (let left = index.readUInt32BE(8), at = ENTRY.first; left > 0; left--) {
@@ -145,8 +179,9 @@ async function markDoubtfulFiles(workspace: string, index: Buffer, time: number)
     const start = at + ENTRY.path + (index.readUInt16BE(at + ENTRY.flags) & EXTENDED ? 2 : 0);
     const end = index.indexOf(0, start);
     if (end < 0) return false;
-    if (index.readUInt32BE(at + ENTRY.mtime) >= secondOf(time)) {
-      if (isDoubtful(Buffer.concat([root, index.subarray(start, end)]), index.subarray(at), time)) index.writeUInt32BE(0, at + ENTRY.size);
+    if (Math.max(index.readUInt32BE(at + ENTRY.mtime), index.readUInt32BE(at + ENTRY.ctime)) >= secondOf(time)) {
+      const path = index.subarray(start, end);
+      visit(path, index.subarray(at), statsOf(Buffer.concat([root, path])));
     }
     // An entry is padded to a multiple of eight bytes.
     at += (end - at + 8) & ~7;
@@ -156,13 +191,16 @@ async function markDoubtfulFiles(workspace: string, index: Buffer, time: number)
 }
 
 /** Whether a file has the size of its entry, but not its exact time, or one that is no older than the index. */
-function isDoubtful(path: Buffer, entry: Buffer, indexTime: number): boolean {
+function isDoubtful({ size, ctimeMs }: Stats, entry: Buffer, indexTime: number): boolean {
+  const recorded = entry.readUInt32BE(ENTRY.ctime) * SECOND_MS + entry.readUInt32BE(ENTRY.ctimeNanoseconds) / 1e6;
+  return size % 2 ** 32 === entry.readUInt32BE(ENTRY.size) && (ctimeMs >= indexTime || Math.abs(ctimeMs - recorded) > 0.001);
+}
+
+function statsOf(path: Buffer): Stats | null {
   try {
-    const { size, ctimeMs } = lstatSync(path);
-    const recorded = entry.readUInt32BE(ENTRY.ctime) * SECOND_MS + entry.readUInt32BE(ENTRY.ctimeNanoseconds) / 1e6;
-    return size % 2 ** 32 === entry.readUInt32BE(ENTRY.size) && (ctimeMs >= indexTime || Math.abs(ctimeMs - recorded) > 0.001);
+    return lstatSync(path);
   } catch {
-    return true;
+    return null;
   }
 }
 

@@ -17,6 +17,8 @@ export interface Snapshot {
   readonly stamps: ReadonlyMap<string, string | null>;
   /** The copy whose tree the index `BASE` has. */
   readonly base: Pick<IndexCopy, "scratch" | "tree"> | undefined;
+  /** Start of the reading of the files, in Unix milliseconds. */
+  readonly comparedAt: number;
 }
 
 export interface SnapshotRequest extends IndexRequest {
@@ -51,7 +53,7 @@ export async function snapshot(request: SnapshotRequest, git: Git): Promise<Snap
   if (head === null && branch === null) throw new GitError("The repository is damaged: it has no valid HEAD.");
   if (head !== null && !OBJECT_ID.test(head)) throw new GitError("The repository uses SHA-256, which is not supported.");
   const copy = await currentCopy(request, git, earlier?.copy ?? request.firstCopy);
-  const { changes, touched } = await compareFiles(request, git, copy);
+  const { changes, touched, comparedAt } = await compareFiles(request, git, copy, earlier?.comparedAt);
   const merging = await mergingCommits(git, workspace, signal);
   const pathsOf = (kinds: RegExp) => [...changes].filter(([, kind]) => kinds.test(kind)).map(([path]) => path);
   for (const path of copy.unmerged) {
@@ -74,7 +76,7 @@ export async function snapshot(request: SnapshotRequest, git: Git): Promise<Snap
   const ignored = [...pathsOf(/!/), ...copy.hidden].map(toText);
   const read = [...stored.keys()].filter((path) => !same.has(path));
   const paths = { ignored, touched: [...read, ...touched.filter((path) => !changes.has(path))].map(toText) };
-  return { checkpoint, copy, stamps, base, paths };
+  return { checkpoint, copy, stamps, base, comparedAt, paths };
 }
 
 /**
