@@ -15,7 +15,7 @@ import { AgentStore } from "../agents/agent-store.ts";
 import type { ArchiveExport } from "./archive/archive-export.ts";
 import { sessionEntries } from "./archive/archive-format.ts";
 import { both, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
-import type { PackedCheckpoints } from "./archive/session-export.ts";
+import type { ExtractedVersions, PackedCheckpoints } from "./archive/session-export.ts";
 import { extractVersions, packCheckpoints } from "./exported-checkpoints.ts";
 import { FIRST_PARTS, PARTS } from "./parts/all-parts.ts";
 import type { ExportContext } from "./parts/archive-part.ts";
@@ -115,21 +115,28 @@ async function exportSessions({ sessionId }: ExportInput, context: Omit<ExportCo
     await directory.recovery.complete(tenantId, live);
     const ids = batch.map(({ id }) => id);
     const packs = new Map<string, PackedCheckpoints>();
-    const versions = join(context.folder, `versions-${from}`);
+    const versions = new Map<string, ExtractedVersions>();
+    const folder = join(context.folder, `versions-${from}`);
     const denied = new Set<string>();
     for (const record of await readSessions(storage, tenantId, ids)) {
       if (await isProjectDenied(record, context)) denied.add(record.id);
       const packed = denied.has(record.id) ? null : await packCheckpoints(record, context);
       if (packed !== null) packs.set(record.id, packed);
-      await extractVersions(record.id, versions, context);
+      const extracted = await extractVersions(record.id, folder, context);
+      if (extracted !== undefined) versions.set(record.id, extracted);
     }
     await Promise.all(ids.map((id) => storage.applyWal({ sessionId: id }).catch(unlessCorrupt)));
     // Access may have been withdrawn since the export began.
     const records = (await readSessions(storage, tenantId, ids)).filter((record) => maySee(membership.userId, record));
     const permitted = records.map((record) => (denied.has(record.id) ? { ...record, inPlaceFolder: null } : record));
     const added = await thread("addSessions", permitted, packs, versions);
+    // Turns have continued until the logs were read.
+    for (const id of added.filter((one) => versions.has(one))) {
+      const later = await extractVersions(id, folder, context, versions.get(id));
+      if (later?.size) await thread("addVersions", id, later);
+    }
     for (const { path } of packs.values()) await rm(path);
-    await rm(versions, { recursive: true, force: true });
+    await rm(folder, { recursive: true, force: true });
     return added;
   };
   /** A helper writes every second batch to its own file. The archive is the same as without it. */

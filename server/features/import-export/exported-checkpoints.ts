@@ -11,7 +11,7 @@ import type { SessionGit } from "../../sessions/session-git.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import { workspaceOf } from "../../sessions/session-record.ts";
 import { sessionEntries } from "./archive/archive-format.ts";
-import type { PackedCheckpoints } from "./archive/session-export.ts";
+import type { ExtractedVersions, PackedCheckpoints } from "./archive/session-export.ts";
 import type { ExportedState, TransferRun } from "./transfer-services.ts";
 
 const CHECKPOINT_REFS = "refs/checkpoints/";
@@ -69,15 +69,24 @@ export async function packCheckpoints(record: SessionRecord, run: TransferRun): 
 }
 
 /**
- * Writes the file versions whose content the checkpoints have, so that they are exported even if the checkpoints are not. Reports a failure.
+ * Writes the file versions whose content the checkpoints have, so that they are exported even if the checkpoints are not. Reports a failure, and
+ * returns undefined then.
  *
  * @param folder gets a folder with the ID of the session
+ * @param earlier versions that are left out
  */
-export async function extractVersions(sessionId: string, folder: string, { storage, tally }: TransferRun): Promise<void> {
+export async function extractVersions(
+  sessionId: string,
+  folder: string,
+  { storage, tally }: TransferRun,
+  earlier?: ExtractedVersions,
+): Promise<ExtractedVersions | undefined> {
   const blobs = versionBlobs(storage.layout, sessionId);
-  await blobs.extract((await blobs.references()).keys(), join(folder, sessionId)).catch((error: unknown) => {
+  const hashes = [...(await blobs.references()).keys()].filter((hash) => !earlier?.has(hash));
+  return blobs.extract(hashes, join(folder, sessionId)).catch((error: unknown) => {
     if (!(error instanceof GitError)) throw error;
     tally.error({ entry: sessionEntries(sessionId).versions }, `Some file versions are not exported. ${error.message}`);
+    return undefined;
   });
 }
 

@@ -2,11 +2,12 @@ import { execFileSync } from "node:child_process";
 import { createHash, randomUUID } from "node:crypto";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import type { Repository, Session } from "../../../generated/gateway/types.ts";
+import { VersionBlobs } from "../../files/workspace/versions/version-blobs.ts";
 import { EMPTY_TREE, encodeCheckpoint } from "../../sessions/git/checkpoint.ts";
 import { STORED_LFS_CONTENT } from "../../sessions/git/checkpoint-store.ts";
-import { sh } from "../../sessions/restoring/testing/git-work.ts";
+import { GitWork, sh } from "../../sessions/restoring/testing/git-work.ts";
 import { createRepository, GitServer, git, runShell, shellAgents } from "../../test/fixtures/git-repository.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { archiveOf, type Entries, entriesOf, lines, sessionOf } from "./testing/archives.ts";
@@ -61,6 +62,15 @@ test("a session moves with its repository, and its next turn has the remote, the
   const { source } = await there.ada.call<Session>("GET", `sessions/${copy}`);
   expect(source?.branch).toContain(copy.slice(0, 8));
   expect(await git(join(there.gateway.dataDir, "sessions", copy, "workspace"), "branch", "--show-current")).toBe(source?.branch);
+});
+
+test("an archive has the versions of a turn that ends during the export", async () => {
+  const session = await GitWork.begin();
+  const { gateway, sessionId } = session.work;
+  vi.spyOn(VersionBlobs.prototype, "extract").mockImplementationOnce(() => session.turn("echo late > a").then(() => new Map()));
+  const { archive, problems } = await new TransferClient(gateway).export({ what: "session", sessionId });
+  const versions = Object.entries(await entriesOf(archive)).filter(([name]) => name.includes("/versions/"));
+  expect([problems, versions.map(([, content]) => String(content)).sort()]).toEqual([[], ["a\n", "late\n"]]);
 });
 
 test("a repository that an agent has created keeps its branches and its author, but no hooks", async () => {

@@ -1,5 +1,4 @@
 import { existsSync } from "node:fs";
-import { join } from "node:path";
 import type { ArchiveManifest } from "../../../../generated/gateway/types.ts";
 import { toStorageError } from "../../../../packages/event-log/storage-error.ts";
 import { giveWay } from "../../../core/threads/thread-priority.ts";
@@ -8,7 +7,7 @@ import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { TransferError } from "../transfer-error.ts";
 import { ARCHIVE_VERSION, contentHashOf, type ListName, listEntry, MANIFEST, roomEventsEntry, sessionEntries } from "./archive-format.ts";
 import { linePieces, readFilePieces } from "./file-pieces.ts";
-import { exportSession, type PackedCheckpoints } from "./session-export.ts";
+import { type ExtractedVersions, exportSession, type PackedCheckpoints } from "./session-export.ts";
 import type { ThreadContext } from "./thread-context.ts";
 import { type ZipPart, ZipWriter } from "./zip-writer.ts";
 
@@ -23,18 +22,18 @@ export class ArchiveExport {
     this.#zip = new ZipWriter(path, context.limits);
   }
 
-  /**
-   * Adds sessions. Leaves out one whose database is damaged, or that is deleted meanwhile. Returns the IDs of the others.
-   *
-   * @param versions see `extractVersions`
-   */
-  async addSessions(records: readonly SessionRecord[], packs: ReadonlyMap<string, PackedCheckpoints>, versions: string): Promise<string[]> {
+  /** Adds sessions. Leaves out one whose database is damaged, or that is deleted meanwhile. Returns the IDs of the others. */
+  async addSessions(
+    records: readonly SessionRecord[],
+    packs: ReadonlyMap<string, PackedCheckpoints>,
+    versions: ReadonlyMap<string, ExtractedVersions>,
+  ): Promise<string[]> {
     const { tally } = this.#context;
     const added: string[] = [];
     for (const record of records) {
       const { mark } = this.#zip;
       try {
-        const [packed, extracted] = [packs.get(record.id), join(versions, record.id)];
+        const [packed, extracted] = [packs.get(record.id), versions.get(record.id)];
         await exportSession(record, { ...this.#context, packed, extracted, add: (...entry) => this.#add(...entry) });
         tally.count("sessions", "done");
         added.push(record.id);
@@ -48,6 +47,13 @@ export class ArchiveExport {
       }
     }
     return added;
+  }
+
+  /** Adds those versions of an added session that the archive lacks. */
+  addVersions(sessionId: string, versions: ExtractedVersions): void {
+    const added = new Set(this.#zip.entries.map(({ name }) => name));
+    const prefix = sessionEntries(sessionId).versions;
+    for (const [hash, path] of versions) if (!added.has(prefix + hash)) this.addFile(prefix + hash, path);
   }
 
   takePart(): ZipPart {

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { logHead, serializeDurable } from "../../../../generated/gateway/serializers.ts";
@@ -12,13 +12,13 @@ import type {
   SessionSource,
 } from "../../../../generated/gateway/types.ts";
 import { wellFormedJson } from "../../../../packages/event-log/well-formed-json.ts";
-import { isHash } from "../../../core/storage/data-folder/content-hash.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import type { StoredTotals } from "../../../core/storage/projections/session-totals.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { readPlacedSkills } from "../../../files/workspace/placed-skills.ts";
 import { BaselinePack } from "../../../files/workspace/versions/baseline-pack.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
+import { versionBlobs } from "../../../sessions/git/checkpoint-files.ts";
 import { ALTERNATES, STORED_LFS_CONTENT } from "../../../sessions/git/checkpoint-store.ts";
 import { storedLfsHashes } from "../../../sessions/git/lfs-content.ts";
 import { LARGE_FILES_MARK } from "../../../sessions/git/work-tree.ts";
@@ -38,10 +38,12 @@ export interface PackedCheckpoints {
   readonly otherRefs: readonly string[];
 }
 
+/** Paths of files with the versions whose content the checkpoints have, by hash. */
+export type ExtractedVersions = ReadonlyMap<string, string>;
+
 export interface SessionExportOptions {
   readonly packed: PackedCheckpoints | undefined;
-  /** Folder with the file versions whose content the checkpoints have, by hash. Missing if there are none. */
-  readonly extracted: string;
+  readonly extracted: ExtractedVersions | undefined;
   readonly layout: Layout;
   readonly limits: ArchiveLimits;
   readonly tally: Tally;
@@ -72,7 +74,9 @@ export async function exportSession(record: SessionRecord, options: SessionExpor
   const { id } = record;
   const names = sessionEntries(id);
   add(names.events, logPieces(layout, id));
-  for (const [hash, files] of versionsOf(layout, id, extracted)) add(names.versions + hash, joinedPieces(files));
+  const versions = await versionBlobs(layout, id).storedFiles();
+  for (const [hash, path] of extracted ?? []) versions.set(hash, [path]);
+  for (const hash of [...versions.keys()].sort()) add(names.versions + hash, joinedPieces(versions.get(hash) ?? []));
   const baseline = await baselineOf(layout, id);
   const content = join(layout.baseline(id), "content");
   if (baseline.length > 0 && existsSync(content)) add(names.baseline, readFilePieces(content));
@@ -160,23 +164,6 @@ function* logPieces(layout: Layout, sessionId: string): Generator<Buffer> {
   } finally {
     database.close();
   }
-}
-
-/** Lists the stored versions and media of a session by hash, each with the files that make up its content. See `VersionBlobs`. */
-function versionsOf(layout: Layout, sessionId: string, extracted: string): [hash: string, files: string[]][] {
-  const blobs = join(layout.session(sessionId), "blobs");
-  const namesIn = (folder: string) => (existsSync(folder) ? readdirSync(folder) : []);
-  const versions = new Map<string, string[]>();
-  for (const hash of namesIn(join(blobs, "lists"))) {
-    const pieces = readFileSync(join(blobs, "lists", hash), "latin1").split("\n");
-    const files = pieces.map((piece) => join(blobs, "pieces", piece));
-    if (pieces.every((piece) => isHash(piece)) && files.every((file) => existsSync(file))) versions.set(hash, files);
-  }
-  const folders = namesIn(blobs).flatMap((name) => (name.length === 2 ? [join(blobs, name)] : []));
-  for (const folder of [extracted, ...folders]) {
-    for (const name of namesIn(folder)) versions.set(name, [join(folder, name)]);
-  }
-  return [...versions].filter(([name]) => isHash(name)).sort(([one], [other]) => (one < other ? -1 : 1));
 }
 
 function* joinedPieces(files: readonly string[]): Generator<Buffer> {

@@ -6,8 +6,9 @@ import { pipeline } from "node:stream/promises";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { FileMode } from "../../../../generated/gateway/types.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { isHash } from "../../../core/storage/data-folder/content-hash.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
-import { syncUpTo } from "../../../core/util/files.ts";
+import { namesIn, syncUpTo } from "../../../core/util/files.ts";
 import type { OpenFile } from "../open-file.ts";
 import { type EntryOptions, nullIfMissing, nullIfOutside, openInFolder, openInside, withEntry } from "../workspace-path.ts";
 
@@ -161,6 +162,21 @@ export class VersionBlobs {
     return new Map([...text.matchAll(OBJECT_ENTRY)].map(([, hash = "", object = ""]) => [hash, object]));
   }
 
+  /** Lists the versions that need no object of the checkpoints, by hash, each with the files that make up its content. */
+  async storedFiles(): Promise<Map<string, string[]>> {
+    const versions = new Map<string, string[]>();
+    if (!existsSync(this.#pathIn())) return versions;
+    const hashesIn = async (folder: string) => (await namesIn(this.#pathIn(folder))).filter((name) => isHash(name));
+    for (const hash of await hashesIn("lists")) {
+      const pieces = await this.#piecesOf(hash);
+      if (pieces?.every((piece) => existsSync(piece))) versions.set(hash, pieces);
+    }
+    for (const folder of (await namesIn(this.#pathIn())).filter((name) => name.length === 2)) {
+      for (const hash of await hashesIn(folder)) versions.set(hash, [this.#pathIn(folder, hash)]);
+    }
+    return versions;
+  }
+
   /** Returns those of some hashes whose content is stored. */
   async stored(hashes: Iterable<string>): Promise<Set<string>> {
     const references = await this.references();
@@ -188,7 +204,7 @@ export class VersionBlobs {
       const list = await this.#piecesOf(hash);
       if (await exists(this.fileOf(hash))) paths.set(hash, this.fileOf(hash));
       else if (list === null) others.push(hash);
-      else await write(hash, readFiles(list.map((piece) => this.#pathIn("pieces", piece)))).catch(nullIfMissing);
+      else await write(hash, readFiles(list)).catch(nullIfMissing);
     }
     const references = others.length === 0 ? undefined : await this.references();
     const referred = others.filter((hash) => references?.has(hash));
@@ -229,7 +245,7 @@ export class VersionBlobs {
       for (const piece of list ?? []) pieces.add(piece);
       if (list !== null) await copy(this.#listOf(hash), other.#listOf(hash));
     }
-    for (const piece of pieces) await copy(this.#pathIn("pieces", piece), other.#pathIn("pieces", piece));
+    for (const piece of pieces) await copy(piece, other.#pathIn("pieces", basename(piece)));
     const references = [...(await this.references())].filter(([hash]) => hashes.has(hash));
     if (hasObjects) return other.refer(references);
     const objects = references.map(([, object]) => object);
@@ -261,7 +277,7 @@ export class VersionBlobs {
 
   /** Waits until a version is on the disk, if it is stored. */
   async sync(hash: string): Promise<void> {
-    const pieces = (await this.#piecesOf(hash))?.map((piece) => this.#pathIn("pieces", piece)) ?? [];
+    const pieces = (await this.#piecesOf(hash)) ?? [];
     const paths = [this.fileOf(hash), ...pieces, this.#listOf(hash), this.#pathIn("objects")];
     for (const path of paths) if (await exists(path)) await syncUpTo(path, this.#layout.files);
   }
@@ -283,8 +299,10 @@ export class VersionBlobs {
     return { size, hash, mode: file.mode };
   }
 
+  /** Returns the paths of the pieces of a version; null if it has no list. */
   async #piecesOf(hash: string): Promise<string[] | null> {
-    return (await readFile(this.#listOf(hash), "latin1").catch(nullIfMissing))?.match(/[0-9a-f]{64}/g) ?? null;
+    const list = await readFile(this.#listOf(hash), "latin1").catch(nullIfMissing);
+    return list?.match(/[0-9a-f]{64}/g)?.map((piece) => this.#pathIn("pieces", piece)) ?? null;
   }
 
   #listOf(hash: string): string {
