@@ -78,6 +78,11 @@ export class CheckpointScope {
     return true;
   }
 
+  /** Returns those of the paths that git has not read which the present checkpoint has all the same. Only versions restore them. */
+  hidden(unread: readonly string[]): Set<string> {
+    return new Set(unread.filter((path) => this.#present?.has(path)));
+  }
+
   /** Returns the files that restoring the checkpoint writes. */
   async written(): Promise<string[]> {
     const paths: string[] = [];

@@ -65,8 +65,9 @@ export async function affectedFiles(plan: WorkspacePlan): Promise<Pick<RewindPre
   const deleted = new Set(await scope?.deleted());
   const restored = new Set(await scope?.written());
   const exists = async (path: string) => isVersioned(await statWorkspaceEntry(plan.workspace, path));
+  const hidden = scope?.hidden(plan.repository?.present?.ignored ?? []);
   for (const { path, hash, obstacles = [] } of plan.files.targets) {
-    if (await scope?.covers(path)) continue;
+    if (!hidden?.has(path) && (await scope?.covers(path))) continue;
     if (hash !== null) restored.add(path);
     for (const removed of hash === null ? [path] : obstacles) if (await exists(removed)) deleted.add(removed);
   }

@@ -131,6 +131,7 @@ export class FileVersions {
   beforeTurn(reading: CheckpointReading | null, hasUsersEdits: boolean, stop: AbortSignal): Promise<void> {
     return this.exclusively(async () => {
       if (reading !== null) return this.#recordCheckpoint(reading, hasUsersEdits, stop);
+      this.#tracked.forgetListing();
       if (stop.aborted) return;
       const lacksEntries = this.#tracked.mayExist || (this.#tracked.tree === undefined && (await this.#isRepository()));
       if (lacksEntries) return this.#recordFolder("", this.#limited(stop));
@@ -184,9 +185,10 @@ export class FileVersions {
       }
       this.#tracked.tree = reading.tree;
       const comparison = await this.#tracked.compare(before, reading, known);
-      const listing = await this.#list(comparison.candidates);
-      const paths = [...listing.present.keys(), ...(await this.#tracked.deleted(comparison, known, await this.#ignoredFolders()))];
-      const added = await this.#tracked.addEntries(before, paths, known, comparison.differences);
+      const listing = await this.#listCompared(comparison);
+      const deleted = await this.#tracked.deleted(comparison, listing, known, await this.#ignoredFolders());
+      const added = await this.#tracked.addEntries(before, [...listing.present.keys(), ...deleted], known, comparison.differences);
+      this.#tracked.noteListing(comparison, listing);
       await this.#captureListed(listing, earlier, comparison.differences, stop, report);
       // Of the files that have not changed after all, only the private ones keep their entry.
       const unchanged = [...added].flatMap(([path, entry]) => (known.get(path) === entry ? [path] : []));
@@ -216,8 +218,8 @@ export class FileVersions {
       const known = await this.newest.all();
       const before = reading && (await this.#tracked.treeOfTurn());
       const comparison = reading && before ? await this.#tracked.compare(before, { ...reading, touched: [] }, known) : undefined;
-      const listing = await this.#list(comparison?.candidates);
-      const paths = comparison ? await this.#tracked.deleted(comparison, known, await this.#ignoredFolders()) : [];
+      const listing = await (comparison ? this.#listCompared(comparison) : this.#list());
+      const paths = comparison ? await this.#tracked.deleted(comparison, listing, known, await this.#ignoredFolders()) : [];
       for (const [path] of changedFiles(listing, known)) {
         const file = await openVersion(this.places.workspace, path);
         if (file === null) continue;
@@ -325,7 +327,7 @@ export class FileVersions {
     const known = await this.newest.all();
     const listing = await this.#list(start);
     this.#listing = start === "" ? listing : undefined;
-    if (start === "") this.#tracked.tree = null;
+    if (start === "") this.#tracked.release();
     await this.newest.addToBaseline(changedFiles(listing, known), await this.#removedFiles(listing, start), stop);
   }
 
@@ -335,12 +337,14 @@ export class FileVersions {
     const known = await this.newest.all();
     const before = this.#listing && this.#tracked.tree;
     const leavesChanges = !hasUsersEdits && (await this.#hasUnreportedChanges());
-    if (before && leavesChanges) return;
+    if (before && leavesChanges) return this.#tracked.forgetListing();
     this.#tracked.tree = tree;
     if (!before) await this.#tracked.dropEntries(tree, known);
-    const { differences, outside, candidates } = await this.#tracked.compare(before ?? tree, reading, known);
-    const listing = await this.#list(candidates);
+    const comparison = await this.#tracked.compare(before ?? tree, reading, known);
+    const { differences, outside } = comparison;
+    const listing = await this.#listCompared(comparison);
     this.#listing = listing;
+    this.#tracked.noteListing(comparison, listing);
     if (leavesChanges) return;
     // The user's git may have converted files with settings and filters that the gateway's lacks, which only their sizes show.
     const found = this.#isInPlace && !this.#hasRunTurns ? await this.#list() : listing;
@@ -373,6 +377,13 @@ export class FileVersions {
   async #list(part: Selection | string = ""): Promise<PresentFiles> {
     const isLocal = this.places.storage.layout.hasLocalFiles && !this.#isInPlace;
     return listPresentFiles(this.places.workspace, await this.#ignoredFolders(), part, isLocal ? LISTING_BLOCKS_MS : 0);
+  }
+
+  /** Returns a listing with all files that have an entry or may have changed. */
+  async #listCompared({ candidates, settled }: Comparison): Promise<PresentFiles> {
+    const listing = await this.#list(candidates);
+    for (const [path, file] of settled) listing.present.set(path, file);
+    return listing;
   }
 
   async #earlierState(): Promise<EarlierState | undefined> {

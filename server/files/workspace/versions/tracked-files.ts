@@ -4,7 +4,7 @@ import type { IgnoredFolders } from "../ignored-folders.ts";
 import type { CheckpointReading, CheckpointSource, TreeDifference, TreeFile } from "./checkpoint-source.ts";
 import type { KnownFile } from "./known-file.ts";
 import type { VersionPlaces } from "./newest-versions.ts";
-import { type PresentFile, type PresentFiles, Selection } from "./present-files.ts";
+import { type PresentFile, type PresentFiles, Selection, unlistedReason } from "./present-files.ts";
 import { openVersion } from "./version-blobs.ts";
 
 export interface TrackedFilesOptions extends VersionPlaces {
@@ -13,11 +13,14 @@ export interface TrackedFilesOptions extends VersionPlaces {
 
 /** The changes between an earlier tree and a checkpoint. */
 export interface Comparison {
+  readonly reading: CheckpointReading;
   readonly differences: ReadonlyMap<string, TreeDifference>;
   /** The files that the checkpoint does not describe. */
   readonly outside: Selection;
-  /** The files that may have changed, and those that have an entry. */
+  /** The files that may have changed. */
   readonly candidates: Selection;
+  /** The other files that have an entry, as the last listing has found them. */
+  readonly settled: ReadonlyMap<string, PresentFile>;
 }
 
 /** The tree of the checkpoint before the last turn, or else of the newest earlier one. */
@@ -39,6 +42,10 @@ export class TrackedFiles {
   /** Null if all files have an entry; undefined if that is not known yet. */
   tree: string | null | undefined;
   readonly #options: TrackedFilesOptions;
+  /** The last comparison and its listing; undefined if all files with an entry have to be listed. */
+  #last: (Pick<Comparison, "outside"> & Pick<PresentFiles, "present"> & { readonly tree: string }) | undefined;
+  /** The result of `absentFiles` for the last comparison; undefined if there is none. */
+  #absent: ReadonlySet<string> | undefined;
 
   constructor(options: TrackedFilesOptions) {
     this.#options = options;
@@ -59,20 +66,54 @@ export class TrackedFiles {
     return this.tree;
   }
 
-  async compare(before: string, { tree, outside, touched }: CheckpointReading, known: ReadonlyMap<string, KnownFile>): Promise<Comparison> {
+  async compare(before: string, reading: CheckpointReading, known: ReadonlyMap<string, KnownFile>): Promise<Comparison> {
     const { checkpoints } = this.#options;
-    const differences = await checkpoints.differences(before, tree);
-    const others = [...outside, ...(await checkpoints.submodules(tree))];
-    const existing = [...known].flatMap(([path, { deleted }]) => (deleted ? [] : [path]));
-    const candidates = new Selection([...others, ...touched, ...differences.keys(), ...existing]);
-    return { differences, outside: new Selection(others), candidates };
+    const differences = await checkpoints.differences(before, reading.tree);
+    const others = [...reading.outside, ...(await checkpoints.submodules(reading.tree))];
+    const last = this.#last?.tree === before ? this.#last : undefined;
+    const paths = [...others, ...reading.touched, ...differences.keys()];
+    const settled = new Map<string, PresentFile>();
+    for (const [path, { deleted, stamp }] of known) {
+      const file = last?.present.get(path);
+      // The checkpoints show each change of a file that the earlier one describes, and that had its newest version then.
+      const isSettled = stamp !== null && file?.stamp === stamp && file.permissions === undefined && !last?.outside.includes(path);
+      if (isSettled) settled.set(path, file);
+      else if (!deleted) paths.push(path);
+    }
+    const candidates = new Selection(paths);
+    for (const path of settled.keys()) if (candidates.includes(path)) settled.delete(path);
+    return { reading, differences, outside: new Selection(others), candidates, settled };
+  }
+
+  /** Records the listing of a comparison, from which the next one continues. */
+  noteListing({ reading, outside }: Comparison, listing: PresentFiles): void {
+    this.#last = { tree: reading.tree, outside, present: listing.present };
+    this.#absent = new Set(absentFiles(reading, listing));
+  }
+
+  /** Makes the next comparison list all files with an entry. Call it if its checkpoint may lack some `touched` files. */
+  forgetListing(): void {
+    this.#last = undefined;
+  }
+
+  /** Records that all files have an entry. */
+  release(): void {
+    [this.tree, this.#last, this.#absent] = [null, undefined, undefined];
   }
 
   /** Returns the paths of the files without an entry that were deleted. */
-  async deleted({ differences }: Comparison, known: ReadonlyMap<string, KnownFile>, ignored: IgnoredFolders): Promise<string[]> {
+  async deleted(
+    { reading, differences }: Comparison,
+    listing: PresentFiles,
+    known: ReadonlyMap<string, KnownFile>,
+    ignored: IgnoredFolders,
+  ): Promise<string[]> {
+    const shown = [...differences].flatMap(([path, { before, after }]) => (before !== undefined && after === undefined ? [path] : []));
+    // Without the earlier state, all files outside of a sparse checkout would count.
+    const hidden = this.#absent === undefined ? [] : absentFiles(reading, listing);
     const paths: string[] = [];
-    for (const [path, { before, after }] of differences) {
-      if (before !== undefined && after === undefined && !known.has(path) && !(await ignored.containsFile(path))) paths.push(path);
+    for (const path of new Set([...shown, ...hidden])) {
+      if (!known.has(path) && !this.#absent?.has(path) && !(await ignored.containsFile(path))) paths.push(path);
     }
     return paths;
   }
@@ -106,7 +147,7 @@ export class TrackedFiles {
     const files = await this.#options.checkpoints.files(tree);
     for (const path of files.keys()) if (known.has(path) || (await ignored.containsFile(path))) files.delete(path);
     await this.#add(tree, files, known);
-    this.tree = null;
+    this.release();
   }
 
   /** Drops the entries that a tree makes unnecessary if there are many, as in sessions whose baseline has all files. */
@@ -144,8 +185,9 @@ export class TrackedFiles {
     return file === null ? undefined : this.#options.checkpoints.add(await file.read(LIMITS.fileBytes));
   }
 
-  async #add(tree: string, files: ReadonlyMap<string, TreeFile>, known: Map<string, KnownFile>): Promise<Map<string, KnownFile>> {
+  async #add(tree: string, given: ReadonlyMap<string, TreeFile>, known: Map<string, KnownFile>): Promise<Map<string, KnownFile>> {
     const { checkpoints, workspace, blobs } = this.#options;
+    const files = new Map([...given].filter(([path]) => !this.#absent?.has(path)));
     const added = new Map<string, KnownFile>();
     for (const [path, version] of await checkpoints.versions(tree, files, workspace, blobs)) {
       const entry = { ...version, iteration: 1, deleted: false, stamp: null, offset: null };
@@ -154,4 +196,9 @@ export class TrackedFiles {
     }
     return added;
   }
+}
+
+/** Returns the files that a workspace lacks although its checkpoint may have them, because the index hides their deletion. Pure. */
+function absentFiles({ outside }: CheckpointReading, listing: PresentFiles): string[] {
+  return outside.filter((path) => !path.endsWith("/") && !listing.present.has(path) && unlistedReason(listing, path) === undefined);
 }
