@@ -100,13 +100,23 @@ test("versions come from the checkpoints, with the bytes that the files had, and
   expect([session.state(), sh(workspace, "find .env key -perm 600")]).toEqual([before, ".env\nkey\n"]);
 });
 
-test("a rewind restores the bytes that git converts or hides, and a large ignored file", async () => {
-  const session = await GitWork.begin(`echo '* text=auto' > .gitattributes; echo c > c; ${FIRST_COMMIT}; seq 800000 > .env`);
+test("a fork and a rewind have the bytes that git converts or hides, and a large ignored file", async () => {
+  const session = await GitWork.begin(`echo '* text=auto' > .gitattributes; echo c > c; ${FIRST_COMMIT}; rm -r data; seq 800000 > .env`);
   await session.turn(`printf 'c\\r\\n' > c; echo local | tee a > d/b
     git update-index --assume-unchanged a; git update-index --skip-worktree d/b`);
   const before = session.state().files;
-  const turn = await session.turn("echo more | tee -a a c d/b; rm .env");
-  expect(turn.changed.sort()).toEqual([".env", "a", "c", "d/b"]);
+  const fork = await session.fork();
+  expect([filesOf(fork), sh(fork, "git status --porcelain; git ls-files -v a d")]).toEqual([before, "h a\nS d/b\n"]);
+  const turn = await session.turn("echo more | tee -a a c d/b; git update-index --skip-worktree run; rm .env run");
+  expect(turn.changed.sort()).toEqual([".env", "a", "c", "d/b", "run"]);
+  expect((await session.preview(turn)).restored.paths).toEqual([".env", "a", "c", "d/b", "run"]);
   await session.rewind(turn);
   expect(session.state().files).toEqual(before);
+});
+
+test("files outside of a sparse checkout are not deleted by a turn, and a fork has no outdated version", async () => {
+  const session = await GitWork.begin(`${FIRST_COMMIT}; git update-index --skip-worktree d/b; rm -r d`);
+  expect((await session.turn("echo turn > a")).changed).toEqual(["a"]);
+  sh(session.workspace, "echo by hand > a");
+  expect(sh(await session.fork(), "cat a; git branch --show-current")).toBe("by hand\nmain\n");
 });

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
-import { type FileHandle, mkdir, open, readFile } from "node:fs/promises";
+import { constants } from "node:fs";
+import { copyFile, type FileHandle, mkdir, open, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
@@ -59,6 +60,12 @@ export class BaselinePack {
   async writeIndex(entries: readonly (readonly [path: string, entry: PackEntry])[]): Promise<void> {
     await mkdir(dirname(this.#index), { recursive: true });
     await replaceFile(this.#index, JSON.stringify(entries));
+  }
+
+  /** Copies the content to the pack of another session, with an index that was read before. */
+  async copyTo(other: BaselinePack, index: ReadonlyMap<string, PackEntry>): Promise<void> {
+    await other.writeIndex([...index]);
+    await copyFile(this.#content, other.#content, constants.COPYFILE_FICLONE).catch(nullIfMissing);
   }
 
   /**

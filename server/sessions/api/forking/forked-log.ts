@@ -23,7 +23,7 @@ const FIRST_CHECKPOINT = `
   SELECT json ->> '$.checkpoint' AS id, json ->> '$.moment' AS moment FROM events
   WHERE type IN ('checkpoint.created', 'file_changed', 'turn_complete', 'turn_stopped', 'turn_error') ORDER BY seq LIMIT 1`;
 
-export type FileEvent = FileChanged | FileRestored | FileSaved;
+type FileEvent = FileChanged | FileRestored | FileSaved;
 
 /** The checkpoint that a workspace had last, and the paths that it does not describe. */
 export interface NewestCheckpoint {

@@ -11,10 +11,13 @@ import type { Checkpoint } from "../../git/checkpoint.ts";
 import type { CheckpointStore } from "../../git/checkpoint-store.ts";
 import { expectSuccess, Git } from "../../git/git.ts";
 import { globalIgnoreRules } from "../../git/global-ignore-rules.ts";
+import { copyIndex } from "../../git/index-copy.ts";
+import { readHead } from "../../git/read-head.ts";
 import { adoptSessionBranch, type BranchNaming, sessionBranch } from "../../git/session-branch.ts";
-import { isBelow } from "../../git/work-tree.ts";
+import { fields, isBelow, joined, openWorkTree, toBytes, toText } from "../../git/work-tree.ts";
 import type { SessionGit } from "../../session-git.ts";
 import { type SessionRecord, workspaceOf } from "../../session-record.ts";
+import type { ForkedFiles } from "./forked-files.ts";
 import type { NewestCheckpoint } from "./forked-log.ts";
 
 /** Files with objects, below `objects`. Temporary ones have other names. */
@@ -22,6 +25,9 @@ const OBJECT_FILE = /^([0-9a-f]{2}\/[0-9a-f]{38}|pack\/pack-[0-9a-f]{40}\.(pack|
 
 /** Rules by which a clone ignores attachments and copied files, and the maximum size that is copied of them. */
 const [EXCLUDE, EXCLUDE_BYTES] = [".git/info/exclude", 1024 * 1024];
+
+/** Options of `git update-index` that hide the edits of a file, with the tags that such files have in `git ls-files -v`. */
+const MARKS = { "--assume-unchanged": /[hs]/, "--skip-worktree": /[sS]/ };
 
 const REFLOG_BYTES = 16 * 1024 * 1024;
 const REFLOG_ENTRY = /^[0-9a-f]{40} ([0-9a-f]{40}) [^\t\n]*> (\d+) [+-]\d{4}/gm;
@@ -47,29 +53,72 @@ export function forkedSource(original: SessionSource, fork: SessionRecord, namin
 /**
  * Gives a fork the checkpoints of its log, and restores the newest one.
  *
- * @param versioned paths of the files that have versions
- * @returns those of the paths that the checkpoint does not describe; null if the store lacks the checkpoint
+ * @returns the files with versions that the checkpoint does not describe; null if the store lacks the checkpoint
  * @throws GitError
  */
-export async function forkRepository(
-  options: RepositoryFork,
-  newest: NewestCheckpoint,
-  versioned: readonly string[],
-): Promise<Set<string> | null> {
+export async function forkRepository(options: RepositoryFork, newest: NewestCheckpoint, files: ForkedFiles): Promise<string[] | null> {
   const restoredFrom = await restoreInFork(options, newest.id);
   if (restoredFrom === null) return null;
   const { store, checkpoint } = restoredFrom;
   const restored = new Set((await store.git.text(["ls-tree", "-r", "-z", "--name-only", checkpoint.tree])).split("\0"));
   const isSkipped = (path: string) => newest.skipped.some((skipped) => path === skipped || path.startsWith(`${skipped}/`));
-  const wanted = new Set(versioned.filter((path) => newest.changed.has(path) || isSkipped(path)));
-  const absent = versioned.filter((path) => !restored.has(path) && !wanted.has(path) && !isBelow(restored, path));
+  const { wanted = [], others = [] } = Object.groupBy(files.paths, (path) =>
+    newest.changed.has(path) || isSkipped(path) ? "wanted" : "others",
+  );
+  const differing = await files.differing(others.filter((path) => restored.has(path)));
+  if (differing.length > 0) await restoreExactBytes(options, checkpoint, files, differing);
+  const absent = others.filter((path) => !restored.has(path) && !isBelow(restored, path));
   if (absent.length === 0) return wanted;
   // Files that git does not ignore were deleted before the checkpoint. The prefix turns off pathspec magic.
   const input = absent.map((path) => `./${path}\0`).join("");
   const { output, ...exit } = await inFork(options, (git) => git.run(["check-ignore", "--no-index", "--stdin", "-z"], { input }));
   if (exit.exitCode !== 1) expectSuccess(exit);
-  for (const path of output.toString().split("\0").slice(0, -1)) wanted.add(path.slice(2));
+  for (const path of output.toString().split("\0").slice(0, -1)) wanted.push(path.slice(2));
   return wanted;
+}
+
+/**
+ * Gives files their versions where git converts or hides the difference to the checkpoint. Hidden ones get the marks that they have in the
+ * original, so that their edits, which may be secrets, stay out of checkpoints and commits.
+ *
+ * @param differing files of the checkpoint whose newest version is another one
+ */
+async function restoreExactBytes(
+  options: RepositoryFork,
+  checkpoint: Checkpoint,
+  files: ForkedFiles,
+  differing: readonly string[],
+): Promise<void> {
+  const { git, layout, tenantId, fork } = options;
+  const tags = await indexTags(options);
+  // The original may have hidden a file later that has a visible edit here.
+  const edited = new Set(
+    fields(await inFork(options, (own) => own.bytes(["diff-index", "-z", "--cached", "--name-only", checkpoint.tree, "--"]))),
+  );
+  const marked = (pattern: RegExp) => differing.map(toBytes).filter((path) => !edited.has(path) && pattern.test(tags.get(path) ?? ""));
+  const hidden = new Set(marked(/[hsS]/).map(toText));
+  const visible = differing.filter((path) => !hidden.has(path));
+  if (visible.length > 0) {
+    await files.write(visible);
+    // This undoes the versions that are older or newer than the checkpoint, and keeps those that git converts.
+    const head = await readHead(layout.workspace(fork.id));
+    await git.checkpoints.restore(tenantId, fork, checkpoint.id, undefined, [], head?.branch ?? undefined);
+  }
+  for (const [mark, pattern] of Object.entries(MARKS)) {
+    const paths = marked(pattern);
+    if (paths.length > 0) await inFork(options, (own) => own.bytes(["update-index", mark, "-z", "--stdin"], { input: joined(paths) }));
+  }
+  await files.write([...hidden]);
+}
+
+/** Returns the tag of `git ls-files -v` for each file in the index of the original, by the bytes of its path; none if it is damaged. */
+function indexTags({ git, layout, tenantId, original, fork }: RepositoryFork): Promise<Map<string, string>> {
+  return git.sandboxes.reuse(tenantId, fork, async (place) => {
+    const own = await openWorkTree(place);
+    await copyIndex({ ...place, workspace: workspaceOf(layout, original) }, Date.now()).catch(nullIfOutside);
+    const { output } = await own.run(["ls-files", "-z", "-v"]);
+    return new Map(fields(output).map((entry) => [entry.slice(2), entry.charAt(0)]));
+  });
 }
 
 /**

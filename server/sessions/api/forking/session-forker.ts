@@ -1,5 +1,4 @@
 import { randomUUID } from "node:crypto";
-import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { isDeepStrictEqual } from "node:util";
 import type { DurableEventBody } from "../../../../generated/gateway/serializers.ts";
@@ -17,11 +16,6 @@ import { GatewayError, invalidField } from "../../../core/request/gateway-error.
 import { checkSettingFields } from "../../../core/request/known-fields.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
 import { keptFileHashes, relinkKeptFiles } from "../../../files/workspace/kept-files.ts";
-import { BaselinePack } from "../../../files/workspace/versions/baseline-pack.ts";
-import { copyBaseline, presentMode } from "../../../files/workspace/versions/copy-baseline.ts";
-import { removeFile } from "../../../files/workspace/versions/staged-restore.ts";
-import type { Version } from "../../../files/workspace/versions/version-blobs.ts";
-import { writeVersion } from "../../../files/workspace/versions/write-version.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
 import { copyTranscripts, MemoryFile } from "../../agent/agent-files.ts";
@@ -32,7 +26,6 @@ import { creationEntry } from "../../audited-session.ts";
 import type { InitialScope } from "../../credential-scope.ts";
 import type { SessionDirectory } from "../../directory/session-directory.ts";
 import { sessionNotFound } from "../../errors.ts";
-import { versionBlobs } from "../../git/checkpoint-files.ts";
 import { GitError } from "../../git/git.ts";
 import type { HistoryService } from "../../history/history-service.ts";
 import type { SessionLog } from "../../log/session-log.ts";
@@ -48,6 +41,7 @@ import { forkSettingsEvents } from "../initial-settings.ts";
 import type { SessionsService, SessionsServiceOptions } from "../sessions-service.ts";
 import type { AttemptAccess } from "../sharing/attempt-access.ts";
 import { inheritedAccess } from "../sharing/attempt-access.ts";
+import { ForkedFiles } from "./forked-files.ts";
 import { ForkedLog, firstCheckpoint, isOfFormerAgent } from "./forked-log.ts";
 import { forkEarlierRepository, forkedSource, forkRepository } from "./forked-repository.ts";
 
@@ -250,8 +244,10 @@ export class SessionForker {
     if (isEarly && (source.record.source ?? source.record.repository) === null) {
       copied.setNewest(await firstCheckpoint(this.#options.storage, source.record.id));
     }
-    const left = await this.#restoreCheckpoint(tenantId, source, record, copied);
-    await this.#copyFiles(source.record, record.id, copied, (path) => left?.has(path) ?? true);
+    const files = await ForkedFiles.read(this.#options.storage.layout, source.record, record.id, copied);
+    const left = await this.#restoreCheckpoint(tenantId, source, record, copied, files);
+    await files.copyVersions();
+    await files.write(left ?? files.paths);
     // Another agent reads the conversation from the log.
     if (isSameAgent) {
       await copyTranscripts(this.#options.storage.layout, source.record.id, record.id, copied.turnIds);
@@ -292,14 +288,19 @@ export class SessionForker {
   }
 
   /** Returns the paths that file versions have to restore; null for all. @throws GatewayError CONFLICT if git fails */
-  async #restoreCheckpoint(tenantId: string, source: SessionRuntime, fork: SessionRecord, log: ForkedLog): Promise<Set<string> | null> {
+  async #restoreCheckpoint(
+    tenantId: string,
+    source: SessionRuntime,
+    fork: SessionRecord,
+    log: ForkedLog,
+    files: ForkedFiles,
+  ): Promise<string[] | null> {
     const { storage, git } = this.#options;
     const original = source.record;
     const options = { git, layout: storage.layout, tenantId, original, fork, checkpoints: [...log.checkpoints.keys()] };
     try {
       if (log.newest !== null) {
-        const baseline = await new BaselinePack(storage.layout, original.id).readIndex();
-        const left = await forkRepository(options, log.newest, [...new Set([...baseline.keys(), ...log.files.map(({ path }) => path)])]);
+        const left = await forkRepository(options, log.newest, files);
         if (left !== null) return left;
       }
       // A new clone would have newer commits of the origin, which the files of the fork would seem to revert.
@@ -309,38 +310,6 @@ export class SessionForker {
     } catch (error) {
       throw error instanceof GitError ? new GatewayError("CONFLICT", `The repository cannot be forked. ${error.message}`) : error;
     }
-  }
-
-  /** Copies all stored file versions, and gives the wanted files of the workspace their newest version. */
-  async #copyFiles(
-    original: SessionRecord,
-    to: string,
-    { files: versions, kept }: ForkedLog,
-    isWanted: (path: string) => boolean,
-  ): Promise<void> {
-    const { layout } = this.#options.storage;
-    const [from, workspace] = [original.id, workspaceOf(layout, original)];
-    const hashes = versions.flatMap(({ hash, baseline }) => (baseline === undefined ? [hash] : [hash, baseline.hash]));
-    const unpacked = [...(await new BaselinePack(layout, from).readIndex()).values()].filter(({ offset }) => offset === null);
-    const blobs = versionBlobs(layout, to);
-    const copied = new Set([...hashes, ...kept, ...unpacked.map(({ hash }) => hash)]);
-    await versionBlobs(layout, from).copyTo(blobs, copied, existsSync(layout.checkpoints(to)));
-    const newest = new Map(versions.map((version) => [version.path, version]));
-    const wanted = [...newest.values()].filter(({ path }) => isWanted(path));
-    // Deletions come first, because a folder may have taken the place of a file.
-    for (const { path, change } of wanted) if (change === "deleted") await removeFile(layout.workspace(to), path);
-    const write = (files: readonly (Version & { path: string })[]) =>
-      blobs.withFiles(
-        files.map(({ hash }) => hash),
-        async (contents) => {
-          for (const { path, hash, mode } of files) {
-            const [content, known] = [contents.get(hash), mode ?? (await presentMode(workspace, path))];
-            if (content !== undefined) await writeVersion(layout.workspace(to), path, content, known).catch(nullIfMissing);
-          }
-        },
-      );
-    await write(wanted.filter(({ change }) => change !== "deleted"));
-    await write(await copyBaseline(layout, from, to, (path) => newest.get(path), isWanted));
   }
 }
 

@@ -1,8 +1,8 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { openTestSessions } from "../../../sessions/testing/test-sessions.ts";
-import { copyBaseline } from "./copy-baseline.ts";
+import { openTestSessions } from "../../testing/test-sessions.ts";
+import { ForkedFiles } from "./forked-files.ts";
 
 test("a copy from before a change has the earlier content, also if files were placed after the change", async () => {
   const { session, agents, storage, accept } = await openTestSessions();
@@ -17,7 +17,9 @@ test("a copy from before a change has the earlier content, also if files were pl
   while (session.state.active !== null) await new Promise(setImmediate);
   await writeFile(join(workspace, "b.txt"), "placed");
   await session.filesPlaced("");
-  await copyBaseline(layout, session.record.id, "copy", () => undefined);
+  const files = await ForkedFiles.read(layout, session.record, "copy", { files: [], kept: new Set() });
+  await files.copyVersions();
+  await files.write(files.paths);
   const read = (path: string) => readFile(join(layout.workspace("copy"), path), "utf8");
   expect([await read("a.txt"), await read("b.txt")]).toEqual(["original", "placed"]);
 });
