@@ -27,3 +27,10 @@ enum RewindPreviewRules {
   /** `GET /api/v1/sessions/{sessionId}/rewind` names the files that a rewind would delete, restore and leave, and changes none. */
   `REST-REWIND-1`,
 }
+
+/** Private files in a rewind. */
+@requirements("rest-v3")
+enum RewindPermissionRules {
+  /** `file_changed` has the `formerPermissions` of a file that not everybody could read, and a rewind gives them back to the file. */
+  `REST-REWIND-2`,
+}

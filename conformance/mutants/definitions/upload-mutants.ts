@@ -60,6 +60,9 @@ export const UPLOAD_MUTANTS: readonly Mutant[] = [
   onServerFrame({ name: "rewind-hides-what-it-left", rule: "WS-REWIND-4", about: "Does not name the files that it has left." }, (frame) =>
     frame["type"] === "session_rewound" && frame["pathsLeft"] !== undefined ? changed(frame, { pathsLeft: [] }) : frame,
   ),
+  onServerFrame({ name: "private-files-forgotten", rule: "REST-REWIND-2", about: "Does not record the permissions of files." }, (frame) =>
+    frame["type"] === "file_changed" ? changed(frame, { formerPermissions: undefined }) : frame,
+  ),
   onHttp({ name: "preview-of-another-turn", rule: "REST-REWIND-1", about: "Does not preview the rewind of a turn that exists." }, () => ({
     request: (request) => ({ ...request, path: request.path.replace(/(\/rewind\?turnId=).*/, `$1${crypto.randomUUID()}`) }),
   })),
