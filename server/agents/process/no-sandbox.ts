@@ -28,7 +28,7 @@ export class NoSandbox implements Sandbox {
   }
 
   async start(command: Command): Promise<RunningProcess> {
-    this.#mayHaveProcesses = true;
+    this.#mayHaveProcesses ||= command.plainInput === undefined;
     const program = await this.#start({ ...command, env: markEnvironment(withGatewayNetwork(command.env, process.env), this.#id) });
     this.#programs.add(program.pid);
     void program.ended.then(() => this.#programs.delete(program.pid));
@@ -53,7 +53,7 @@ export class NoSandbox implements Sandbox {
   }
 
   async close(): Promise<void> {
-    if (this.#mayHaveProcesses) await killStrays(this.#id);
+    if (this.#mayHaveProcesses || this.#programs.size > 0) await killStrays(this.#id);
   }
 
   /** The variable alone would miss servers that overwrite it with their title, and programs whose environment macOS hides. */

@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn } from "node:child_process";
+import type { Socket } from "node:net";
 import type { Readable, Writable } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
 import { whenNotHeld, workGuard } from "../../core/util/work-guard.ts";
@@ -24,6 +25,11 @@ export interface Command {
   readonly shell: boolean;
   /** Whether the program prints many small pieces for a long time. A sandbox has a cheaper path for the output of one such program. */
   readonly isStreaming?: boolean;
+  /**
+   * Set for a program that leaves no process behind: all that will be written to its input, with one character for each byte. The spawner
+   * has a cheaper way to start it.
+   */
+  readonly plainInput?: string | undefined;
 }
 
 /** A program in its own process group. When the program exits or is killed, all remaining processes of the group are killed. */
@@ -47,12 +53,14 @@ export class ProcessGroup implements RunningProcess {
   readonly stdout: Readable;
   readonly stderr: Readable;
   readonly ended: Promise<ExitStatus>;
+  readonly #child: ChildProcess;
   readonly #pid: number;
   #live = true;
 
   private constructor(child: ChildProcess, pid: number) {
     const { stdin, stdout, stderr } = child;
     if (stdin === null || stdout === null || stderr === null) throw new Error("The process has no pipes.");
+    this.#child = child;
     this.#pid = pid;
     this.stdin = stdin;
     this.stdout = stdout;
@@ -100,6 +108,11 @@ export class ProcessGroup implements RunningProcess {
 
   get pid(): number {
     return this.#pid;
+  }
+
+  /** Decides whether this process waits for the program before it exits, as it does by default. */
+  keepAlive(isKept: boolean): void {
+    for (const handle of [this.#child, ...([this.stdin, this.stdout, this.stderr] as Socket[])]) isKept ? handle.ref() : handle.unref();
   }
 
   async end(graceMs: number): Promise<void> {

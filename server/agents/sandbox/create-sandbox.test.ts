@@ -9,6 +9,8 @@ test("only createSandbox decides that programs run without a sandbox", () => {
   expect(filesWith("ProcessGroup.start(")).toEqual([
     "server/agents/process/no-sandbox.ts",
     "server/agents/sandbox/launchers/launched-runner.ts",
+    // Only for the spawner.
+    "server/agents/sandbox/runner/shells.ts",
   ]);
   expect(filesWith("startBySpawner")).toEqual([
     "server/agents/sandbox/runner/spawner.ts",

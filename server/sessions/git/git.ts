@@ -59,6 +59,14 @@ const MAX_LINES = 200;
 const MAX_LINE_LENGTH = 8192;
 /** Maximum size of the output that is held in memory. */
 const MAX_OUTPUT_BYTES = 256 * 1024 * 1024;
+/** Commands that reach no server and start no daemon, and whose filters and hooks do not get their standard output. */
+const PLAIN = new Set([
+  ...["cat-file", "check-attr", "check-ignore", "config", "diff-files", "diff-index", "diff-tree", "for-each-ref", "hash-object", "init"],
+  ...["ls-files", "ls-tree", "merge-base", "pack-objects", "read-tree", "rev-list", "rev-parse", "show-ref", "status", "symbolic-ref"],
+  ...["update-index", "update-ref", "write-tree"],
+]);
+/** Maximum size of a `plainInput`. */
+const MAX_PLAIN_BYTES = 8192;
 
 /** Starts git outside of any sandbox. */
 export const OUTSIDE: Pick<Sandbox, "start"> = { start: startBySpawner };
@@ -122,7 +130,7 @@ export class Git {
     const { input = "", signal, onLine } = call;
     signal?.throwIfAborted();
     const env = { ...minimalEnvironment(process.env), ...ISOLATED, ...this.#environment, ...call.environment };
-    const git = await this.#start({ command: "git", args, cwd: this.#cwd, env, shell: false });
+    const git = await this.#start({ command: "git", args, cwd: this.#cwd, env, shell: false, plainInput: plainInputOf(args, input) });
     // Node discards the output of a process that exits before anybody reads it.
     const output = new PassThrough();
     pipeline(git.stdout, output).catch(() => undefined);
@@ -181,6 +189,13 @@ export function configVariables(settings: readonly (readonly string[])[]): Recor
     [`GIT_CONFIG_VALUE_${index}`, value],
   ]);
   return { GIT_CONFIG_COUNT: String(settings.length), ...Object.fromEntries(pairs) };
+}
+
+/** See `Command`. Pure. */
+function plainInputOf(args: readonly string[], input: NonNullable<GitCall["input"]>): string | undefined {
+  const name = args.find((arg, index) => !arg.startsWith("-") && !/^-[cC]$/.test(args[index - 1] ?? ""));
+  const isKnown = typeof input === "string" || input instanceof Uint8Array;
+  return PLAIN.has(name ?? "") && isKnown && input.length <= MAX_PLAIN_BYTES ? Buffer.from(input).toString("latin1") : undefined;
 }
 
 /** Writes the input of git. Git may exit without reading all of it, and its exit code then counts. */
