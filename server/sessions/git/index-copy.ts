@@ -23,6 +23,8 @@ export interface IndexCopy {
   readonly scratch: string;
   /** See `stampOf`; that of the original. */
   readonly stamp: string | null;
+  /** False if it was made within the second of the original, in which files can still change unnoticed. See `markDoubtfulFiles`. */
+  readonly isLasting: boolean;
   readonly tree: string;
   /** See `Checkpoint`. */
   readonly conflicts: string | undefined;
@@ -45,9 +47,12 @@ const EXTENDED = 0x4000;
 export async function currentCopy({ place, signal }: IndexRequest, git: Git, earlier: IndexCopy | undefined): Promise<IndexCopy> {
   const { workspace, scratch } = place;
   const stats = await statWorkspaceEntry(workspace, ".git/index");
-  // Files can still change within the second of the index. See `markDoubtfulFiles`.
-  const stamp = secondOf(stats?.mtimeMs ?? 0) < secondOf(Date.now() - CLOCK_LAG_MS) ? stampOf(stats) : null;
-  if (stamp !== null && stamp === earlier?.stamp && scratch === earlier.scratch) return earlier;
+  const [stamp, isLasting] = [stampOf(stats), secondOf(stats?.mtimeMs ?? 0) < secondOf(Date.now() - CLOCK_LAG_MS)];
+  if (stamp !== null && stamp === earlier?.stamp && scratch === earlier.scratch) {
+    if (earlier.isLasting) return earlier;
+    // The new copy shows every touched file too, and needs no further scan if there is none.
+    await removeTreeInside(scratch, COMPARED);
+  }
   await copyIndex(place, stats?.mtimeMs);
   const hidden = await hiddenFiles(git, signal);
   const staged = await git.run(["write-tree", "--missing-ok"], { signal });
@@ -58,7 +63,7 @@ export async function currentCopy({ place, signal }: IndexRequest, git: Git, ear
   await updateIndex(git, ["--force-remove", "--stdin"], unmerged, signal);
   const tree = objectId(entries.length === 0 ? staged.output.toString() : await git.text(["write-tree", "--missing-ok"], { signal }));
   await writeObject(scratch, headOf(tree));
-  return { scratch, stamp, tree, conflicts, unmerged, hidden };
+  return { scratch, stamp, isLasting, tree, conflicts, unmerged, hidden };
 }
 
 /**

@@ -1,5 +1,5 @@
 import { join, posix } from "node:path";
-import { statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
+import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside, resolveInside } from "../../files/workspace/workspace-path.ts";
 import { type Checkpoint, encodeCheckpoint, OBJECT_ID, type ReadPaths } from "./checkpoint.ts";
 import type { CheckpointStore } from "./checkpoint-store.ts";
@@ -31,7 +31,7 @@ export interface SnapshotRequest extends IndexRequest {
 
 /** An index with the staged tree. It has no times, so git reads exactly the files that it is given. */
 const BASE = `${OWN_GIT}/base`;
-/** A copy of `BASE` with the working files. */
+/** A copy of `BASE` with the working files, during a snapshot. */
 const FILES = `${OWN_GIT}/files`;
 const DELETED = "deleted";
 
@@ -68,6 +68,7 @@ export async function snapshot(request: SnapshotRequest, git: Git): Promise<Snap
   const same = unchangedPaths(earlier?.stamps ?? new Map(), stamps);
   const { tree, base, files } = await workingTree(request, git, { copy, stamps }, same);
   for (const path of await changedSubmodules(files, workspace, signal)) skipped.push({ path, reason: "submodule" });
+  if (files !== git) await removeTreeInside(scratch, FILES);
   const { conflicts } = copy;
   const unfinished = { ...(head !== null && merging.length > 0 && { merging }), ...(conflicts !== undefined && { conflicts }) };
   const intended = pathsOf(/A/).map(toText);

@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import type { Stats } from "node:fs";
 import { lstat } from "node:fs/promises";
 import { join } from "node:path";
@@ -31,11 +32,15 @@ const CONFIG = `[core]
 	untrackedCache = false
 `;
 
+/** Hashes of the files that `openWorkTree` has last written in a place. */
+const written = new WeakMap<GitPlace, string>();
+
 /**
  * Returns git on the files and objects of a workspace, with a git directory of its own. The workspace's configuration and hooks do not
  * count, and new objects go to the scratch folder. Only use commands that do not run git in nested repositories, as `add` does.
  */
-export async function openWorkTree({ sandbox, workspace, scratch, ignoreRules = "" }: GitPlace): Promise<Git> {
+export async function openWorkTree(place: GitPlace): Promise<Git> {
+  const { sandbox, workspace, scratch, ignoreRules = "" } = place;
   const copied = async (path: string) =>
     (await readInside(workspace, `.git/${path}`, MAX_COPIED_BYTES).catch(nullIfOutside)) ?? Buffer.alloc(0);
   const files = {
@@ -45,10 +50,14 @@ export async function openWorkTree({ sandbox, workspace, scratch, ignoreRules = 
     "info/exclude": Buffer.concat([Buffer.from(ignoreRules), await copied("info/exclude")]),
     shallow: await copied("shallow"),
   };
-  await Promise.all([
-    ...Object.entries(files).map(([path, content]) => writeWorkspaceFile(scratch, `${OWN_GIT}/${path}`, content)),
-    withFolder(scratch, `${OWN_GIT}/refs`, { createsFolders: true }, async () => undefined),
-  ]);
+  const text = JSON.stringify(Object.values(files).map((content) => hash("sha256", content)));
+  if (written.get(place) !== text) {
+    await Promise.all([
+      ...Object.entries(files).map(([path, content]) => writeWorkspaceFile(scratch, `${OWN_GIT}/${path}`, content)),
+      withFolder(scratch, `${OWN_GIT}/refs`, { createsFolders: true }, async () => undefined),
+    ]);
+    written.set(place, text);
+  }
   return new Git(sandbox, workspace, { GIT_DIR: join(scratch, OWN_GIT), GIT_WORK_TREE: workspace, GIT_LITERAL_PATHSPECS: "1" });
 }
 
@@ -109,8 +118,12 @@ export async function forgetOutdatedStats(git: Git, signal: AbortSignal): Promis
 export function stampOf(stats: Stats | null | undefined): string | null {
   if (!stats?.isFile() && !stats?.isSymbolicLink()) return null;
   const { ino, mode, size, mtimeMs, ctimeMs } = stats;
-  const isSettled = Date.now() - ctimeMs > (ctimeMs % 1000 === 0 ? COARSE_CLOCK_LAG_MS : CLOCK_LAG_MS);
-  return isSettled ? [ino, mode, size, mtimeMs, ctimeMs].join() : null;
+  return isSettled(stats) ? [ino, mode, size, mtimeMs, ctimeMs].join() : null;
+}
+
+/** Whether a further change of an entry would give it another time. */
+export function isSettled({ ctimeMs }: Stats): boolean {
+  return Date.now() - ctimeMs > (ctimeMs % 1000 === 0 ? COARSE_CLOCK_LAG_MS : CLOCK_LAG_MS);
 }
 
 /** Divides paths into those that a checkpoint stores, with their stamps, those that it skips, and special files such as pipes. */
