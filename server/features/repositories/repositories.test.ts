@@ -73,6 +73,17 @@ test("unusual folders work, or are rejected with the cause", async () => {
   for (const [name, cause] of Object.entries(causes)) {
     expect(JSON.stringify(await register(name)), name).toMatch(new RegExp(`(?=.*INVALID_MESSAGE).*${cause}`));
   }
+
+  // The result of a check holds only while the repository stays the same.
+  const { id } = await register("project");
+  const changes = { "echo '[remote \"a\"] promisor' >> config": "partial clone", ": > shallow": "--unshallow", ": > HEAD": "git init" };
+  for (const [change, cause] of Object.entries(changes)) {
+    execFileSync("sh", ["-ec", change], { cwd: join(folder, ".git") });
+    expect(await call("GET", `repositories/${id}/branches`), change).toMatchObject({
+      code: "INVALID_STATE",
+      detail: expect.stringContaining(cause),
+    });
+  }
 });
 
 test("a tenant uses only folders below its roots, wherever links lead, and never the gateway's data", async () => {

@@ -1,10 +1,20 @@
+import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import { readIfExists } from "../../../core/util/files.ts";
+import { stampOf } from "../../../files/workspace/open-file.ts";
 import { Git, gitFailure } from "../../../sessions/git/git.ts";
+import { isSettled } from "../../../sessions/git/work-tree.ts";
 import type { FolderAccess } from "./folder-access.ts";
 
 const FACTS = ["--is-shallow-repository", "--show-object-format", "--is-inside-work-tree", "--git-dir", "--git-common-dir"];
+/** The paths from `.git` that decide what git reports. That of a folder changes with its owner and with each new entry, such as `shallow`. */
+const DECIDING = ["..", ".", "HEAD", "config", "config.worktree", "objects", "refs"];
+const MAX_KNOWN_FOLDERS = 1000;
+
+/** The stamps of `DECIDING` with which git has last found a folder suitable. A session's start checks its folder five times. */
+const suitable = new BoundedMap<string, string>(MAX_KNOWN_FOLDERS);
 
 /**
  * Checks that a tenant may use a folder, and that it is the top of a repository that can be mirrored. Returns its real path.
@@ -14,20 +24,7 @@ const FACTS = ["--is-shallow-repository", "--show-object-format", "--is-inside-w
 export async function checkRepositoryFolder(access: Pick<FolderAccess, "check">, tenantId: string, given: string): Promise<string> {
   const folder = await access.check(tenantId, given);
   if (folder.includes("\n")) throw unsuitable("The path of the folder contains a line break. Rename the folder.");
-  const git = Git.outside(folder);
-  // In a bare repository, git prints the other facts and then fails for the last one.
-  const [{ output, lines }, promisors] = await Promise.all([
-    git.run(["rev-parse", "--path-format=absolute", ...FACTS, "--show-toplevel"]),
-    git.run(["config", "--get-regexp", "^(extensions\\.partialclone|remote\\..*\\.promisor)$"]),
-  ]);
-  const [isShallow, format, hasFiles, gitDir = "", commonDir = "", top] = output.toString().split("\n");
-  if (commonDir === "") throw unsuitable(failureCause(lines));
-  if ((hasFiles === "true" ? top : gitDir) !== folder || (top !== "" && top !== folder)) {
-    throw unsuitable("The folder is not the top folder of its repository. Register the folder that git rev-parse --show-toplevel prints.");
-  }
-  if (format !== "sha1") throw unsuitable("The repository uses SHA-256, and the gateway supports only SHA-1.");
-  if (isShallow === "true") throw unsuitable("The repository is a shallow clone. Run git fetch --unshallow in it.");
-  if (promisors.exitCode === 0) throw unsuitable("The repository is a partial clone, which lacks objects. Clone it without --filter.");
+  const [gitDir, commonDir] = await gitFoldersOf(folder);
   // A worktree, a link or borrowed objects must not lead to a repository that the tenant could not register.
   const checkPart = (path: string) =>
     access.check(tenantId, path).catch((error: unknown) => {
@@ -43,6 +40,30 @@ export async function checkRepositoryFolder(access: Pick<FolderAccess, "check">,
     }
   }
   return folder;
+}
+
+/** Returns the git directory of a folder and the common one. @throws GatewayError INVALID_STATE if the repository is unsuitable */
+async function gitFoldersOf(folder: string): Promise<[gitDir: string, commonDir: string]> {
+  const usual = join(folder, ".git");
+  const found = await Promise.all(DECIDING.map((path) => stat(join(usual, path)).catch(() => null)));
+  const stamp = found.every((stats) => stats === null || isSettled(stats)) ? found.map((stats) => stats && stampOf(stats)).join() : null;
+  if (suitable.use(folder) === stamp) return [usual, usual];
+  const git = Git.outside(folder);
+  // In a bare repository, git prints the other facts and then fails for the last one.
+  const [{ output, lines }, promisors] = await Promise.all([
+    git.run(["rev-parse", "--path-format=absolute", ...FACTS, "--show-toplevel"]),
+    git.run(["config", "--get-regexp", "^(extensions\\.partialclone|remote\\..*\\.promisor)$"]),
+  ]);
+  const [isShallow, format, hasFiles, gitDir = "", commonDir = "", top] = output.toString().split("\n");
+  if (commonDir === "") throw unsuitable(failureCause(lines));
+  if ((hasFiles === "true" ? top : gitDir) !== folder || (top !== "" && top !== folder)) {
+    throw unsuitable("The folder is not the top folder of its repository. Register the folder that git rev-parse --show-toplevel prints.");
+  }
+  if (format !== "sha1") throw unsuitable("The repository uses SHA-256, and the gateway supports only SHA-1.");
+  if (isShallow === "true") throw unsuitable("The repository is a shallow clone. Run git fetch --unshallow in it.");
+  if (promisors.exitCode === 0) throw unsuitable("The repository is a partial clone, which lacks objects. Clone it without --filter.");
+  if (stamp !== null && gitDir === usual && commonDir === usual) suitable.set(folder, stamp);
+  return [gitDir, commonDir];
 }
 
 function failureCause(lines: readonly string[]): string {

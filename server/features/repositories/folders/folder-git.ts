@@ -19,6 +19,8 @@ const PASSIVE: readonly Setting[] = [
   ["log.showSignature", "false"],
   ["merge.verifySignatures", "false"],
 ];
+/** Commands that use neither filters nor ignore rules, so that those of the folder need not be looked up. */
+const WITHOUT_FILES = new Set(["for-each-ref", "merge-base", "rev-list", "rev-parse", "show-ref", "symbolic-ref"]);
 
 /**
  * Returns git on a user's folder. It runs none of the folder's hooks, filters and monitors, and commands that only read leave it unchanged.
@@ -27,10 +29,10 @@ const PASSIVE: readonly Setting[] = [
 export function folderGit(folder: string): Git {
   let settings: Promise<Setting[]> | undefined;
   const start = async (command: Command) => {
-    settings ??= settingsOf(folder);
+    if (!WITHOUT_FILES.has(command.args[0] ?? "")) settings ??= settingsOf(folder);
     const env = { ...command.env };
     let count = Number(env["GIT_CONFIG_COUNT"] ?? 0);
-    for (const [key, value] of await settings) {
+    for (const [key, value] of (await settings) ?? PASSIVE) {
       env[`GIT_CONFIG_KEY_${count}`] = key;
       env[`GIT_CONFIG_VALUE_${count++}`] = value;
     }
