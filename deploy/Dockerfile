@@ -25,16 +25,16 @@ WORKDIR /opt/diminuendo
 COPY --from=build /source/node_modules node_modules
 COPY --from=build /source/package.json /source/LICENSE ./
 COPY --from=build /source/clients/cli/diminuendo.js clients/cli/
+COPY --from=build /source/scripts/start.sh scripts/
 COPY --from=build /source/dist dist
 
 # The user node, as a number, so that Kubernetes can verify that it is not root.
 USER 1000:1000
 WORKDIR /data
 ENV NODE_ENV=production DATA_DIR=/data
-# These save memory.
-ENV NODE_OPTIONS=--max-semi-space-size=4 MALLOC_ARENA_MAX=2 MALLOC_MMAP_THRESHOLD_=1048576 MALLOC_TRIM_THRESHOLD_=1048576
 EXPOSE 8080
 HEALTHCHECK --interval=5s --timeout=5s --start-period=60s \
   CMD ["node", "-e", "fetch(`http://127.0.0.1:${process.env.PORT || 8080}/ready`).then(({ ok }) => process.exit(ok ? 0 : 1))"]
 ENTRYPOINT ["tini", "--"]
-CMD ["diminuendo", "start"]
+# The script sets what saves memory in a gateway. As variables of the image, these would replace the settings of Concordance.
+CMD ["sh", "/opt/diminuendo/scripts/start.sh", "/usr/local/bin/diminuendo", "start"]

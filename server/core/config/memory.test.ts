@@ -3,18 +3,18 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { ALLOCATOR, HEAP_FLAGS, heapFlagsBeside } from "./memory.ts";
 
-test.each([
-  ["deploy/diminuendo.service", HEAP_FLAGS],
-  // `NODE_OPTIONS` permits only the first flag.
-  ["deploy/Dockerfile", HEAP_FLAGS.slice(0, 1)],
-])("%s starts the gateway with the memory settings", (path, flags) => {
-  const text = readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
-  for (const setting of [...flags, ...Object.entries(ALLOCATOR).map((pair) => pair.join("="))]) expect(text).toContain(setting);
+const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
+
+test("the systemd unit has the memory settings", () => {
+  const unit = read("deploy/diminuendo.service");
+  for (const setting of [...HEAP_FLAGS, ...Object.entries(ALLOCATOR).map((pair) => pair.join("="))]) expect(unit).toContain(setting);
 });
 
-test("npm start has the memory settings, and those of the user take precedence", () => {
-  const { scripts } = JSON.parse(readFileSync(new URL("../../../package.json", import.meta.url), "utf8")) as { scripts: { start: string } };
-  const script = `node() { echo "$MALLOC_ARENA_MAX $MALLOC_MMAP_THRESHOLD_ $MALLOC_TRIM_THRESHOLD_" $NODE_OPTIONS "$1"; }; ${scripts.start}`;
+test("npm start and the image have the memory settings, and those of the user take precedence", () => {
+  expect(read("package.json")).toMatch(/"start": .*sh scripts\/start\.sh /);
+  expect(read("deploy/Dockerfile")).toMatch(/^CMD .*scripts\/start\.sh/m);
+  const printing = 'echo "$MALLOC_ARENA_MAX $MALLOC_MMAP_THRESHOLD_ $MALLOC_TRIM_THRESHOLD_" $NODE_OPTIONS';
+  const script = read("scripts/start.sh").replace("exec node", printing);
   const started = (env: NodeJS.ProcessEnv) => execFileSync("/bin/sh", ["-c", script], { env }).toString().trim().split(" ");
   expect(started({})).toEqual([...Object.values(ALLOCATOR), ...HEAP_FLAGS]);
   const own = { MALLOC_ARENA_MAX: "8", MALLOC_MMAP_THRESHOLD_: "1", MALLOC_TRIM_THRESHOLD_: "2", NODE_OPTIONS: "--max-semi-space-size=32" };

@@ -1,5 +1,5 @@
 /*
- * Settings of the gateway and its agent host that only work when a process starts. `npm start` and `deploy/` repeat them.
+ * Settings of the gateway and its agent host that only work when a process starts. `scripts/start.sh` and the unit repeat them.
  */
 
 /**
