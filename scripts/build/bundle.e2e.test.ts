@@ -54,7 +54,7 @@ test("the gateway starts from files of one byte per character, which import no p
     expect(code.includes(pathToFileURL(ROOT).href)).toBe(false);
     const { sources } = JSON.parse(await readFile(new URL(`${file}.map`, GATEWAY.folder), "utf8")) as { sources: string[] };
     expect(
-      sources.filter((path) => /node_modules\/(zod|yaml)\//.test(path)),
+      sources.filter((path) => /node_modules\/(zod|yaml|ajv|semver)\//.test(path)),
       "Load large libraries at their first use",
     ).toEqual([]);
   }

@@ -9,6 +9,8 @@ import { type Bundle, fileOf, ROOT, relocate, tuned } from "./bundles.ts";
 
 /** Native modules, and optional ones that are not installed. */
 const EXTERNAL = ["better-sqlite3", "bufferutil", "utf-8-validate"];
+/** Parts of Fastify for schemas and for tests, which the gateway never loads. */
+const UNUSED = ["@fastify/ajv-compiler", "@fastify/fast-json-stringify-compiler", "light-my-request"];
 const PACKAGE = /^.*\/node_modules\/(@[^/]+\/)?[^/]+\//;
 const TRACES = "packages/bundle/stack-traces.js";
 const BUILDERS = [TRACES, "scripts/build/bundle.ts", "scripts/build/bundles.ts"];
@@ -107,7 +109,8 @@ async function combine(
     input: paths.map((path) => join(ROOT, path)),
     platform: "node",
     external: (name, importer = "") =>
-      EXTERNAL.includes(name) || (/^[@a-z]/.test(name) && !PACKAGE.test(importer.replace(ROOT, "/")) && !bundle.packages.test(name)),
+      [...EXTERNAL, ...UNUSED].includes(name) ||
+      (/^[@a-z]/.test(name) && !PACKAGE.test(importer.replace(ROOT, "/")) && !bundle.packages.test(name)),
     plugins: [{ name: "sources", transform, renderChunk: (code) => ({ code: requireBuiltins(code), map: null }) }],
     checks: { pluginTimings: false, ineffectiveDynamicImport: false },
     output: {

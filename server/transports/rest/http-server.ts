@@ -201,7 +201,8 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
 function addRoute(app: FastifyInstance, row: RouteRow, states: RequestStates, options: HttpServerOptions): void {
   const { pipeline, access, limits, proxies, metrics } = options;
   app.route({
-    method: row.method as "GET",
+    // Fastify would add a second route for HEAD, which slows the start.
+    method: row.method === "GET" ? ["GET", "HEAD"] : (row.method as "POST"),
     url: row.path,
     ...(row.authenticated ? { bodyLimit: LIMITS.frameBytes } : {}),
     onRequest: async (request, reply) => {

@@ -1,4 +1,4 @@
-import { type ClientHttp2Session, type ClientHttp2Stream, connect, type IncomingHttpHeaders } from "node:http2";
+import type { ClientHttp2Session, ClientHttp2Stream, IncomingHttpHeaders } from "node:http2";
 import { Duplex, finished, type Readable, type Writable } from "node:stream";
 import { parsedRecord } from "../../../core/util/json.ts";
 import { workGuard } from "../../../core/util/work-guard.ts";
@@ -27,7 +27,8 @@ export class RunnerConnection {
   constructor({ stdin, stdout }: Pick<RunningProcess, "stdin" | "stdout">) {
     this.closed = this.#closing.promise;
     const pipes = joinPipes(stdin, stdout, () => this.close("its runner has exited"));
-    this.#session = connect("http://runner", {
+    // An import would load the module at each start of a gateway.
+    this.#session = process.getBuiltinModule("node:http2").connect("http://runner", {
       createConnection: () => pipes,
       settings: { enablePush: false, initialWindowSize: STREAM_WINDOW },
       maxSessionMemory: MAX_SESSION_MEMORY,
