@@ -16,6 +16,7 @@ const MEBIBYTE = 2 ** 20;
 
 const ACP_ENTRY = { runtime: "acp", command: "sh" } as const;
 const CONTAINER = "bwrap --unshare-all --ro-bind / / --proc /proc --dev /dev --bind {workspace} {workspace}";
+const LAUNCHERS = [testIsolation().launcher, { kind: "command", words: `${CONTAINER} {node} {runner}`.split(" ") } as const];
 
 function startStreaming({ sandbox, workspace }: TestSandbox, script: string, command = "/bin/sh") {
   return sandbox.start({ command, args: ["-c", script], cwd: workspace, env: {}, shell: false, isStreaming: true });
@@ -50,19 +51,16 @@ test("a program has its pipes, its exit status and the error of its start", asyn
   await expect(failure("a\0b")).rejects.toMatchObject({ code: "EINVAL" });
 });
 
-test.each([testIsolation().launcher, { kind: "command", words: `${CONTAINER} {node} {runner}`.split(" ") } as const])(
-  "with $kind, the output of one streaming program bypasses the runner, and arrives whole",
-  async (launcher) => {
-    const box = await testSandbox({ entry: ACP_ENTRY, parts: [], isolation: { launcher } });
-    await expect(startStreaming(box, "", "missing")).rejects.toMatchObject({ code: "ENOENT" });
-    expect((await box.run("kill -TERM -1; find /dev/shm -type s")).stdout).toBe("");
-    expect(await box.sandbox.processes()).toEqual([]);
-    const first = await startStreaming(box, "read line; kill -STOP $PPID; head -c 3000000 /dev/zero; exec >&-; read line");
-    expect(await text((await startStreaming(box, "echo second")).stdout)).toBe("second\n");
-    first.stdin.write("\n");
-    expect(await buffer(first.stdout)).toHaveLength(3_000_000);
-  },
-);
+test.each(LAUNCHERS)("with $kind, the output of one streaming program bypasses the runner, and arrives whole", async (launcher) => {
+  const box = await testSandbox({ entry: ACP_ENTRY, parts: [], isolation: { launcher } });
+  await expect(startStreaming(box, "", "missing")).rejects.toMatchObject({ code: "ENOENT" });
+  expect((await box.run("kill -TERM -1; find /dev/shm -type s")).stdout).toBe("");
+  expect(await box.sandbox.processes()).toEqual([]);
+  const first = await startStreaming(box, "read line; kill -STOP $PPID; head -c 3000000 /dev/zero; exec >&-; read line");
+  expect(await text((await startStreaming(box, "echo second")).stdout)).toBe("second\n");
+  first.stdin.write("\n");
+  expect(await buffer(first.stdout)).toHaveLength(3_000_000);
+});
 
 test("without a bypass, the output of a streaming program passes the runner", async () => {
   const launcher = { kind: "command", words: `${CONTAINER} --remount-ro /dev {node} {runner}`.split(" ") } as const;
@@ -136,8 +134,9 @@ test("two sandboxes listen on the same port, and pass connections out", async ()
   await Promise.all(answers);
 });
 
-test("a program's port is found beside the listeners and connections of the runner", async () => {
-  const { sandbox, start } = await testSandbox({ parts: [recorder((open) => open.listen(4000, () => undefined))] });
+test.each(LAUNCHERS)("with $kind, a program's port is found beside the listeners and connections of the runner", async (launcher) => {
+  const parts = [recorder((open) => open.listen(4000, () => undefined))];
+  const { sandbox, start } = await testSandbox({ parts, isolation: { launcher } });
   const { ports } = sandbox as RunnerSandbox;
   const program = await start(
     `node -e 'net.connect(4000, "127.0.0.1", console.log); process.stdin.once("data", () => net.createServer().listen(5000, console.log))'`,

@@ -128,7 +128,7 @@ export class SandboxRun {
     if (this.#isClosed) throw sandboxEnded();
     const runner = new RunnerClient(connection, () => this.#killProcesses());
     await runner.hello(id);
-    await launched.locate();
+    runner.watchNetworkOf(await launched.locate());
     return { runner, home: home.path, launched };
   }
 

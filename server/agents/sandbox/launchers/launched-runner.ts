@@ -56,13 +56,17 @@ export class LaunchedRunner {
   /**
    * Finds the first process of the sandbox, which a container engine does not start as a descendant of the launcher. Call it before the
    * first program starts, while the runner can be trusted. Finds nothing in a virtual machine.
+   *
+   * @returns the ID of a process in the runner's network
    */
-  async locate(): Promise<void> {
-    const id = await (this.#isBubblewrap ? childOf(this.launcher.pid) : firstOfContainer(`sandbox ${this.#plan.id}`));
-    if (id === undefined) return;
+  async locate(): Promise<number | undefined> {
+    const inside = await (this.#isBubblewrap ? childOf(this.launcher.pid) : withTitle(`sandbox ${this.#plan.id}`));
+    if (inside === undefined) return undefined;
+    const id = this.#isBubblewrap ? inside : await firstOfContainer(inside);
     this.#root = await processRow(id);
     // The guard finds the launcher's descendants by itself.
     if (!this.#isBubblewrap && id !== this.launcher.pid && this.#root?.session === id) this.#unwatch = workGuard()?.watch(id);
+    return inside;
   }
 
   /** Kills every process of the sandbox, without the runner's help. Never rejects. */
@@ -87,10 +91,13 @@ async function childOf(parent: number): Promise<number | undefined> {
   return listed > 0 ? listed : findProcess(async (id) => (await processRow(id))?.parent === parent);
 }
 
+function withTitle(title: string): Promise<number | undefined> {
+  return findProcess(async (id) => (await readProcAsync(`${id}/cmdline`)).split("\0")[0] === title);
+}
+
 /** Returns the runner's earliest ancestor in its own PID namespace, such as an init process; else the runner. */
-async function firstOfContainer(title: string): Promise<number | undefined> {
-  let first = await findProcess(async (id) => (await readProcAsync(`${id}/cmdline`)).split("\0")[0] === title);
-  if (first === undefined) return undefined;
+async function firstOfContainer(runner: number): Promise<number> {
+  let first = runner;
   const depth = await namespaceDepthOf(first);
   if (depth <= (await namespaceDepthOf(process.pid))) return first;
   for (const ancestor of await ancestorsOf(first)) {

@@ -3,8 +3,10 @@ import type { ClientHttp2Stream } from "node:http2";
 import { connect, type Socket } from "node:net";
 import { Duplex } from "node:stream";
 import { waitAtMost } from "../../../../packages/async/timeout.ts";
+import type { SocketTable } from "../../../../packages/network/tcp-sockets.ts";
 import { OwnPorts } from "../../process/own-ports.ts";
 import type { Command, ExitStatus, RunningProcess } from "../../process/process-group.ts";
+import { readProc } from "../../process/process-table.ts";
 import type { SandboxProcess } from "../../process/sandbox.ts";
 import type { Parser, RunnerConnection } from "./runner-connection.ts";
 import { parseExitStatus, parseInodes, parsePort, parseProcesses, parseProcessId, parseSocketTable } from "./runner-replies.ts";
@@ -20,7 +22,7 @@ const KILLED: ExitStatus = { exitCode: null, signal: "SIGKILL" };
 export class RunnerClient {
   /** Its requests have no time limit: looking at a busy sandbox must not end it. */
   readonly ports = new OwnPorts({
-    socketTable: () => this.#ask("socketTable", {}, parseSocketTable),
+    socketTable: () => this.#socketTable(),
     ownSockets: (sockets) => this.#ask("ownSockets", { inodes: sockets.map(({ id }) => id) }, parseInodes),
     connect: async (port) => {
       const stream = this.#connection.request(`/connect/${port}`);
@@ -34,6 +36,12 @@ export class RunnerClient {
   #started = 0;
   /** Set until a program uses it. */
   #bypass: Socket | undefined;
+  /** ID of a process in the sandbox's network; undefined if this machine has none. */
+  #networkPid: number | undefined;
+  /** Number of ports on which the runner listens. */
+  #listeners = 0;
+  /** Whether the last socket table had further listeners. */
+  #hasOtherListeners = false;
 
   /** @param stopped resolves when the processes of the sandbox have exited, after the connection has closed */
   constructor(connection: RunnerConnection, stopped: () => Promise<void>, replyMs = REPLY_MS) {
@@ -64,6 +72,19 @@ export class RunnerClient {
     if (socket.read(1) === null) socket.destroy();
     else this.#bypass = socket;
     void this.#connection.closed.then(() => this.#bypass?.destroy());
+  }
+
+  /** Lets `ports` read the counters of the sandbox's network through one of its processes, which does not wake the runner. */
+  watchNetworkOf(pid: number | undefined): void {
+    this.#networkPid = pid;
+  }
+
+  async #socketTable(): Promise<SocketTable> {
+    // The kernel takes milliseconds for each table, however short. Counters can be off while connections close, so they never hide a known port.
+    if (!this.#hasOtherListeners && this.#networkPid !== undefined && unconnectedSockets(this.#networkPid) === this.#listeners) return "";
+    const table = await this.#ask("socketTable", {}, parseSocketTable);
+    this.#hasOtherListeners = table.split("\n", this.#listeners + 1).filter(Boolean).length > this.#listeners;
+    return table;
   }
 
   /** @throws NodeJS.ErrnoException if the program cannot be started */
@@ -115,6 +136,7 @@ export class RunnerClient {
   /** See `OpenSandbox`. @throws NodeJS.ErrnoException if the port is not available */
   async listen(wanted: number, accept: (connection: Duplex) => void): Promise<number> {
     const port = await this.#call("listen", { port: wanted }, parsePort);
+    this.#listeners++;
     this.#accept(port, accept).catch(() => this.#connection.close("a connection could not be accepted"));
     return port;
   }
@@ -148,6 +170,14 @@ export class RunnerClient {
     const stream = connection.request(`/${name}`, body);
     return connection.response(stream).then(() => connection.reply(stream, parse));
   }
+}
+
+/** Counts the TCP sockets in the network of a process that listen, or whose connection is opening or closing. NaN if that is unknown. */
+function unconnectedSockets(pid: number): number {
+  const counters = ["snmp", "sockstat", "sockstat6"].map((name) => readProc(`${pid}/net/${name}`)).join("");
+  const [names = [], values = []] = (counters.match(/^Tcp: .*/gm) ?? []).map((line) => line.split(" "));
+  const inUse = [...counters.matchAll(/^TCP6?: inuse (\d+)/gm)].reduce((sum, [, count]) => sum + Number(count), 0);
+  return inUse - Number(values[names.indexOf("CurrEstab")]);
 }
 
 /**

@@ -33,8 +33,6 @@ const pipes = new Map();
 const programs = new Map();
 /** @type {Map<string, { sockets: import("node:net").Socket[], streams: Stream[] }>} Connections and requests that wait for each other, by port. */
 const listeners = new Map();
-/** Whether the last socket table had more listeners than those of this process. */
-let hasOtherListeners = false;
 /** @type {import("node:net").Server | undefined} Accepts the connection of the bypass, until the first program starts. */
 let bypassServer;
 /** @type {import("node:child_process").ChildProcess | undefined} Copies the output of one program to the client. */
@@ -75,11 +73,8 @@ const CALLS = {
   },
 
   socketTable() {
-    // The kernel takes milliseconds for each table, however short. Counters can be off while connections close, so they never hide a known port.
-    if (!hasOtherListeners && listeners.size > 0 && unconnectedSockets() === listeners.size) return { table: "" };
     const lines = ["tcp", "tcp6"].flatMap((name) => attempt(() => readFileSync(`/proc/net/${name}`, "utf8"), "").split("\n"));
     const listening = lines.filter((line) => line.includes(" 0A "));
-    hasOtherListeners = listening.length > listeners.size;
     return { table: listening.length > MAX_LISTENERS ? "" : listening.join("\n") };
   },
 
@@ -207,14 +202,6 @@ function relay({ sockets, streams }) {
   socket.pipe(stream).pipe(socket);
   stream.on("close", () => socket.destroySoon());
   socket.on("close", (hadError) => (hadError ? stream.destroy() : stream.resume().end()));
-}
-
-/** Counts the TCP sockets of this network that listen, or whose connection is opening or closing. NaN if the kernel does not report that. */
-function unconnectedSockets() {
-  const counters = ["snmp", "sockstat", "sockstat6"].map((name) => attempt(() => readFileSync(`/proc/net/${name}`, "utf8"), "")).join("");
-  const [names = [], values = []] = (counters.match(/^Tcp: .*/gm) ?? []).map((line) => line.split(" "));
-  const inUse = [...counters.matchAll(/^TCP6?: inuse (\d+)/gm)].reduce((sum, [, count]) => sum + Number(count), 0);
-  return inUse - Number(values[names.indexOf("CurrEstab")]);
 }
 
 /** Lists the running programs and their descendants. A launcher may leave other processes visible. */
