@@ -5,7 +5,7 @@ import { isRoutine } from "./routine-entries.ts";
 
 /** Delay before new entries are read, so that those of one request are read together, in ms. */
 const SOON_MS = 20;
-/** Minimum time between two readings of the entries that every turn adds, in ms. A reading costs about as much as a turn. */
+/** Minimum time between two readings of routine entries, in ms. A reading costs about as much as a turn. */
 const ROUTINE_MS = 250;
 /** Interval of looks for entries that their gateway has not read, although it was not reported as gone, in ms. */
 const REVIEW_MS = 30_000;

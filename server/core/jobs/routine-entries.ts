@@ -1,9 +1,15 @@
 import type { JournalData } from "../../../generated/gateway/types.ts";
 import type { StoredEntry } from "../storage/journal-entry.ts";
 
-const ROUTINE = new Set<string>(["turn.started", "turn.completed", "credits.spent"] satisfies (keyof JournalData)[]);
+const ROUTINE = new Set<string>([
+  "session.created",
+  "session.updated",
+  "turn.started",
+  "turn.completed",
+  "credits.spent",
+] satisfies (keyof JournalData)[]);
 
-/** Whether entries of a type are among those that every turn adds to the journal. */
+/** Whether entries of a type are among those that every session or turn adds to the journal. */
 export function isRoutine(type: string): boolean {
   return ROUTINE.has(type);
 }

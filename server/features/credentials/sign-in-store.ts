@@ -6,6 +6,7 @@ import type { Person } from "../../core/request/membership.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { syncUpTo } from "../../core/util/files.ts";
+import { isMissing } from "../../files/workspace/direct-call.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 
 /** The stored sign-in of an agent. */
@@ -74,6 +75,7 @@ export class SignInStore {
   /** Returns all folders, oldest first, including those that a crash has left. */
   async #folders(owner: Person | null): Promise<(StoredSignIn & { readonly isComplete: boolean })[]> {
     const root = this.#rootOf(owner);
+    if (await isMissing(this.#layout.hasLocalFiles, root)) return [];
     const found = ((await readdir(root).catch(nullIfMissing)) ?? []).flatMap((name) => {
       const [, agentType, time, suffix] = FOLDER_NAME.exec(name) ?? [];
       return agentType === undefined

@@ -1,11 +1,10 @@
-import { access } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Config } from "../../core/config/environment.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { ALONE, type Gateways } from "../../core/util/gateways.ts";
-import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
+import { isMissing } from "../../files/workspace/direct-call.ts";
 import { CallGate } from "./call-gate.ts";
 import type { OwnConcordance } from "./concordance-store/own-concordance.ts";
 import { inTime, unavailable } from "./config-errors.ts";
@@ -56,7 +55,7 @@ export class ConfigStore {
   /** Returns false if the store has not been created yet, and therefore has no entries. */
   async mayHaveEntries(): Promise<boolean> {
     if (this.#opening !== null || !this.#isEmbedded) return true;
-    return (await access(this.#ownFolder).catch(nullIfMissing)) !== null;
+    return !(await isMissing(true, this.#ownFolder));
   }
 
   /**

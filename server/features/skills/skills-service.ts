@@ -1,10 +1,9 @@
-import { access } from "node:fs/promises";
 import type { Skill } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { checkPreconditions, found, isWriteConflict, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import type { Queue } from "../../core/util/queues.ts";
-import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
+import { isMissing } from "../../files/workspace/direct-call.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import type { TenantConfiguration } from "../settings/tenant-configuration.ts";
 import { SkillArchives } from "./skill-archives.ts";
@@ -140,7 +139,8 @@ export class SkillsService {
 
   /** Returns the skills that are enabled in a scope. Does not need the configuration store if the tenant has no skills. */
   async enabledIn(tenantId: string, scope: Scope): Promise<readonly SkillRecord[]> {
-    if ((await access(this.#options.layout.skills(tenantId)).catch(nullIfMissing)) === null) return [];
+    const { layout } = this.#options;
+    if (await isMissing(layout.hasLocalFiles, layout.skills(tenantId))) return [];
     const tenant = await this.#tenant(tenantId);
     const skills = await new SkillStore(tenant, tenantId).all();
     return (await seenFrom(tenant, tenantId, scope, skills)).filter(({ enabled }) => enabled);

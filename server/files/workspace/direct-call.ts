@@ -1,4 +1,7 @@
+import { statSync } from "node:fs";
+import { stat } from "node:fs/promises";
 import { DirectWrites } from "../../core/storage/wal/pacing.ts";
+import { nullIfMissing } from "./workspace-path.ts";
 
 /** Shared by all sessions, because their folders are on the same disk. */
 const disk = new DirectWrites();
@@ -17,4 +20,10 @@ export async function directOrPooled<Result>(mayBlock: boolean, direct: () => Re
   } finally {
     disk.record(start, performance.now());
   }
+}
+
+/** Returns whether a path is missing. Unlike a call that fails, it creates no error with a stack trace. */
+export async function isMissing(mayBlock: boolean, path: string): Promise<boolean> {
+  const direct = () => statSync(path, { throwIfNoEntry: false }) ?? null;
+  return (await directOrPooled(mayBlock, direct, () => stat(path).catch(nullIfMissing))) === null;
 }

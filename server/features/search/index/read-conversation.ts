@@ -41,7 +41,7 @@ const SAVED = "SELECT json FROM events WHERE seq > ? AND seq <= ? AND type IN ('
 
 /** Reads where the index continues in a conversation, without any messages. */
 export function readPosition(session: OpenDatabase, afterSeq: number, resumeSeq: number | null): Reading {
-  const keptSeq = session.statement(KEPT).pluck().get(afterSeq) as number;
+  const keptSeq = afterSeq === 0 ? 0 : (session.statement(KEPT).pluck().get(afterSeq) as number);
   const lastSeq = (session.statement("SELECT last_seq FROM session").pluck().get() as number | undefined) ?? 0;
   return { keptSeq, readSeq: keptSeq, resumeSeq: keptSeq === afterSeq ? resumeSeq : null, messages: [], hasMore: true, lastSeq };
 }
