@@ -18,7 +18,7 @@ import { BASELINE_COMMIT, installCommit } from "./whole/baseline.ts";
  */
 
 const ROWS = fileURLToPath(new URL("rows/", import.meta.url));
-/** Row that works in memory if there is room. A disk can take minutes to remove its 340,000 files, and is slower afterwards. */
+/** Row that works in memory if there is room. A disk can take minutes to remove its 270,000 files, and is slower afterwards. */
 const IN_MEMORY = { row: "large-repository", folder: "/dev/shm", bytes: 3 * 2 ** 30 };
 
 const { rows, baseline, json, minutes, tiny } = await readOptions().catch((error: Error) => exitWithUsage(error.message));

@@ -9,7 +9,6 @@ import { ScriptedModel } from "../../verify-agents/model/scripted-model.ts";
 import { AGENTS } from "../../verify-agents/rig/agents.ts";
 import { isIsolated } from "../../verify-agents/rig/isolation.ts";
 import { callRest, GatewayClient } from "../gateway-client.ts";
-import { CHECKOUT } from "../gateway-process.ts";
 import { inTemporaryFolder } from "../processes.ts";
 import { type Figure, progress, report } from "../result.ts";
 import { alternate, compare, forAllSystems, type Lineup, type Sample } from "../whole/compare.ts";
@@ -51,7 +50,7 @@ const { entry } = AGENTS.claude((await ScriptedModel.start()).url);
 const figures = await inTemporaryFolder(async (folder) => {
   const [origin, home] = [join(folder, "origin"), join(folder, "home")];
   await Promise.all([generateRepository(origin, FILES), mkdir(home)]);
-  return withAndWithoutSandbox(entry, [CHECKOUT], (gateways) => measure(gateways, origin, home), KEYS);
+  return withAndWithoutSandbox(entry, (gateways) => measure(gateways, origin, home), KEYS);
 });
 report({ row: "claude-code", figures });
 process.exit(0);
@@ -74,10 +73,7 @@ async function measure(gateways: Lineup<MeasuredGateway>, origin: string, home: 
     ...compare([plain, baseline, alone], [{ ...first, name: "the same without preparation", beside }, later]),
   ];
   if (sandboxed === undefined) return figures;
-  return [
-    ...figures,
-    ...compare([sandboxed, undefined, alone], [{ ...first, name: "in a sandbox: Send to first text, wall time" }, later]),
-  ];
+  return [...figures, ...compare([sandboxed, baseline, alone], [{ ...first, name: "in a sandbox: Send to first text, wall time" }, later])];
 }
 
 /** Returns the conversations of a gateway, after a first one, which pays for the mirror and the start of the agent host. */

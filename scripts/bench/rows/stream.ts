@@ -1,4 +1,3 @@
-import { CHECKOUT } from "../gateway-process.ts";
 import { inTemporaryFolder, Program } from "../processes.ts";
 import { type Figure, progress, report } from "../result.ts";
 import { alternate, compare, forAllSystems, type Lineup } from "../whole/compare.ts";
@@ -10,9 +9,7 @@ import { AGENTS, StreamLoad } from "../whole/stream-load.ts";
  * Measures agents that stream text and tool calls to their watchers, through the gateway and through `floor.ts`.
  */
 
-const figures = await inTemporaryFolder((folder) =>
-  withAndWithoutSandbox(SHELL_AGENT, [CHECKOUT], (gateways) => measure(gateways, folder)),
-);
+const figures = await inTemporaryFolder((folder) => withAndWithoutSandbox(SHELL_AGENT, (gateways) => measure(gateways, folder)));
 report({ row: "stream", figures });
 process.exit(0);
 
@@ -37,7 +34,7 @@ async function measure(gateways: Lineup<MeasuredGateway>, folder: string): Promi
   );
   if (sandboxed === undefined) return plain;
   const inSandbox = compare(
-    [sandboxed, undefined, ours],
+    [sandboxed, baseline, ours],
     [{ key: "cpu", name: "in a sandbox: CPU time per piece", unit: "µs", beside: { name: "no sandbox", maxRatio: 1.3 } }],
   );
   return [...plain, ...inSandbox];

@@ -59,28 +59,21 @@ export function withGateway<T>(
   });
 }
 
-/** Runs a measurement with a gateway of each checkout. All run at the same time, so that their loads can alternate. */
-export function withCheckouts<T>(
-  measure: (gateways: Lineup<MeasuredGateway>) => Promise<T>,
-  environment?: Environment,
-  checkouts = CHECKOUTS,
-): Promise<T> {
-  if (checkouts.length === 0) return measure([]);
-  const [checkout, ...rest] = checkouts;
-  const withRest = (first?: MeasuredGateway) => withCheckouts((others) => measure([first, ...others]), environment, rest);
-  return checkout === undefined ? withRest() : withGateway(checkout, withRest, environment);
+/** Runs a measurement with a gateway of each of `CHECKOUTS`. Both run at the same time, so that their loads can alternate. */
+export function withCheckouts<T>(measure: (gateways: Lineup<MeasuredGateway>) => Promise<T>, environment?: Environment): Promise<T> {
+  const withBaseline = (ours: MeasuredGateway) =>
+    BASELINE === undefined ? measure([ours, undefined]) : withGateway(BASELINE, (baseline) => measure([ours, baseline]), environment);
+  return withGateway(CHECKOUT, withBaseline, environment);
 }
 
 /**
- * Runs a measurement with the gateways of `CHECKOUTS` without a sandbox, followed by those with one. If this machine has no sandboxes,
- * the latter are absent, and a further figure reports the reason.
+ * Runs a measurement with three gateways: those of `CHECKOUTS` without a sandbox, and that of this checkout with one. If this machine has
+ * no sandboxes, the last is undefined, and a further figure reports the reason.
  *
  * @param entry the gateways' agent, whose type is `measured`
- * @param inSandbox checkouts of the gateways with a sandbox
  */
 export function withAndWithoutSandbox(
   entry: Omit<AcpAgent, "runtime">,
-  inSandbox: Lineup<string>,
   measure: (gateways: Lineup<MeasuredGateway>) => Promise<Figure[]>,
   environment: Environment = {},
 ): Promise<Figure[]> {
@@ -89,8 +82,8 @@ export function withAndWithoutSandbox(
     await writeFile(env.AGENTS_FILE, JSON.stringify({ measured: { runtime: "acp", ...entry } }));
     const problem = sandboxProblem();
     return withCheckouts(async (plain) => {
-      if (problem !== null) return [...(await measure(plain)), notMeasured("in a sandbox", problem)];
-      return withCheckouts((sandboxed) => measure([...plain, ...sandboxed]), { ...env, SANDBOX: "required" }, inSandbox);
+      if (problem !== null) return [...(await measure([...plain, undefined])), notMeasured("in a sandbox", problem)];
+      return withGateway(CHECKOUT, (sandboxed) => measure([...plain, sandboxed]), { ...env, SANDBOX: "required" });
     }, env);
   });
 }

@@ -9,7 +9,7 @@ import { inTemporaryFolder } from "../processes.ts";
 import { type Figure, progress } from "../result.ts";
 import { alternate, compare, forAllSystems, type Lineup, type Sample } from "./compare.ts";
 import { joinSession } from "./echo-load.ts";
-import { CHECKOUTS, type MeasuredGateway, SHELL_AGENT, withAndWithoutSandbox } from "./gateway.ts";
+import { type MeasuredGateway, SHELL_AGENT, withAndWithoutSandbox } from "./gateway.ts";
 import { generateRepository, git, registerRepository, WARM_UP_BRANCH } from "./repository.ts";
 import { rounds, size } from "./settings.ts";
 import { BRIEFLY, cpuTimeWithSandboxes, settle } from "./usage.ts";
@@ -50,13 +50,17 @@ export function measureRepository(plan: RepositoryPlan): Promise<Figure[]> {
     await generateRepository(origin, plan.files);
     const bare = await plainGit(origin, join(folder, "worktrees"));
     progress("starting gateways");
-    return withAndWithoutSandbox(SHELL_AGENT, CHECKOUTS, async (gateways) =>
+    return withAndWithoutSandbox(SHELL_AGENT, async (gateways) =>
       measure(plan, [bare, ...(await forAllSystems(gateways, (gateway) => gatewayWith(origin, gateway)))]),
     );
   });
 }
 
-/** Removes no checkout before the end, because a file system is slower after many deletions. */
+/**
+ * Removes no checkout before the end, because a file system is slower after many deletions.
+ *
+ * @param systems plain git, this checkout, the baseline, and this checkout with a sandbox
+ */
 async function measure(plan: RepositoryPlan, systems: Lineup<System>): Promise<Figure[]> {
   const first = await alternate(plan.sessions, systems, firstTurn);
   progress("later turns");
@@ -66,7 +70,7 @@ async function measure(plan: RepositoryPlan, systems: Lineup<System>): Promise<F
   const worktree = "`git worktree add`";
   const figuresAt = (index: number, prefix: string) => [
     ...compare(
-      [first[index], first[index + 1], first[0]],
+      [first[index], first[2], first[0]],
       [
         { key: "cpu", name: `${prefix}: first turn, CPU time`, unit: "ms", maxRatio: 0.4, beside: { name: worktree, maxRatio: 1.5 } },
         { key: "wall", name: "the same, wall time", unit: "ms", beside: { name: worktree } },
@@ -74,7 +78,7 @@ async function measure(plan: RepositoryPlan, systems: Lineup<System>): Promise<F
       ],
     ),
     ...compare(
-      [later[index], later[index + 1], later[0]],
+      [later[index], later[2], later[0]],
       [
         {
           key: "cpu",
