@@ -19,7 +19,7 @@ const ENTRIES = { index: "clients/typescript/src/index.ts", view: "clients/types
 const TSC = join(CHECKOUT, "node_modules/typescript/bin/tsc");
 const COMPILER_OPTIONS = { module: "nodenext", target: "es2024", lib: ["es2024", "dom"], types: [], strict: true, noEmit: true };
 
-test.each(await releasesWith("sdk.md"))("programs written for the SDK of %s compile and run", async (version) => {
+test("programs written for the released SDKs compile and run", async () => {
   const gateway = await startGateway(CHECKOUT, await temporaryFolder());
   onTestFinished(() => gateway.end("SIGKILL"));
   const folder = await temporaryFolder();
@@ -34,13 +34,17 @@ test.each(await releasesWith("sdk.md"))("programs written for the SDK of %s comp
   await writeFile(join(folder, "tsconfig.json"), JSON.stringify({ compilerOptions: options }));
   await writeFile(join(folder, "package.json"), JSON.stringify({ type: "module" }));
 
-  const readme = await readFile(new URL(`${version}/sdk.md`, RELEASED), "utf8");
-  const programs = [...readme.matchAll(/```ts\n(.*?)```/gs)].map(([, code = ""]) => code.replaceAll("http://127.0.0.1:8080", gateway.url));
-  expect(programs.length).toBeGreaterThan(5);
-  await Promise.all(programs.map((code, index) => writeFile(join(folder, `program-${index}.ts`), code)));
+  /** Names of files by their code, so that a program which several releases have runs once. */
+  const programs = new Map<string, string>();
+  for (const version of await releasesWith("sdk.md")) {
+    const blocks = [...(await readFile(new URL(`${version}/sdk.md`, RELEASED), "utf8")).matchAll(/```ts\n(.*?)```/gs)];
+    expect(blocks.length, version).toBeGreaterThan(5);
+    for (const [index, [, code = ""]] of blocks.entries()) programs.set(code, `program-${version}-${index}.ts`);
+  }
+  for (const [code, file] of programs) await writeFile(join(folder, file), code.replaceAll("http://127.0.0.1:8080", gateway.url));
   await run(TSC, ["-p", folder]).catch(({ stdout }: { stdout: string }) => expect.fail(stdout));
-  for (const index of programs.keys()) {
-    const { stderr } = await run(process.execPath, [`program-${index}.ts`], { cwd: folder, timeout: 60_000 });
-    expect(stderr).toBe("");
+  for (const file of programs.values()) {
+    const { stderr } = await run(process.execPath, [file], { cwd: folder, timeout: 60_000 });
+    expect(stderr, file).toBe("");
   }
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Answer } from "./endpoints/answer.ts";
-import { ENDPOINTS, type EndpointRequest, exampleRequest } from "./endpoints/endpoints.ts";
+import { ENDPOINTS, type Endpoint, type EndpointRequest, exampleRequest } from "./endpoints/endpoints.ts";
 import { shareTenants } from "./endpoints/share-tenants.ts";
 import type { TestTenant } from "./endpoints/test-tenant.ts";
 
@@ -27,8 +27,9 @@ function revealed({ status, headers, text }: Answer, id = ""): object {
   return { status, headers: [...headers.keys()], text: text.replaceAll(id, "").replace(/"[\d-]+T[\d:.]+Z"/g, "") };
 }
 
-test.each(WITH_IDS)("$key answers another tenant as if the resource did not exist, and leaves it as it is", async (endpoint) => {
-  const owner = await tenantFor(endpoint);
+/** Checks that an endpoint answers another tenant as if the resource did not exist, and leaves it as it is. */
+async function expectIsolated(owner: TestTenant, endpoint: Endpoint): Promise<void> {
+  const { key, fixture } = endpoint;
   const stranger = owner.neighbor();
   const prepared = await owner.prepare(endpoint);
   const existing = { ...prepared, headers: { ...prepared.headers, "x-request-id": "same" } };
@@ -36,11 +37,23 @@ test.each(WITH_IDS)("$key answers another tenant as if the resource did not exis
   const missing = { ...existing, path: { ...existing.path, [name]: exampleRequest(endpoint).path[name] ?? "" } };
   const before = await stateOf(owner, existing);
   const [toExisting, toMissing] = [await stranger.send(existing), await stranger.send(missing)];
-  expect(await stateOf(owner, existing)).toEqual(before);
-  if (!endpoint.fixture.hasGlobalIds) expect(revealed(toExisting, existing.path[name])).toEqual(revealed(toMissing, missing.path[name]));
+  expect(await stateOf(owner, existing), key).toEqual(before);
+  if (!fixture.hasGlobalIds) expect(revealed(toExisting, existing.path[name]), key).toEqual(revealed(toMissing, missing.path[name]));
   // A `PUT` that creates does so in the tenant of its caller.
   const creates = endpoint.method === "PUT" && endpoint.responses.some(({ status }) => status === 201);
-  expect((endpoint.fixture.hasGlobalIds ? await owner.send(missing) : toMissing).status).toBe(creates ? 201 : 404);
+  expect((fixture.hasGlobalIds ? await owner.send(missing) : toMissing).status, key).toBe(creates ? 201 : 404);
+}
+
+/** The endpoints of a fixture are one test, so that they share its state. */
+const GROUPS = [...Map.groupBy(WITH_IDS, ({ fixture, resource }) => fixture.requests ?? resource).values()].map((endpoints) => ({
+  resources: [...new Set(endpoints.map(({ resource }) => resource))].join(", "),
+  endpoints,
+}));
+
+test.each(GROUPS)("$resources: another tenant is answered as if a resource did not exist, and changes nothing", async ({ endpoints }) => {
+  const owner = await tenantFor(endpoints[0]);
+  owner.keepsState = true;
+  for (const endpoint of endpoints) await expectIsolated(owner, endpoint);
 });
 
 test("the resources of a tenant are in no list of another", async () => {

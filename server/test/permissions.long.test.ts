@@ -11,6 +11,7 @@ import type { Claims } from "../core/request/membership.ts";
 import type { TokenVerifier } from "../identity/people/auth/authenticator.ts";
 import { RawClient } from "../transports/acp/testing/raw-client.ts";
 import { readRows, registryPath } from "./fixtures/disk-state.ts";
+import type { TestClient } from "./fixtures/test-client.ts";
 import { startTestGateway, type TestGateway } from "./fixtures/test-gateway.ts";
 
 /** One thing that a client can ask for. */
@@ -110,6 +111,46 @@ const ENDPOINTS: readonly Ask[] = GATEWAY.operations.map((operation) => {
   };
 });
 
+/** Codes of requests that have left their connection as it was. */
+const WITHOUT_EFFECT = new Set(["FORBIDDEN", "SESSION_NOT_FOUND"]);
+
+/** Connections that have only had requests without effect. The next request of their caller takes one, which saves opening it. */
+class Connections<Client extends TestClient | RawClient> {
+  readonly #open: (gateway: TestGateway, token: string) => Promise<Client>;
+  /** By the gateway's folder and the token. */
+  readonly #spare = new Map<string, Client>();
+
+  constructor(open: (gateway: TestGateway, token: string) => Promise<Client>) {
+    this.#open = open;
+  }
+
+  /** Returns the code that `ask` returns on an authenticated connection. */
+  async ask(gateway: TestGateway, token: string, hear: Hear | undefined, ask: (client: Client) => Promise<string>): Promise<string> {
+    const key = `${gateway.dataDir} ${token}`;
+    const spare = this.#spare.get(key);
+    this.#spare.delete(key);
+    const known = spare?.heard.length ?? 0;
+    const client = spare ?? (await this.#open(gateway, token));
+    const code = await ask(client);
+    hear?.(JSON.stringify(client.heard.slice(known)));
+    if (WITHOUT_EFFECT.has(code) && client.heard.length < LIMITS.messagesPerWindow / 2) this.#spare.set(key, client);
+    else client.socket.terminate();
+    return code;
+  }
+}
+
+const WS = new Connections(async (gateway, token) => {
+  const client = await gateway.open();
+  await client.ask({ type: "authenticate", token });
+  return client;
+});
+
+const ACP = new Connections(async (gateway, token) => {
+  const client = await RawClient.initialized(gateway.url);
+  await client.call("authenticate", { methodId: "token", _meta: { token } });
+  return client;
+});
+
 const MESSAGES: readonly Ask[] = GATEWAY.messages.flatMap(
   ({ type, model, permission, furtherPermissions = [], permissionWhen, sessionProperty, beforeAuthentication }) => {
     const ask = (needed: string | null, fields: Record<string, unknown>): Ask => ({
@@ -117,28 +158,23 @@ const MESSAGES: readonly Ask[] = GATEWAY.messages.flatMap(
       needs: permissions(needed, ...furtherPermissions),
       isScoped: sessionProperty !== null,
       isOpenToAll: beforeAuthentication,
-      async send(gateway, token, sessionId, hear) {
-        const client = await gateway.open();
-        await client.ask({ type: "authenticate", token });
-        const reply = await client.ask({ ...exampleOf(model, sessionId), ...fields, ...(beforeAuthentication ? { token } : {}) });
-        client.socket.terminate();
-        hear?.(JSON.stringify(client.heard));
-        return reply.type === "error" ? codeOf(reply) : "ok";
-      },
+      send: (gateway, token, sessionId, hear) =>
+        WS.ask(gateway, token, hear, async (client) => {
+          const reply = await client.ask({ ...exampleOf(model, sessionId), ...fields, ...(beforeAuthentication ? { token } : {}) });
+          return reply.type === "error" ? codeOf(reply) : "ok";
+        }),
     });
     if (permissionWhen === null) return [ask(permission, {})];
     return Object.entries(permissionWhen.byValue).map(([value, needed]) => ask(needed, { [permissionWhen.property]: value }));
   },
 );
 
-/** Calls a method on `/acp` in its own connection. */
-async function callMethod(gateway: TestGateway, token: string, method: string, params: object, hear?: Hear): Promise<string> {
-  const client = await RawClient.initialized(gateway.url);
-  await client.call("authenticate", { methodId: "token", _meta: { token } });
-  const { error } = await client.call(method, params);
-  client.socket.terminate();
-  hear?.(JSON.stringify(client.heard));
-  return error === undefined ? "ok" : codeOf({ code: error.data.code, message: error.message });
+/** Calls a method on `/acp`. */
+function callMethod(gateway: TestGateway, token: string, method: string, params: object, hear?: Hear): Promise<string> {
+  return ACP.ask(gateway, token, hear, async (client) => {
+    const { error } = await client.call(method, params);
+    return error === undefined ? "ok" : codeOf({ code: error.data.code, message: error.message });
+  });
 }
 
 /** Sends a notification on `/acp`. It has no answer, but the journal says whether it was rejected. */

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { scriptedSettings } from "../../agents/testing/scripted-agents.ts";
-import { type Fixture, type FixtureTenant, uniqueName } from "../../test/endpoints/fixture.ts";
+import { type Fixture, type FixtureTenant, onceIfKept, uniqueName } from "../../test/endpoints/fixture.ts";
 
 const FILE = "notes.txt";
 const CONTENT = "one";
@@ -28,9 +28,7 @@ export async function startTurn(tenant: FixtureTenant, fields: Record<string, un
   return { client, sessionId, turnId, turn, workspace, end };
 }
 
-async function running(tenant: FixtureTenant) {
-  return { path: { sessionId: (await startTurn(tenant)).sessionId } };
-}
+const running = onceIfKept(async (tenant) => ({ path: { sessionId: (await startTurn(tenant)).sessionId } }));
 
 async function asking(tenant: FixtureTenant) {
   const { client, sessionId, turn } = await startTurn(tenant);
@@ -46,13 +44,13 @@ async function queued(tenant: FixtureTenant) {
 }
 
 /** A session whose only turn has written a file. */
-async function written(tenant: FixtureTenant) {
+const written = onceIfKept(async (tenant) => {
   const { sessionId, turnId, workspace, end } = await startTurn(tenant);
   await mkdir(workspace, { recursive: true });
   await writeFile(join(workspace, FILE), CONTENT);
   await end();
   return { path: { sessionId, turnId, iteration: "1", hash: createHash("sha256").update(CONTENT).digest("hex") }, query: { path: FILE } };
-}
+});
 
 async function ended(tenant: FixtureTenant) {
   return { path: (await written(tenant)).path };

@@ -21,6 +21,8 @@ export interface FixtureTenant {
   readonly agents: ScriptedAgents;
   readonly userId: string;
   readonly token: string;
+  /** True if the prepared requests are only sent to be rejected, so that they use nothing up. */
+  readonly keepsState?: boolean;
   /** Prepares and sends a request that must succeed. Returns the body of the answer. */
   call(key: string, given?: RequestValues): Promise<Answer["body"]>;
 }
@@ -51,6 +53,12 @@ export function oncePerTest<State>(create: (tenant: FixtureTenant) => Promise<St
     created.set(tenant, state);
     return state;
   };
+}
+
+/** Like `oncePerTest`, for state that requests use up: only those of a tenant with `keepsState` share it. */
+export function onceIfKept<State>(create: (tenant: FixtureTenant) => Promise<State>): (tenant: FixtureTenant) => Promise<State> {
+  const shared = oncePerTest(create);
+  return (tenant) => (tenant.keepsState ? shared(tenant) : create(tenant));
 }
 
 /** Returns a random word of eight letters and digits. */

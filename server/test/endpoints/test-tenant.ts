@@ -16,6 +16,7 @@ export class TestTenant implements FixtureTenant {
   readonly agents: ScriptedAgents;
   readonly userId: string;
   readonly token: string;
+  keepsState = false;
 
   constructor(gateway: TestGateway, agents: ScriptedAgents, userId: string, id = uniqueName()) {
     this.id = id;

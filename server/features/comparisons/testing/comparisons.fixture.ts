@@ -1,7 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { type Fixture, type FixtureTenant, oncePerTest, uniqueName } from "../../../test/endpoints/fixture.ts";
+import { type Fixture, type FixtureTenant, onceIfKept, oncePerTest, uniqueName } from "../../../test/endpoints/fixture.ts";
 import { createRepository } from "../../../test/fixtures/git-repository.ts";
 import { PATIENT } from "./test-comparisons.ts";
 
@@ -28,14 +28,14 @@ async function whenReady(tenant: FixtureTenant, path: { comparisonId: string }) 
   await expect.poll(async () => (await tenant.call("Comparisons.read", { path })).state, PATIENT).toBe("ready");
 }
 
-async function ready(tenant: FixtureTenant) {
+const ready = onceIfKept(async (tenant) => {
   const { path, sessionId } = await started(tenant, "echo");
   await whenReady(tenant, path);
   return { path, sessionId };
-}
+});
 
 /** Returns a comparison whose first attempt fails the existing tests. */
-async function tested(tenant: FixtureTenant) {
+const tested = onceIfKept(async (tenant) => {
   const { id: repositoryId } = await tenant.call("Repositories.create", {
     body: { kind: "folder", location: await createRepository(), testCommand: "test ! -e a.txt" },
   });
@@ -44,7 +44,7 @@ async function tested(tenant: FixtureTenant) {
   for (const turn of turns) turn.complete();
   await whenReady(tenant, path);
   return { path, sessionId };
-}
+});
 
 const shared = oncePerTest(tested);
 const naming = ({ path, sessionId }: Awaited<ReturnType<typeof ready>>) => ({ path, body: { sessionId } });

@@ -1,13 +1,13 @@
 import { tmpdir } from "node:os";
-import type { Fixture, FixtureTenant } from "../../../test/endpoints/fixture.ts";
+import { type Fixture, onceIfKept } from "../../../test/endpoints/fixture.ts";
 import { createRepository } from "../../../test/fixtures/git-repository.ts";
 
 /** A repository whose state no longer changes: listing its branches waits for the mirror. */
-async function mirrored(tenant: FixtureTenant) {
+const mirrored = onceIfKept(async (tenant) => {
   const path = { repositoryId: (await tenant.call("Repositories.create")).id };
   await tenant.call("Repositories.branches", { path });
   return { path };
-}
+});
 
 export default {
   config: { repositoryRoots: [{ tenantId: null, path: tmpdir() }] },

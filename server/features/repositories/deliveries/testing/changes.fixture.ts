@@ -1,7 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { startTurn } from "../../../../sessions/testing/sessions.fixture.ts";
-import { type Fixture, type FixtureTenant, oncePerTest } from "../../../../test/endpoints/fixture.ts";
+import { type Fixture, type FixtureTenant, onceIfKept, oncePerTest } from "../../../../test/endpoints/fixture.ts";
 import { commitFiles } from "../../../../test/fixtures/git-repository.ts";
 
 /** Returns a session on a folder that has changed two files, and its changes. */
@@ -15,7 +15,8 @@ async function changed(tenant: FixtureTenant) {
   return { path, from, to, head, location: String(location) };
 }
 
-const shared = oncePerTest(changed);
+const unspent = onceIfKept(changed);
+const shared = oncePerTest(unspent);
 
 export default {
   requests: {
@@ -30,7 +31,7 @@ export default {
     },
     "SessionDrafts.create": async (tenant) => ({ path: (await shared(tenant)).path, body: { paths: ["a.txt"] } }),
     "SessionDiscards.create": async (tenant) => {
-      const { path, from, to } = await changed(tenant);
+      const { path, from, to } = await unspent(tenant);
       return { path, body: { from, to, path: "b.txt" } };
     },
     "SessionDiscards.undo": async (tenant) => {
@@ -41,10 +42,10 @@ export default {
       return { path: { ...path, discardId } };
     },
     "SessionCommits.create": async (tenant) => {
-      const { path, to } = await changed(tenant);
+      const { path, to } = await unspent(tenant);
       return { path, body: { tree: to } };
     },
-    "SessionBranchNames.rename": async (tenant) => ({ path: (await changed(tenant)).path }),
+    "SessionBranchNames.rename": async (tenant) => ({ path: (await unspent(tenant)).path }),
     "SessionBranch.read": async (tenant) => ({ path: (await shared(tenant)).path }),
     "SessionBranch.update": async (tenant) => {
       const { path, location } = await changed(tenant);

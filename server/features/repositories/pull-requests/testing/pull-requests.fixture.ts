@@ -1,4 +1,4 @@
-import { type Fixture, type FixtureTenant, oncePerTest } from "../../../../test/endpoints/fixture.ts";
+import { type Fixture, onceIfKept, oncePerTest } from "../../../../test/endpoints/fixture.ts";
 import { GITHUB_TOKEN } from "../../../../test/fixtures/mock-github.ts";
 import { checkout } from "../../../integrations/github/testing/github.fixture.ts";
 
@@ -8,13 +8,13 @@ const committed = oncePerTest(async (tenant) => {
   return { path, body: { commit } };
 });
 
-async function proposed(tenant: FixtureTenant) {
+const proposed = onceIfKept(async (tenant) => {
   const { path, body } = await committed(tenant);
   await tenant.call("SessionPullRequests.propose", { path, body });
   // Reading stores what has changed at the server, so that later reads leave the session as it is.
   await tenant.call("SessionPullRequests.read", { path });
   return { path, body };
-}
+});
 
 export default {
   requests: {
