@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { Ajv2020, type ValidateFunction } from "ajv/dist/2020.js";
+import { QUICK_COMPILATION } from "../spec/schemas.ts";
 import type { JsonObject } from "../trace/format.ts";
 import type { Monitor, Violation } from "./monitor.ts";
 
@@ -43,7 +44,7 @@ export class AcpSchema implements Monitor {
   }
 
   #check(key: string, value: unknown): Violation[] {
-    const validate = this.#published.get(key);
+    const validate = this.#published.get(key)?.();
     if (validate === undefined || validate(value)) return [];
     return (validate.errors ?? []).map(({ instancePath, message }) => ({
       rule: "ACP-SCHEMA-1",
@@ -53,19 +54,21 @@ export class AcpSchema implements Monitor {
   }
 }
 
-let published: ReadonlyMap<string, ValidateFunction> | undefined;
+type Validators = ReadonlyMap<string, () => ValidateFunction | undefined>;
 
-/** Validators of the published types, compiled once. The key consists of the called side, the method and the kind of type. */
-function publishedSchema(): ReadonlyMap<string, ValidateFunction> {
+let published: Validators | undefined;
+
+/** Validators of the published types, each compiled on first use. The key consists of the called side, the method and the kind of type. */
+function publishedSchema(): Validators {
   if (published !== undefined) return published;
   const schema = JSON.parse(readFileSync(SCHEMA, "utf8")) as { $defs: Record<string, Definition> };
-  const ajv = new Ajv2020({ strict: false, validateFormats: false, code: { optimize: false } });
+  const ajv = new Ajv2020(QUICK_COMPILATION);
   ajv.addSchema({ $id: "acp", $defs: schema.$defs });
   published = new Map(
     Object.entries(schema.$defs).flatMap(([name, { "x-side": side, "x-method": method }]) => {
       const kind = /(Request|Notification|Response)$/.exec(name)?.[1];
-      const validate = kind && side && method ? ajv.getSchema(`acp#/$defs/${name}`) : undefined;
-      return validate ? [[`${side} ${method} ${kind}`, validate as ValidateFunction]] : [];
+      const compile = () => ajv.getSchema(`acp#/$defs/${name}`) as ValidateFunction | undefined;
+      return kind && side && method ? [[`${side} ${method} ${kind}`, compile]] : [];
     }),
   );
   return published;

@@ -22,9 +22,9 @@ const ANY_MEDIA = "*/*";
 export function findOperation({ operations }: ProtocolModel, method: string, path: string): OperationModel | undefined {
   const segments = (path.split("?")[0] ?? "").split("/");
   const fitting = operations.filter((operation) => {
+    if (operation.method !== method) return false;
     const parts = operation.path.split("/");
     return (
-      operation.method === method &&
       parts.length === segments.length &&
       parts.every((part, index) => (part.startsWith("{") ? segments[index] !== "" : part === segments[index]))
     );
@@ -71,7 +71,7 @@ export function restViolations(
 }
 
 function shape(schemas: Schemas, rule: string, what: string, schema: JsonSchema, body: unknown): Violation[] {
-  return schemas.errorsOfSchema(what, schema, body).map(({ path, message, received }) => ({
+  return schemas.errorsOfSchema(schema, body).map(({ path, message, received }) => ({
     rule,
     what: `${path || "the body"} of the answer to ${what} ${message}.`,
     received,

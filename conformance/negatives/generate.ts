@@ -7,12 +7,13 @@ import { brokenTexts } from "./parameters.ts";
 import { fieldsOf, resolved } from "./schema.ts";
 import { DEFINITION, isLimitKnown, SIGNED, withoutEffect } from "./side-effects.ts";
 
-/** Returns all cases of the gateway: for `/ws`, `/acp` and REST. */
-export function gatewayCases(protocol: ProtocolModel, examples: Examples): Case[] {
+/** Returns the cases of the gateway: for `/ws`, `/acp` and REST, or for some of these surfaces. */
+export function gatewayCases(protocol: ProtocolModel, examples: Examples, surfaces?: readonly Surface[]): Case[] {
+  const has = (surface: Surface) => surfaces?.includes(surface) ?? true;
   return [
-    ...messageCases(protocol, examples),
-    ...methodCases(protocol, "acp", examples),
-    ...endpointCases(protocol, "gateway-rest", examples),
+    ...(has("ws") ? messageCases(protocol, examples) : []),
+    ...(has("acp") ? methodCases(protocol, "acp", examples) : []),
+    ...(has("gateway-rest") ? endpointCases(protocol, "gateway-rest", examples) : []),
   ];
 }
 

@@ -21,7 +21,7 @@ type Execute = (cases: readonly Case[]) => Promise<CaseResult[]>;
  * them, so use a disposable tenant.
  */
 export async function runGateway(protocol: ProtocolModel, server: Server, surfaces?: readonly Surface[]): Promise<SurfaceResults[]> {
-  const cases = gatewayCases(protocol, await readExamples(protocol));
+  const cases = gatewayCases(protocol, await readExamples(protocol), surfaces);
   const session = await newSession(server);
   const state = () => gatewayState(protocol, server, session);
   return await inTurn(

@@ -164,7 +164,7 @@ async function sendRequest(server: Server, { sent }: Case): Promise<Answer> {
   if (!("path" in sent)) throw new Error("The case is not an HTTP request.");
   const { method, path, headers, body } = sent;
   const text = body === undefined ? {} : { body: JSON.stringify(body) };
-  const answer = await call({ url: server.url + path, method, headers: { ...bearer(server), ...headers }, ...text });
+  const answer = await call({ url: server.url + path, method, headers: { ...bearer(server), ...headers }, ...text, keepsAlive: true });
   if (answer.status < 400) return { code: null, number: answer.status, paths: [] };
   const members = objectMembers(answer.body);
   // Errors of the gateway are the body itself; those of Concordance are in its field `error`.

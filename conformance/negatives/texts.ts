@@ -32,7 +32,9 @@ const NASTY = [
 
 /** Returns the length in code points. */
 function length(text: string): number {
-  return [...text].length;
+  let count = 0;
+  for (let at = 0; at < text.length; count++) at += (text.codePointAt(at) ?? 0) > 0xffff ? 2 : 1;
+  return count;
 }
 
 /** Returns true if a text matches the pattern of a schema, both with and without the `u` flag. */

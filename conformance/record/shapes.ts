@@ -46,7 +46,7 @@ export class Shapes {
         type = name;
         current = this.protocol.$defs[name] ?? {};
       } else if (current.anyOf !== undefined) {
-        const fitting = current.anyOf.find((one) => this.#schemas.errorsOfSchema(JSON.stringify(one), one, value).length === 0);
+        const fitting = current.anyOf.find((one) => this.#schemas.errorsOfSchema(one, value).length === 0);
         if (fitting === undefined) return { schema: {}, type };
         current = fitting;
       } else return { schema: current, type };

@@ -8,10 +8,18 @@ export interface ShapeError {
   received: unknown;
 }
 
+/** Options for validators that run a few times, so that compiling them takes longer than all their calls. */
+export const QUICK_COMPILATION = {
+  strict: false,
+  validateFormats: false,
+  validateSchema: false,
+  inlineRefs: false,
+  code: { optimize: false },
+} as const;
+
 /** Validators for the types of a protocol, compiled on first use. */
 export class Schemas {
-  // Most validators run a few times, so optimizing them takes longer than it saves.
-  readonly #ajv = new Ajv2020({ strict: false, validateFormats: false, allErrors: true, verbose: true, code: { optimize: false } });
+  readonly #ajv = new Ajv2020({ ...QUICK_COMPILATION, allErrors: true, verbose: true });
   readonly #compiled = new Map<string, ValidateFunction>();
 
   constructor({ $defs }: ProtocolModel) {
@@ -20,18 +28,15 @@ export class Schemas {
 
   /** Validates a value against a named type. Returns all errors. */
   errorsOf(type: string, value: unknown): ShapeError[] {
-    return this.#check(type, { $ref: `spec#/$defs/${type}` }, value);
+    return this.errorsOfSchema({ $ref: `#/$defs/${type}` }, value);
   }
 
-  /** Validates a value against an unnamed schema. `key` identifies the schema in the cache. */
-  errorsOfSchema(key: string, schema: JsonSchema, value: unknown): ShapeError[] {
-    return this.#check(key, absolute(schema) as JsonSchema, value);
-  }
-
-  #check(key: string, schema: JsonSchema, value: unknown): ShapeError[] {
+  /** Validates a value against an unnamed schema. */
+  errorsOfSchema(schema: JsonSchema, value: unknown): ShapeError[] {
+    const key = JSON.stringify(schema);
     let validate = this.#compiled.get(key);
     if (validate === undefined) {
-      validate = this.#ajv.compile(schema);
+      validate = this.#ajv.compile(absolute(schema) as JsonSchema);
       this.#compiled.set(key, validate);
     }
     return validate(value) ? [] : (validate.errors ?? []).map(shapeError);

@@ -19,7 +19,7 @@ export interface StartedServersOptions {
   /** Folder below which the shared gateway permits repositories. */
   repositoryRoot: string;
   localAddress: string | undefined;
-  /** @param isRestarted whether the check has left the gateway newly started, and has not handled its process itself */
+  /** @param isRestarted whether the check has left the gateway newly started, and has not handled the new process itself */
   end(isRestarted: boolean): Promise<void>;
 }
 
@@ -34,8 +34,9 @@ export class StartedServers implements TargetServers {
   readonly names: Readonly<Record<string, string>>;
   readonly #options: StartedServersOptions;
   readonly #added = new Map<string, Promise<void>>();
+  /** Tokens that outlast the check, by identity. */
+  readonly #tokens = new Map<string, Promise<string>>();
   #isRestarted = false;
-  #hasGivenProcess = false;
 
   constructor(options: StartedServersOptions) {
     this.#options = options;
@@ -54,9 +55,11 @@ export class StartedServers implements TargetServers {
       this.#added.set(identity, added);
       await added;
     }
-    const token = this.#identities()[identity];
-    if (token === undefined) throw new MissingPrerequisite(`Unknown identity "${identity}".`);
-    return this.#options.issuer.token(token);
+    const claims = this.#identities()[identity];
+    if (claims === undefined) throw new MissingPrerequisite(`Unknown identity "${identity}".`);
+    const token = this.#tokens.get(identity) ?? this.#options.issuer.token(claims);
+    if (claims.expiresIn === undefined) this.#tokens.set(identity, token);
+    return token;
   }
 
   async control(how: "kill" | "stop" | "start", service: ServiceName, node: NodeChoice = 1): Promise<void> {
@@ -69,12 +72,12 @@ export class StartedServers implements TargetServers {
   }
 
   async process(service: ServiceName, node: NodeChoice = 1): Promise<ServerProcess> {
-    this.#hasGivenProcess = true;
+    this.#isRestarted = false;
     return service === "gateway" ? (await this.#options.gateway.get()).process : (await this.#options.cluster.get()).process(node);
   }
 
   end(): Promise<void> {
-    return this.#options.end(this.#isRestarted && !this.#hasGivenProcess);
+    return this.#options.end(this.#isRestarted);
   }
 
   #identities(): Readonly<Record<string, TokenClaims>> {

@@ -11,6 +11,8 @@ export interface HttpCall {
   headers: Record<string, string>;
   body?: string | Buffer;
   localAddress?: string;
+  /** Whether the request may share a connection with others. Otherwise it has its own, which a balancer passes to its next server. */
+  keepsAlive?: boolean;
 }
 
 /** Timeout for a complete response. */
@@ -48,19 +50,26 @@ async function wholeAnswer(response: IncomingMessage): Promise<HttpResponse> {
   return { status: response.statusCode ?? 0, headers: headersOf(response), body: jsonOrText(await readBody(response)) };
 }
 
-async function begin({ url, method, headers, body, localAddress }: HttpCall, signal: AbortSignal): Promise<IncomingMessage> {
+async function begin(what: HttpCall, signal: AbortSignal): Promise<IncomingMessage> {
+  const { url, method, headers, body, localAddress, keepsAlive = false } = what;
   const length = body === undefined ? {} : { "content-length": String(Buffer.byteLength(body)) };
   const outgoing = (url.startsWith("https:") ? secureRequest : request)(url, {
     method,
     headers: { ...length, ...headers },
-    agent: false,
+    ...(keepsAlive ? {} : { agent: false }),
     signal,
     ...(localAddress === undefined ? {} : { localAddress }),
   });
   const answered = once(outgoing, "response");
   outgoing.end(body);
-  const [response] = (await answered) as [IncomingMessage];
-  return response;
+  try {
+    const [response] = (await answered) as [IncomingMessage];
+    return response;
+  } catch (error) {
+    // A server may close an idle connection at any time.
+    if (!outgoing.reusedSocket || signal.aborted) throw error;
+    return begin({ ...what, keepsAlive: false }, signal);
+  }
 }
 
 /** A stream of server-sent events as a connection. Each frame is `{id, event, data}`. */

@@ -1,11 +1,10 @@
 import { execFile } from "node:child_process";
 import { mkdir, mkdtemp, realpath, writeFile } from "node:fs/promises";
-import { devNull, tmpdir } from "node:os";
+import { devNull } from "node:os";
 import { promisify } from "node:util";
 import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { verifyMatch } from "../../runner/connection.ts";
-import { TemporaryFolder } from "../../target/cleanup.ts";
 import { LACKS } from "../../target/running/offer.ts";
 import { MissingPrerequisite } from "../../target/target.ts";
 import type { JsonObject } from "../../trace/format.ts";
@@ -22,17 +21,11 @@ export const REPOSITORY_CHECKS: readonly Check[] = [
     id: "rest-v2/repositories/fork-and-compare",
     covers: [FORK, FAILURES],
     about: "A fork gets a repository. In its comparisons, only tests that pass with their own code count against an attempt.",
-    needs: { env: { REPOSITORY_ROOTS: `*=${tmpdir()}` } },
+    needs: {},
     async run(context) {
-      const folder = await TemporaryFolder.make("repository");
-      try {
-        await createRepository(folder.path);
-        const repository = { kind: "folder", location: folder.path, testCommand: "sh tests/value.sh" };
-        const repositoryId = await create(context, "repositories", repository, "REST-REPOSITORY-2");
-        await checkFailures(context, await forkWithSource(context, repositoryId));
-      } finally {
-        await folder.remove();
-      }
+      const repository = { kind: "folder", location: await createFolder(context), testCommand: "sh tests/value.sh" };
+      const repositoryId = await create(context, "repositories", repository, "REST-REPOSITORY-2");
+      await checkFailures(context, await forkWithSource(context, repositoryId));
     },
   },
   {
