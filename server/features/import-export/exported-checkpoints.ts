@@ -69,8 +69,8 @@ export async function packCheckpoints(record: SessionRecord, run: TransferRun): 
 }
 
 /**
- * Writes the file versions whose content the checkpoints have, so that they are exported even if the checkpoints are not. Reports a failure, and
- * returns undefined then.
+ * Writes the file versions whose content the checkpoints have, so that they are exported even if the checkpoints are not. Reports a
+ * failure, and returns undefined then.
  *
  * @param folder gets a folder with the ID of the session
  * @param earlier versions that are left out
