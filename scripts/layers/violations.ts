@@ -1,54 +1,40 @@
-import { cruise, type ICruiseResult, type IModule } from "dependency-cruiser";
-import { FORBIDDEN, OPTIONS } from "./rules.ts";
+import { dirname } from "node:path/posix";
+import { cyclesOf, type Edge, stepsOf } from "./cycles.ts";
+import { type Import, readImports } from "./imports.ts";
+import { FORBIDDEN, isLayered } from "./rules.ts";
 
-/** Folders whose imports are checked. */
-const CHECKED = ["server", "concordance", "clients", "conformance", "scripts", "packages"];
+const FOLDER_CYCLE = "These folders import each other. Move what both need into the lower one, or into a folder below both.";
+const FILE_CYCLE = "These files import each other. Move what both need into the lower one, or let it declare a small interface.";
 
 /**
- * Lists the imports that break the layers, a message each. Cycles between folders are reported once the layers hold: an import
- * of an upper layer closes many of them.
+ * Lists the imports that break the layers, a message each. Cycles are reported once the layers hold: an import of an upper layer closes
+ * many of them.
  *
  * @param root absolute path of the checkout
  */
-export async function layerViolations(root: string, folders: readonly string[] = CHECKED): Promise<string[]> {
-  const { output } = await cruise([...folders], { ...OPTIONS, baseDir: root, ruleSet: { forbidden: FORBIDDEN }, validate: true });
-  const { modules, summary } = output as ICruiseResult;
-  const imports = summary.violations.filter(({ cycle }) => cycle === undefined);
-  if (imports.length > 0) return imports.map(({ from, to, rule }) => `${from} imports ${to}\n  ${explanationOf(rule.name)}`);
-  const cycles = summary.violations.map(({ from, cycle = [], rule }) => ({ path: [from, ...cycle.map(({ name }) => name)], rule }));
-  return independent(cycles).map(({ path, rule }) => {
-    const examples = stepsOf(path).map(([from, to]) => `  ${exampleOf(modules, from, to)}\n`);
-    return `${path.join(" → ")}\n${examples.join("")}  ${explanationOf(rule.name)}`;
+export function layerViolations(root: string): string[] {
+  const imports = readImports(root);
+  const layered = imports.filter(({ from, to }) => isLayered(from) && isLayered(to));
+  const forbidden = layered.flatMap((one) =>
+    FORBIDDEN.filter(({ forbids }) => forbids(one)).map(({ reason }) => `${one.from} imports ${one.to}\n  ${reason}`),
+  );
+  if (forbidden.length > 0) return forbidden;
+  const ofFolders = cyclesOf(layered.flatMap(folderEdges)).map((path) => {
+    const examples = stepsOf(path).map((step) => `  ${exampleOf(layered, step)}\n`);
+    return `${path.join(" → ")}\n${examples.join("")}  ${FOLDER_CYCLE}`;
   });
+  return [...ofFolders, ...cyclesOf(imports).map((path) => `${path.join(" → ")}\n  ${FILE_CYCLE}`)];
 }
 
-function explanationOf(rule: string): string {
-  return FORBIDDEN.find(({ name }) => name === rule)?.comment ?? rule;
-}
-
-/** Omits cycles that share a step with a shorter one: a single import can close many. */
-function independent<Cycle extends { readonly path: readonly string[] }>(cycles: readonly Cycle[]): Cycle[] {
-  const seen = new Set<string>();
-  return cycles
-    .toSorted((one, other) => one.path.length - other.path.length)
-    .filter(({ path }) => {
-      const steps = stepsOf(path).map(String);
-      const isNew = !steps.some((step) => seen.has(step));
-      for (const step of steps) seen.add(step);
-      return isNew;
-    });
-}
-
-function stepsOf(path: readonly string[]): [from: string, to: string][] {
-  return path.slice(1).map((to, index) => [path[index] ?? "", to]);
+/** Returns an edge to the folder of the imported file from each folder that the import leaves. */
+function folderEdges({ from, to }: Edge): Edge[] {
+  const folder = dirname(from);
+  if (folder === "." || to.startsWith(`${folder}/`)) return [];
+  return [{ from: folder, to: dirname(to) }, ...folderEdges({ from: folder, to })];
 }
 
 /** Names an import from one folder to another, and how many more there are. */
-function exampleOf(modules: readonly IModule[], from: string, to: string): string {
-  const found = modules
-    .filter(({ source }) => source.startsWith(`${from}/`))
-    .flatMap(({ source, dependencies }) =>
-      dependencies.filter(({ resolved }) => resolved.startsWith(`${to}/`)).map(({ resolved }) => `${source} imports ${resolved}`),
-    );
-  return `${found[0]}${found.length > 1 ? ` (and ${found.length - 1} more)` : ""}`;
+function exampleOf(imports: readonly Import[], step: Edge): string {
+  const [first, ...more] = imports.filter(({ from, to }) => from.startsWith(`${step.from}/`) && to.startsWith(`${step.to}/`));
+  return `${first?.from} imports ${first?.to}${more.length > 0 ? ` (and ${more.length} more)` : ""}`;
 }

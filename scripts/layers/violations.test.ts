@@ -11,7 +11,7 @@ async function check(files: Readonly<Record<string, string>>): Promise<string[]>
     await mkdir(dirname(join(root, path)), { recursive: true });
     await writeFile(join(root, path), text);
   }
-  return layerViolations(root, [...new Set(Object.keys(files).map((path) => path.split("/")[0] ?? ""))]);
+  return layerViolations(root);
 }
 
 const TYPE = "export type T = string;\n";
@@ -69,7 +69,36 @@ test("the console imports neither the CLI nor the SDK by a relative path", async
     "clients/cli/b.ts": TYPE,
     "clients/typescript/src/index.ts": TYPE,
   });
-  expect(violations).toEqual([expect.stringContaining("Import #sdk"), expect.stringContaining("clients/shared/")]);
+  expect(violations).toEqual([expect.stringContaining("clients/shared/"), expect.stringContaining("Import #sdk")]);
+});
+
+test.each([
+  'import "./a.ts";',
+  'import type { T } from "./a.ts";',
+  'export * from "./a.ts";',
+  'await import("./a.ts");',
+  'type U = typeof import("./a.ts");',
+  'import "./a.js";',
+  'import "#a";',
+  'import "#spec/a";',
+])("files may not import each other, also outside the layers: %s", async (back) => {
+  const violations = await check({
+    "package.json": JSON.stringify({ imports: { "#a": "./spec/testing/a.ts", "#spec/*": "./spec/testing/*.ts" } }),
+    "spec/testing/a.ts": 'import "./b.tsx";',
+    "spec/testing/b.tsx": 'import "./c.ts";',
+    "spec/testing/c.ts": back,
+    "spec/testing/d.ts": 'import "./a.ts";',
+  });
+  expect(violations).toEqual([expect.stringMatching(/^(spec\/testing\/[abc]\.tsx?( → |\n)){4} +These files import each other/)]);
+});
+
+test("a folder counts the imports of its subfolders", async () => {
+  const violations = await check({
+    "clients/a/inner/a.ts": 'import "../../b/b.ts";',
+    "clients/b/b.ts": 'import "../a/c.ts";',
+    "clients/a/c.ts": TYPE,
+  });
+  expect(violations).toEqual([expect.stringContaining("clients/a/inner/a.ts imports clients/b/b.ts")]);
 });
 
 test("tests may import anything", async () => {
