@@ -77,7 +77,8 @@ export function summarize(
 /** Returns the items with these IDs, by default the new ones. @throws GatewayError CONFLICT, INVALID_STATE */
 export function selected({ threads, checks }: PullRequestFeedback, ids: readonly string[] | undefined): PullRequestFeedback {
   const all = [...threads, ...checks];
-  const missing = ids?.findIndex((wanted) => !all.some(({ id }) => id === wanted)) ?? -1;
+  const known = new Set(all.map(({ id }) => id));
+  const missing = ids?.findIndex((id) => !known.has(id)) ?? -1;
   if (missing >= 0) {
     const details = [{ path: `/ids/${missing}`, message: "must be in the current feedback" }];
     throw new GatewayError("CONFLICT", "The feedback has changed. Read it again.", { details });
