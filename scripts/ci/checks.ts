@@ -7,14 +7,17 @@ const SOURCE_CHECKS = {
   "the generated files match the spec": "generate -- --check",
   "clients of the last release still work, or the protocol's version was raised": "spec:diff -- --last-release",
   "the traces cover the whole spec": "conformance:coverage -- --check",
-  // Each further thread checks the shared types again.
-  types: "types -- --singleThreaded",
+  // Each further thread checks the shared types again, and no later run would read what an incremental one saves.
+  types: "types -- --singleThreaded --incremental false",
   lint: "lint",
 };
 
+/** For the compiler, which is written in Go and keeps most of what it allocates. */
+const FEWER_COLLECTIONS = { GOGC: "400", GOMEMLIMIT: "4GiB" };
+
 const PYTHON_CHECKS = {
   "types of the Python SDK":
-    "mypy --config-file clients/python/pyproject.toml clients/python/src clients/python/tests clients/python/conformance",
+    "mypy --cache-dir=/dev/null --config-file clients/python/pyproject.toml clients/python/src clients/python/tests clients/python/conformance",
   "lint of the Python SDK": "ruff check clients/python",
   "format of the Python SDK": "ruff format --check clients/python",
 };
@@ -28,7 +31,7 @@ export async function installAndCheck(files: readonly string[], folder: string):
   const checkSources = async () => {
     const steps: Step[] = [];
     for (const [name, args] of Object.entries(SOURCE_CHECKS))
-      steps.push(await runStep(name, ["npm", "run", "--silent", ...args.split(" ")]));
+      steps.push(await runStep(name, ["npm", "run", "--silent", ...args.split(" ")], { env: FEWER_COLLECTIONS }));
     return steps;
   };
   const installAndCheckPython = async () => {

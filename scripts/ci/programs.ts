@@ -89,9 +89,14 @@ export async function installPrograms(files: readonly string[], folder: string):
 
   if (suites.has("python") && !("PYTHON_ENVIRONMENT" in process.env)) {
     process.env["PYTHON_ENVIRONMENT"] = join(folder, "python");
-    // The SDK is installed as its users install it.
-    const install =
-      'python3 -m venv "$0" && "$0/bin/pip" install -q --no-compile -c clients/python/constraints.txt "./clients/python[test]"';
+    // pip takes eight times as long as uv. It still installs the SDK in `test_package.py`.
+    const install = [
+      'python3 -m venv "$0"',
+      '"$0/bin/pip" install -q --no-compile -c clients/python/constraints.txt uv',
+      // uv does not read the settings of pip.
+      'index=$(printenv PIP_INDEX_URL || "$0/bin/pip" config get global.index-url 2>/dev/null || echo https://pypi.org/simple)',
+      '"$0/bin/uv" pip install -q --no-cache --default-index "$index" --python "$0" -c clients/python/constraints.txt "./clients/python[test]"',
+    ].join(" && ");
     steps.push(await runStep("installation of the Python environment", ["sh", "-c", install, process.env["PYTHON_ENVIRONMENT"]]));
   }
   return steps;

@@ -1,5 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { cpus } from "node:os";
 import type { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
 import { ROOT } from "../build/bundles.ts";
@@ -23,9 +24,14 @@ export interface StepOptions {
 /** Runs its arguments, and writes their CPU time to descriptor 3. */
 const TIMED = '"$@" 2>&1 3>&-; status=$?; times >&3; exit $status';
 
+/** Returns the idle time of all cores. It does not follow from the time of a step, which lacks that of killed and orphaned processes. */
+function idleSeconds(): number {
+  return cpus().reduce((sum, { times }) => sum + times.idle, 0) / 1000;
+}
+
 /** Runs a command in the root of the repository, and prints its output and its times. */
 export async function runStep(name: string, command: readonly string[], { env, isLive = false }: StepOptions = {}): Promise<Step> {
-  const began = performance.now();
+  const [began, idleBefore] = [performance.now(), idleSeconds()];
   console.log(isLive ? `\n=== ${name}` : `... ${name}`);
   const child = spawn("/bin/sh", ["-c", TIMED, "sh", ...command], {
     cwd: ROOT,
@@ -42,7 +48,8 @@ export async function runStep(name: string, command: readonly string[], { env, i
     (sum, [, minutes, seconds]) => sum + 60 * Number(minutes) + Number(seconds),
     0,
   );
-  const summary = `${name} ${status === 0 ? "passed" : "failed"}: ${Math.round((performance.now() - began) / 1000)} s, ${Math.round(cpu)} CPU-s`;
+  const [elapsed, busy, idle] = [(performance.now() - began) / 1000, cpu, idleSeconds() - idleBefore].map(Math.round);
+  const summary = `${name} ${status === 0 ? "passed" : "failed"}: ${elapsed} s, ${busy} CPU-s, ${idle} idle CPU-s`;
   console.log(isLive ? summary : `\n=== ${name}\n${output}${summary}`);
   return { name, isPassed: status === 0, output, cpu };
 }
