@@ -2,6 +2,8 @@
 
 import asyncio
 import io
+import os
+import ssl
 from collections.abc import AsyncIterator
 from typing import Any
 
@@ -238,3 +240,20 @@ async def test_a_stream_that_has_started_outlasts_a_long_outage_and_warns_of_it_
         assert [(await anext(events)).event for _ in range(2)] == ["session_synced"] * 2
         await rest.close()
     assert len([record for record in caplog.records if record.name == "diminuendo"]) == 1
+
+
+async def test_clients_share_their_certificates_until_the_variables_change(monkeypatch: pytest.MonkeyPatch) -> None:
+    await RestClient("https://gateway.example").close()
+    loads: list[None] = []
+    load = httpx.create_ssl_context
+
+    def counted() -> ssl.SSLContext:
+        loads.append(None)
+        return load()
+
+    monkeypatch.setattr(httpx, "create_ssl_context", counted)
+    await RestClient("https://gateway.example").close()
+    assert len(loads) == 0
+    monkeypatch.setenv("SSL_CERT_DIR", os.path.dirname(__file__))
+    await RestClient("https://gateway.example").close()
+    assert len(loads) == 1

@@ -3,6 +3,8 @@
 Usage: fork_server.py SOCKET SCRIPT [OPTION]…. It prints a line when it listens, and ends with its standard input.
 """
 
+import asyncio
+import gc
 import importlib
 import os
 import runpy
@@ -10,6 +12,8 @@ import select
 import socket
 import socketserver
 import sys
+
+from diminuendo import RestClient
 
 
 class Server(socketserver.ForkingMixIn, socketserver.UnixStreamServer):
@@ -26,7 +30,12 @@ class Handler(socketserver.BaseRequestHandler):
 
 
 sys.path.insert(0, os.path.dirname(sys.argv[2]))
-importlib.import_module("diminuendo")
+# The first client loads the certificates, and its first request these modules.
+asyncio.run(RestClient("http://127.0.0.1").close())
+for name in ("anyio._backends._asyncio", "anyio._core._sockets", "encodings.idna", "concurrent.futures.thread", "pkgutil"):
+    importlib.import_module(name)
+# A collection in a child would copy the memory of all modules.
+gc.freeze()
 with Server(sys.argv[1], Handler) as server:
     print("listening", flush=True)
     while sys.stdin not in select.select([server, sys.stdin], [], [])[0]:

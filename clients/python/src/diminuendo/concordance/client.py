@@ -19,6 +19,7 @@ from .._generated.concordance.types import (
     EntryPage,
     Operation,
 )
+from .._http import http_client
 from .._token import bearer_of
 from .._web_socket import farewells
 from .errors import ConcordanceError
@@ -69,7 +70,7 @@ class ConcordanceClient:
         bearer_of(api_key)
         self._nodes = Nodes(addresses, on_state)
         self._actor = actor
-        self._http = httpx.AsyncClient(limits=httpx.Limits(keepalive_expiry=KEEP_ALIVE))
+        self._http = http_client(httpx.Limits(keepalive_expiry=KEEP_ALIVE))
         self.rest = ConcordanceOperations(NodeRequester(self._http, self._nodes, api_key, timeout))
         self._forced = ConcordanceOperations(NodeRequester(self._http, self._nodes, api_key, timeout, is_forced=True))
         self.stream = StreamCalls(self._nodes, api_key, timeout)

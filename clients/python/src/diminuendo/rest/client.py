@@ -8,6 +8,7 @@ import httpx
 
 from .._generated.gateway.operations import GatewayOperations
 from .._generated.gateway.types import AuditEntry, JournalEntry
+from .._http import http_client
 from .._reconnect import Backoff
 from .._token import TokenSource
 from .._url import http_url
@@ -56,7 +57,7 @@ class RestClient(GatewayOperations):
         """
         base = http_url(url)
         # Each stream needs its own connection, so that a limit would make further streams and all requests wait.
-        client = http or httpx.AsyncClient(limits=httpx.Limits(max_connections=None, max_keepalive_connections=20))
+        client = http or http_client(httpx.Limits(max_connections=None, max_keepalive_connections=20))
         self._own = client if http is None else None
         self._requester = RestRequester(client, base, token, request_timeout, retry or Backoff(), probe_after, on_retry, on_progress)
         super().__init__(self._requester)

@@ -1,0 +1,18 @@
+"""The SDK's own httpx clients."""
+
+import functools
+import os
+import ssl
+
+import httpx
+
+
+def http_client(limits: httpx.Limits) -> httpx.AsyncClient:
+    """Returns a new client. All share their certificates, because loading them blocks the event loop for about 100 ms."""
+    return httpx.AsyncClient(limits=limits, verify=_tls_context(os.environ.get("SSL_CERT_FILE"), os.environ.get("SSL_CERT_DIR")))
+
+
+@functools.cache
+def _tls_context(*_variables: str | None) -> ssl.SSLContext:
+    """Loads the certificates once for each value of the variables that httpx reads."""
+    return httpx.create_ssl_context()
