@@ -1,47 +1,56 @@
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { MeasuredPage } from "../../../scripts/bench/browser.ts";
-import { ConsoleScenes } from "../../../scripts/bench/console-scenes.ts";
+import type { TurnOutput } from "../../../server/agents/runtime/agent-runtime.ts";
+import { Work } from "../../../server/files/workspace/testing/work.ts";
+import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 
-let folder: string;
-let scenes: ConsoleScenes;
+const CALLS = 10;
+/** In MiB. */
+const TOLERANCE = 3.5;
 
-beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), "diminuendo-console-"));
-  scenes = await ConsoleScenes.start(folder);
-});
-
-afterAll(async () => {
-  await scenes?.end();
-  await rm(folder, { recursive: true, force: true, maxRetries: 5 });
-});
+/** Writes 1,000 events and about 1 MiB. They form few steps, because drawing those takes most of the time. */
+function write(output: TurnOutput, turn: number): void {
+  for (let call = 0; call < CALLS; call++) {
+    const [toolCallId, terminalId] = [`call-${turn}-${call}`, `terminal-${turn}-${call}`];
+    output.text(`Test ${call} fails, so that \`retry\` needs *another* look.\n\n`);
+    output.emit({ type: "tool_call_start", toolCallId, toolName: "run", title: `npx vitest run ${call}`, kind: "execute" });
+    for (let count = 0; count < 95; count++) output.emit({ type: "tool_call_delta", toolCallId, delta: " " });
+    output.emit({ type: "tool_call", toolCallId, toolName: "run", input: { command: `npx vitest run ${call}` } });
+    output.emit({ type: "terminal.stream", terminalId, stream: "stdout", data: "waits as long as the server says\n" });
+    const content = [{ type: "terminal" as const, terminalId }];
+    output.emit({ type: "tool_result", toolCallId, output: "x".repeat(2 ** 20 / CALLS), content, durationMs: 12 });
+  }
+  output.text(`Turn ${turn} is over.`);
+}
 
 test("a page that stays open while its session grows does not need more and more memory", async () => {
-  const sessionId = await scenes.createSession();
+  const work = await Work.begin(useGateway);
   const page = await MeasuredPage.open(await useBrowser());
-  await page.load(`${scenes.url}/s/${sessionId}`, ".composer");
-  let calls = 0;
-  /** Runs turns with 1,000 events each, until the page shows the last one. */
-  const run = async (turns: number) => {
-    for (let turn = 0; turn < turns; turn++) await scenes.run(sessionId, { calls: 200 });
-    calls += 200 * turns;
-    await page.page.getByText(`Test ${calls} fails`).waitFor({ state: "attached" });
+  // In a higher window, the page would load the dropped turns again to fill it.
+  await page.page.setViewportSize({ width: 800, height: 400 });
+  await page.load(`${work.gateway.url}/s/${work.sessionId}`, ".composer");
+  let turns = 0;
+  const run = async () => {
+    await work.turn(async ({ output }) => write(output, ++turns));
+    await page.page.getByText(`Turn ${turns} is over.`).first().waitFor({ state: "attached" });
   };
-  /** Returns the least memory during four turns in MiB. The page drops old turns once there are five, and then needs less. */
-  const least = async () => {
-    const sizes: number[] = [];
-    for (let turn = 0; turn < 4; turn++) {
-      await run(1);
-      sizes.push((await page.heapBytes()) / 2 ** 20);
+  /** Returns the most memory in MiB, and the most nodes, after each of some turns. */
+  const peak = async (count: number) => {
+    const most = { memory: 0, nodes: 0 };
+    for (let turn = 0; turn < count; turn++) {
+      await run();
+      most.memory = Math.max(most.memory, (await page.heapBytes()) / 2 ** 20);
+      most.nodes = Math.max(most.nodes, await page.nodes());
     }
-    return Math.min(...sizes);
+    return most;
   };
-  await run(2);
-  const first = await least();
-  await run(4);
-  // Eight turns more take 10 MiB if they stay.
-  expect(await least()).toBeLessThan(first + 5);
+  const start = await peak(1);
+  for (let turn = 0; turn < 2; turn++) await run();
+  // The page drops old turns once there are five, so each of these rounds has a peak.
+  const [first, second] = [await peak(3), await peak(4)];
+  // Three turns that stay exceed the tolerance, so four more would too.
+  expect(first.memory).toBeGreaterThan(start.memory + TOLERANCE);
+  expect(second.memory).toBeLessThan(first.memory + TOLERANCE);
+  expect(second.nodes).toBeLessThan(first.nodes * 1.5);
 });
