@@ -1,8 +1,11 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import type { Automation, Project, RecordedRun } from "../../../generated/gateway/types.ts";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { GitServer, git, registerRepository } from "../../test/fixtures/git-repository.ts";
 import type { TestGateway } from "../../test/fixtures/test-gateway.ts";
 import { startClones } from "../repositories/clones/testing/test-clones.ts";
+
+const test = testWith("bwrap");
 
 async function post<Body>(gateway: TestGateway, path: string, body?: object): Promise<Body> {
   return (await (await gateway.request("POST", `/api/v1/${path}`, body && { body })).json()) as Body;
