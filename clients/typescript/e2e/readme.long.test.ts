@@ -1,28 +1,27 @@
 import { execFile } from "node:child_process";
-import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { expect, onTestFinished, test } from "vitest";
+import { afterAll, expect, onTestFinished, test } from "vitest";
+import { InstalledPackage } from "../../../scripts/build/testing/installed-package.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
 
 const run = promisify(execFile);
 const PACKAGE = fileURLToPath(new URL("../", import.meta.url));
 const TSC = fileURLToPath(new URL("../../../node_modules/.bin/tsc", import.meta.url));
 
-/** Packs the package as for publishing, and installs it in a project. */
-async function installPackage(target: string): Promise<void> {
-  const folder = await temporaryFolder();
-  const { stdout } = await run("npm", ["pack", "--json", "--pack-destination", folder], { cwd: PACKAGE });
-  const filename = /"filename": "([^"]+)"/.exec(stdout)?.[1] ?? "";
-  await mkdir(target, { recursive: true });
-  await run("tar", ["-xzf", join(folder, filename), "-C", target, "--strip-components=1"]);
-}
+/** Its build fails if the runtime needs anything that browsers lack. */
+const installed = await InstalledPackage.make("clients/typescript");
 
-async function temporaryFolder(): Promise<string> {
+afterAll(() => installed[Symbol.asyncDispose]());
+
+/** Returns a new project with the package. */
+async function newProject(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), "diminuendo-readme-"));
   onTestFinished(() => rm(folder, { recursive: true, force: true }));
+  await cp(installed.folder, join(folder, "node_modules/@diminuendo/sdk"), { recursive: true });
   return folder;
 }
 
@@ -33,8 +32,7 @@ async function programsOf(readme: string): Promise<string[]> {
 
 /** Writes the first program of the repository's README and all of the package's into a project with the package. */
 async function project(gatewayUrl: string): Promise<{ folder: string; programs: string[] }> {
-  const folder = await temporaryFolder();
-  await installPackage(join(folder, "node_modules/@diminuendo/sdk"));
+  const folder = await newProject();
   await writeFile(join(folder, "package.json"), JSON.stringify({ type: "module" }));
   const [first = ""] = await programsOf(join(PACKAGE, "../../README.md"));
   const blocks = [first, ...(await programsOf(join(PACKAGE, "README.md")))];
@@ -96,8 +94,7 @@ test("the examples of the READMEs are well typed, run as they are, and print wha
 });
 
 test("a CommonJS project finds the types of every entry, and can require the package", async () => {
-  const folder = await temporaryFolder();
-  await installPackage(join(folder, "node_modules/@diminuendo/sdk"));
+  const folder = await newProject();
   const { exports } = JSON.parse(await readFile(join(PACKAGE, "package.json"), "utf8"));
   const entries = Object.keys(exports).map((entry, index) => `export type * as entry${index} from "@diminuendo/sdk${entry.slice(1)}";`);
   const program = `import { RestClient } from "@diminuendo/sdk";
@@ -117,8 +114,4 @@ console.log(typeof RestClient, EMPTY_VIEW.queue.length, body.agentType);`;
     await run(process.execPath, [...compile, "--module", module], { cwd: folder }).catch(({ stdout }) => expect.fail(stdout));
     expect((await run(process.execPath, ["program.js"], { cwd: folder })).stdout).toBe("function 0 echo\n");
   }
-});
-
-test("the runtime needs nothing but what browsers have", async () => {
-  await run(TSC, ["--noEmit", "-p", PACKAGE]).catch(({ stdout }: { stdout: string }) => expect.fail(stdout));
 });
