@@ -74,7 +74,10 @@ async function ignoredByEndpoint(endpoint: Endpoint): Promise<string[]> {
     await tenant.send({ ...request, query: { [wireName]: sampleText(schema), ...request.query } });
   }
   const answered = resolved(endpoint.responses[0]?.content["application/json"] ?? {}).properties ?? {};
-  for (const [name, example] of fieldsOf(refName(endpoint.body?.$ref ?? ""))) {
+  const type = refName(endpoint.body?.$ref ?? "");
+  for (const [name, example] of fieldsOf(type)) {
+    // Without fields of its own and an answer to compare, a further request could find nothing.
+    if (usage.isUsed(type, name) && !(name in answered) && ![example].flat().some(isRecord)) continue;
     const values = await endpoint.prepare(tenant);
     const body = await tenant.complete({ [name]: example }, values.body as Fields);
     const request = await tenant.prepare(endpoint, { ...values, body });

@@ -47,6 +47,11 @@ export class FieldUsage {
     });
   }
 
+  /** Whether the handler is known to use a field of a type. */
+  isUsed(type: string, name: string): boolean {
+    return this.#used.has(`${type}.${name}`);
+  }
+
   /** Records that a handler has rejected a field by its name. */
   reject(schema: JsonSchema, name: string): void {
     addFields(this.#used, schema, { [name]: null }, "");
