@@ -77,8 +77,8 @@ async function openShell(): Promise<ProcessGroup | undefined> {
   if (shells === MAX_SHELLS) return undefined;
   shells++;
   const shell = await ProcessGroup.start({ command: "/bin/sh", args: [], cwd: "/", env: {}, shell: false }).catch(() => undefined);
-  // The shell outlasts the signal, so that its program can clean up.
-  shell?.stdin.write("trap : TERM\n");
+  // The shell outlasts the signal, so that its program can clean up. Its own messages are dropped: bash quotes the variables of a killed one.
+  shell?.stdin.write("trap : TERM; exec 3>&2 2>/dev/null\n");
   shell?.stdout.once("close", () => idle.includes(shell) && idle.splice(idle.indexOf(shell), 1));
   void Promise.resolve(shell?.ended).then(() => shells--);
   return shell;
@@ -91,9 +91,11 @@ function scriptOf({ command, args, cwd, env, plainInput }: Command, mark: string
   const variables = Object.entries(env).map(([name, value]) => `${name}=${value}`);
   const input = plainInput.replace(/[^\w\n ./]/g, (byte) => `\\${byte.charCodeAt(0).toString(8).padStart(3, "0")}`);
   const prepare = `cd -P ${words([cwd])} && export ${words(variables)} && command -v ${words([command])}`;
-  const run = `({ ${prepare}; } >/dev/null 2>&1 && printf ${STARTED} && exec ${words([command, ...args])})`;
+  const run = `({ ${prepare}; } >/dev/null && printf ${STARTED} && exec ${words([command, ...args])} 2>&3 3>&-)`;
+  const fed = input === "" ? `${run} </dev/null` : `printf '${input}' | ${run}`;
   const finish = `printf ${mark}%${STATUS_LENGTH}d $code`;
-  const script = `${input === "" ? `${run} </dev/null` : `printf '${input}' 2>/dev/null | ${run}`}; code=$?; ${finish}; ${finish} >&2\n`;
+  // What a filter has left in the group would share the pipes with the next program.
+  const script = `${fed}; code=$?; kill -TERM -$$; ${finish}; ${finish} >&3\n`;
   return script.length > MAX_SCRIPT_LENGTH || script.includes("\0") ? null : script;
 }
 

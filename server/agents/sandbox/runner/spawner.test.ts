@@ -4,6 +4,7 @@ import { buffer, text } from "node:stream/consumers";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
 import { type Command, type RunningProcess, signalGroup } from "../../process/process-group.ts";
+import { groupOf } from "../../process/process-table.ts";
 import { startBySpawner } from "./spawner.ts";
 
 const shell = (command: string) => startBySpawner({ command, args: [], cwd: ".", env: { PATH: "/usr/bin:/bin" }, shell: true });
@@ -47,7 +48,14 @@ test("plain programs follow each other in one shell, with their exact input, arg
   await first.kill();
   const [output, ...rest] = await results(second);
   expect([second.pid, output.length, ...rest]).toEqual([first.pid, 999_999, "", SUCCESS]);
-  expect((await results(await plain("kill -KILL $$")))[2]).toEqual({ exitCode: null, signal: "SIGKILL" });
+  // The shell adds no message.
+  expect(await results(await plain("kill -KILL $$"))).toEqual([Buffer.alloc(0), "", { exitCode: null, signal: "SIGKILL" }]);
+});
+
+test("what a plain program leaves behind is ended", async () => {
+  const [left, ...rest] = await results(await plain("sleep 100 & echo $!"));
+  expect(rest).toEqual(["", SUCCESS]);
+  await expect.poll(() => groupOf(Number(left))).toBe(null);
 });
 
 test("a plain program that no shell starts is left to the runner", async () => {
