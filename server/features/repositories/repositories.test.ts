@@ -75,8 +75,12 @@ test("unusual folders work, or are rejected with the cause", async () => {
   }
 
   // The result of a check holds only while the repository stays the same.
+  await git(folder, "config", "include.path", "../src/a.txt");
+  await writeFile(join(folder, "src/a.txt"), "");
   const { id } = await register("project");
-  const changes = { "echo '[remote \"a\"] promisor' >> config": "partial clone", ": > shallow": "--unshallow", ": > HEAD": "git init" };
+  expect(await call("GET", `repositories/${id}/branches`)).toHaveProperty("items");
+  const promisor = "echo '[remote \"a\"] promisor' > ../src/a.txt";
+  const changes = { [promisor]: "partial clone", ": > shallow": "--unshallow", ": > HEAD": "git init" };
   for (const [change, cause] of Object.entries(changes)) {
     execFileSync("sh", ["-ec", change], { cwd: join(folder, ".git") });
     expect(await call("GET", `repositories/${id}/branches`), change).toMatchObject({
@@ -108,8 +112,11 @@ test("a tenant uses only folders below its roots, wherever links lead, and never
     ["borrower", "linked", "project", "service"].map((name) => ({ path: join(root, name), isRepository: name !== "service" })),
   );
 
+  await writeFile(join(own, ".git/commondir"), ".");
   const { id } = await acme("POST", "repositories", { kind: "folder", location: own });
-  await acme("GET", `repositories/${id}/branches`);
+  expect(await acme("GET", `repositories/${id}/branches`)).toHaveProperty("items");
+  await writeFile(join(own, ".git/commondir"), join(foreign, ".git"));
+  expect(await acme("GET", `repositories/${id}/branches`)).toMatchObject({ code: "FORBIDDEN" });
   expect(await acme("PATCH", `repositories/${id}`, { location: foreign })).toMatchObject({ code: "FORBIDDEN" });
   await rm(own, { recursive: true });
   await symlink(foreign, own);

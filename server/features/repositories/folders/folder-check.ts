@@ -10,7 +10,7 @@ import type { FolderAccess } from "./folder-access.ts";
 
 const FACTS = ["--is-shallow-repository", "--show-object-format", "--is-inside-work-tree", "--git-dir", "--git-common-dir"];
 /** The paths from `.git` that decide what git reports. That of a folder changes with its owner and with each new entry, such as `shallow`. */
-const DECIDING = ["..", ".", "HEAD", "config", "config.worktree", "objects", "refs"];
+const DECIDING = ["..", ".", "HEAD", "commondir", "config", "config.worktree", "objects", "refs"];
 const MAX_KNOWN_FOLDERS = 1000;
 
 /** The stamps of `DECIDING` with which git has last found a folder suitable. A session's start checks its folder five times. */
@@ -50,9 +50,9 @@ async function gitFoldersOf(folder: string): Promise<[gitDir: string, commonDir:
   if (suitable.use(folder) === stamp) return [usual, usual];
   const git = Git.outside(folder);
   // In a bare repository, git prints the other facts and then fails for the last one.
-  const [{ output, lines }, promisors] = await Promise.all([
+  const [{ output, lines }, settings] = await Promise.all([
     git.run(["rev-parse", "--path-format=absolute", ...FACTS, "--show-toplevel"]),
-    git.run(["config", "--get-regexp", "^(extensions\\.partialclone|remote\\..*\\.promisor)$"]),
+    git.run(["config", "--name-only", "--get-regexp", "^(extensions\\.partialclone|remote\\..*\\.promisor|include.*\\.path)$"]),
   ]);
   const [isShallow, format, hasFiles, gitDir = "", commonDir = "", top] = output.toString().split("\n");
   if (commonDir === "") throw unsuitable(failureCause(lines));
@@ -61,8 +61,12 @@ async function gitFoldersOf(folder: string): Promise<[gitDir: string, commonDir:
   }
   if (format !== "sha1") throw unsuitable("The repository uses SHA-256, and the gateway supports only SHA-1.");
   if (isShallow === "true") throw unsuitable("The repository is a shallow clone. Run git fetch --unshallow in it.");
-  if (promisors.exitCode === 0) throw unsuitable("The repository is a partial clone, which lacks objects. Clone it without --filter.");
-  if (stamp !== null && gitDir === usual && commonDir === usual) suitable.set(folder, stamp);
+  const names = settings.output.toString();
+  if (/^(extensions|remote)\./m.test(names)) {
+    throw unsuitable("The repository is a partial clone, which lacks objects. Clone it without --filter.");
+  }
+  // The stamp does not cover included files.
+  if (stamp !== null && !/^include/m.test(names) && gitDir === usual && commonDir === usual) suitable.set(folder, stamp);
   return [gitDir, commonDir];
 }
 
