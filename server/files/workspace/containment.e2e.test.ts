@@ -104,7 +104,12 @@ const OPERATIONS: Record<string, (workspace: string, base: string, round: number
     visitWorkspace(
       workspace,
       { isSkipped: () => false, prefix: "", maxFileBytes: 100 },
-      { file: (path, pieces) => read.push(path, [...pieces].join("")), link: () => undefined, leftOut: () => undefined },
+      {
+        file: (path, pieces) => read.push(path, [...pieces].join("")),
+        link: () => undefined,
+        permissions: () => undefined,
+        leftOut: () => undefined,
+      },
     );
     return read;
   },

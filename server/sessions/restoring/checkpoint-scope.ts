@@ -69,6 +69,11 @@ export class CheckpointScope {
     return new CheckpointScope(git, workspace, before, now, skipped, await IgnoreRules.parse(globalRules));
   }
 
+  /** Whether the checkpoint contains a file. */
+  has(path: string): boolean {
+    return this.#target.has(path);
+  }
+
   /** Whether restoring the checkpoint gives a file its earlier state. */
   async covers(path: string): Promise<boolean> {
     if (this.#target.has(path) && !this.#foreign.has(path)) return true;

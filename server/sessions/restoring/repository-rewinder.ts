@@ -1,6 +1,7 @@
 import { readFile, rm } from "node:fs/promises";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { replaceFile } from "../../core/util/durable-files.ts";
+import { PrivatePaths } from "../../files/workspace/versions/private-paths.ts";
 import { type PathPermissions, restorePermissions } from "../../files/workspace/versions/write-version.ts";
 import { removeTreeInside } from "../../files/workspace/workspace.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
@@ -66,8 +67,10 @@ export class RepositoryRewinder {
    * @param kept see `RepositoryStep`
    * @returns the reason if that has failed; otherwise null
    */
-  replace(tenantId: string, session: SessionRuntime, checkpoint: string, kept: readonly string[]): Promise<string | null> {
-    return this.after(tenantId, session, { checkpoint, kept, removes: false }, async () => undefined);
+  async replace(tenantId: string, session: SessionRuntime, checkpoint: string, kept: readonly string[]): Promise<string | null> {
+    const { layout } = this.#options.storage;
+    const permissions = await PrivatePaths.current(layout, session.record.id, workspaceOf(layout, session.record));
+    return this.after(tenantId, session, { checkpoint, kept, permissions, removes: false }, async () => undefined);
   }
 
   /** Completes the step that was begun for a session, or discards it if the events of its rewind were not committed. */

@@ -4,8 +4,10 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type KeepAnswer, keepNothing } from "../../core/storage/kept-answer.ts";
 import { modeField } from "../../files/workspace/file-mode.ts";
 import type { FilesService } from "../../files/workspace/files-service.ts";
+import { PrivatePaths } from "../../files/workspace/versions/private-paths.ts";
 import type { RestoreTarget } from "../../files/workspace/versions/staged-restore.ts";
 import { findObstacles } from "../../files/workspace/versions/staged-restore.ts";
+import type { PathPermissions } from "../../files/workspace/versions/write-version.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { normalizePath } from "../../files/workspace/workspace-path.ts";
 import { upToDateQuery } from "../history/history.ts";
@@ -65,12 +67,9 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
         const mode = await this.#options.files.modeOf(session, path, iteration);
         newest = versions.at(-1)?.iteration ?? iteration;
         const target: RestoreTarget = { path, size: version.size, hash: version.hash, ...modeField(mode), obstacles };
-        // A file that exists keeps its permissions.
-        const isMissing = (await statWorkspaceEntry(workspace, path)) === null;
-        const bits = isMissing ? (await formerPermissions(await upToDateQuery(storage, session.record.id), 0)).get(path) : undefined;
         await session.restoreFiles(
           [target],
-          { afterSeq: session.log.lastSeq, forgetsAgent: false, permissions: bits === undefined ? [] : [[path, bits]] },
+          { afterSeq: session.log.lastSeq, forgetsAgent: false, permissions: await this.#permissionsOfMissing(call, path) },
           async (files, left) => {
             if (left.length > 0) {
               throw new GatewayError("FILE_TOO_LARGE", `The content is not stored: with ${version.size} bytes, it is too large.`);
@@ -85,6 +84,18 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
       }),
     );
     return newest;
+  }
+
+  /** Returns the private permissions that a file and its folders had. Those that exist keep theirs. */
+  async #permissionsOfMissing({ session: { record } }: SessionCall, path: string): Promise<PathPermissions> {
+    const { storage } = this.#options;
+    const last = await PrivatePaths.read(storage.layout, record.id);
+    const permissions: [string, number][] = [];
+    for (const [at, bits] of new Map([...last.all, ...(await formerPermissions(await upToDateQuery(storage, record.id), 0))])) {
+      if (at !== path && !(at.endsWith("/") && path.startsWith(at))) continue;
+      if ((await statWorkspaceEntry(workspaceOf(storage.layout, record), normalizePath(at))) === null) permissions.push([at, bits]);
+    }
+    return permissions;
   }
 
   #loggerOf({ session, membership }: SessionCall): Logger {

@@ -32,28 +32,38 @@ export interface LeftFiles {
 export async function leftFiles(plan: WorkspacePlan): Promise<LeftFiles> {
   const { scope } = plan;
   if (scope === null) return { paths: [...plan.files.left], unnamed: plan.unversioned };
-  const paths = new Set([...scope.kept, ...scope.movedSubmodules(), ...newRepositories(plan.repository)]);
+  // Versions restore the files of nested repositories and submodules.
+  const staying = (folder: string) => (plan.files.targets.some(({ path }) => path.startsWith(`${folder}/`)) ? `${folder}/.git` : folder);
+  const paths = new Set([...scope.kept, ...[...scope.movedSubmodules(), ...newlySkipped(plan)].map(staying)]);
   for (const path of plan.files.left) if (!(await scope.covers(path))) paths.add(path);
   return { paths: [...paths], unnamed: 0 };
 }
 
-/** Returns the nested repositories that the rewound turns have created. A checkpoint has no copy of them, so they stay. */
-function newRepositories(plan: RepositoryPlan | null): string[] {
-  if (plan === null || typeof plan.target !== "object") return [];
-  const earlier = new Set(plan.target.skipped.map(({ path }) => path));
-  return (plan.present?.skipped ?? []).filter(({ path, reason }) => reason === "repository" && !earlier.has(path)).map(({ path }) => path);
+/** Returns the nested repositories and unreadable files that the rewound turns have created. A checkpoint has no copy, so they stay. */
+function newlySkipped({ repository, scope, files }: WorkspacePlan): string[] {
+  if (typeof repository?.target !== "object") return [];
+  const others = new Set([...repository.target.skipped, ...files.targets].map(({ path }) => path));
+  const skipped = (repository.present?.skipped ?? []).filter(({ path }) => !others.has(path));
+  return skipped
+    .filter(({ path, reason, unreadable }) => reason === "repository" || (unreadable && !scope?.has(path)))
+    .map(({ path }) => path);
 }
 
 /**
- * Returns the permissions of the files that are private after a rewind. Git writes files with the default ones.
+ * Returns the permissions of the files and folders that are private after a rewind. Git writes files with the default ones.
  *
  * @param former those that the rewound turns have recorded
+ * @param last see `PrivatePaths`
  */
-export async function privateFiles({ workspace, scope }: WorkspacePlan, former: ReadonlyMap<string, number>): Promise<PathPermissions> {
-  const permissions = new Map(former);
+export async function privateFiles(
+  { workspace, scope }: WorkspacePlan,
+  former: ReadonlyMap<string, number>,
+  last: PathPermissions,
+): Promise<PathPermissions> {
+  const permissions = new Map([...last, ...former]);
   for (const path of (await scope?.written()) ?? []) {
-    const facts = former.has(path) ? null : await statWorkspaceEntry(workspace, path);
-    const bits = facts === null ? undefined : privatePermissions(facts);
+    const facts = permissions.has(path) ? null : await statWorkspaceEntry(workspace, path);
+    const bits = facts?.isFile() ? privatePermissions(facts) : undefined;
     if (bits !== undefined) permissions.set(path, bits);
   }
   return [...permissions];

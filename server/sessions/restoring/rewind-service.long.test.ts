@@ -1,8 +1,10 @@
 import { hash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
+import { type FileChange, FileVersions } from "../../files/workspace/versions/file-versions.ts";
+import { CheckpointFiles } from "../git/checkpoint-files.ts";
 import { FIRST_COMMIT, filesOf, GitWork, sh } from "./testing/git-work.ts";
 
 test("a rewind undoes commits and a new branch, keeps earlier edits, and ends with a checkpoint of the result", async () => {
@@ -45,9 +47,10 @@ test("ignored data stays when a turn has committed or moved it, and a folder tha
   await session.rewind(turn);
   expect(session.state()).toEqual(before);
 
-  const move = await session.turn("mv data moved; mv a renamed; git init -q vendor");
-  expect(await session.preview(move)).toMatchObject({ deleted: { paths: ["renamed"] }, left: { paths: ["moved/results", "vendor"] } });
-  expect(await session.rewind(move)).toMatchObject({ pathsLeft: ["moved/results", "vendor"] });
+  const move = await session.turn("mv data moved; mv a renamed; git init -q vendor; echo v > vendor/v");
+  const left = ["moved/results", "vendor/.git"];
+  expect(await session.preview(move)).toMatchObject({ deleted: { paths: ["renamed", "vendor/v"] }, left: { paths: left } });
+  expect(await session.rewind(move)).toMatchObject({ pathsLeft: left });
   expect(sh(session.workspace, "git status --porcelain; cat moved/results")).toBe("?? moved/\n?? vendor/\nresults\n");
 });
 
@@ -86,10 +89,14 @@ test("versions come from the checkpoints, with the bytes that the files had, and
   const session = await GitWork.begin(`${attributes}; ${FIRST_COMMIT}; rm x.bat id; git checkout -q .; chmod 600 .env`);
   const { work, workspace } = session;
   const stored = () => sh(join(workspace, ".."), "cat baseline/content blobs/??/*");
-  await session.turn("echo key > key; chmod 600 key");
+  await session.turn("echo key > key; chmod 600 key; mkdir -m 700 keys; echo one > keys/one");
+  const PRIVATE = "stat -c %a .env key keys keys/one";
+  expect(sh(await session.fork(), PRIVATE)).toBe("600\n600\n700\n644\n");
   const [before, id] = [session.state(), sh(workspace, "cat id")];
-  const turn = await session.turn("echo tracked > d/b; echo two >> x.bat; rm id key; chmod 644 .env; git mv a moved; echo x >> moved");
-  expect(turn.changed.sort()).toEqual([".env", "a", "d/b", "id", "key", "moved", "x.bat"]);
+  const turn = await session.turn(
+    "echo tracked > d/b; echo two >> x.bat; rm -r id key keys; chmod 644 .env; git mv a moved; echo x >> moved",
+  );
+  expect(turn.changed.sort()).toEqual([".env", "a", "d/b", "id", "key", "keys/one", "moved", "x.bat"]);
   const read = async (path: string, iteration: number) => String(await work.version(path, iteration));
   const versions = [await read("d/b", 1), await read("d/b", 2), await read("x.bat", 1), await read("x.bat", 2), await read("id", 1)];
   expect(versions).toEqual(["b\n", "tracked\n", "one\r\n", "one\r\ntwo\n", id]);
@@ -97,7 +104,30 @@ test("versions come from the checkpoints, with the bytes that the files had, and
   expect(await kept.text()).toBe("tracked\n");
   expect(stored()).not.toMatch(/tracked|key|run/);
   await session.rewind(turn);
-  expect([session.state(), sh(workspace, "find .env key -perm 600")]).toEqual([before, ".env\nkey\n"]);
+  expect([session.state(), sh(workspace, PRIVATE)]).toEqual([before, "600\n600\n700\n644\n"]);
+});
+
+test("another process continues a turn with what its start has found", async () => {
+  const session = await GitWork.begin(`${FIRST_COMMIT}; chmod 600 .env; git update-index --skip-worktree run`);
+  const { work, workspace } = session;
+  const started = vi.spyOn(FileVersions.prototype, "storeTurnStart");
+  const changes: FileChange[] = [];
+  await work.turn(async () => {
+    const [[turnId = ""] = []] = started.mock.calls;
+    const { storage, sessionId } = (started.mock.contexts[0] as FileVersions).places;
+    const { tree = "" } = work.client.eventsOf(sessionId).find((event) => event.type === "checkpoint.created") ?? {};
+    sh(workspace, "rm .env run; echo new > data.log");
+    const checkpoints = new CheckpointFiles(storage.layout, sessionId);
+    const files = new FileVersions(storage, sessionId, { isNew: false, hasRunTurns: true, checkpoints });
+    await files.continueTurn(turnId);
+    const report = { changed: (change: FileChange) => void changes.push(change), skipped: () => undefined };
+    await files.captureAll(new AbortController().signal, report, Promise.resolve({ tree, outside: ["run", "data.log"], touched: [] }));
+  });
+  expect(changes).toMatchObject([
+    { path: "data.log", earlier: "absent" },
+    { path: ".env", change: "deleted", formerPermissions: 0o600 },
+    { path: "run", change: "deleted" },
+  ]);
 });
 
 test("a fork and a rewind have the bytes that git converts or hides, and a large ignored file", async () => {

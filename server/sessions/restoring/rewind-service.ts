@@ -4,6 +4,7 @@ import type * as rest from "../../../generated/gateway/operations.ts";
 import type { RewindPreview, SessionRewound } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { KeepAnswer } from "../../core/storage/kept-answer.ts";
+import { PrivatePaths } from "../../files/workspace/versions/private-paths.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
 import { GitError } from "../git/git.ts";
 import { globalIgnoreRules } from "../git/global-ignore-rules.ts";
@@ -118,7 +119,8 @@ export class RewindService {
     const { session } = call;
     const { tenantId, userId } = call.membership;
     const { paths, unnamed } = await leftFiles(plan);
-    const permissions = await privateFiles(plan, await formerPermissions(query, start.seq - 1));
+    const last = await PrivatePaths.read(this.#options.storage.layout, session.record.id);
+    const permissions = await privateFiles(plan, await formerPermissions(query, start.seq - 1), last.all);
     const target = plan.repository?.target;
     const checkpoint = typeof target === "object" ? { checkpoint: target.id } : {};
     const rewound = { type: "session_rewound", fromTurnId: start.turnId, afterSeq: start.seq - 1, userId, ...checkpoint } as const;

@@ -268,7 +268,7 @@ export class SessionRuntime {
     if (turn !== null) {
       const { turnId } = turn.turn;
       this.#hosts.open(turnId);
-      this.#files.noteTurnStart();
+      void this.#files.continueTurn(turnId).catch((error: unknown) => this.#logger.warn({ error }, "reading the start of a turn failed"));
       this.#telemetry.turnStarted(turnId);
       this.#projection.resume(turn.requests);
       const charging = this.#charges.resume(turn.turn, turn.usage);

@@ -82,14 +82,20 @@ export class SessionWorkspace {
     const { services, session, files, logger } = this.#options;
     const { record, log } = session;
     const taking = services.checkpoints.beforeTurn(log.tenantId, session, turn, stop);
-    if (turn.startedBy === "agent") return null;
+    const warn = (error: unknown) => logger.warn({ error }, "storing the versions before a turn failed");
+    const storeStart = () => files.storeTurnStart(turn.turnId)?.catch(warn);
+    if (turn.startedBy === "agent") {
+      void storeStart();
+      return null;
+    }
     const hasProcesses = services.hosts.processesOf(record.id) !== undefined;
     const hasUsersEdits = record.inPlaceFolder !== null || hasProcesses || session.hadProcesses;
-    if (taking === null && !hasUsersEdits) return null;
+    if (taking === null && !hasUsersEdits) return storeStart()?.then(() => turn) ?? null;
     session.hadProcesses = hasProcesses;
     return Promise.resolve(taking)
       .then((taken) => files.beforeTurn(readingOf(taken), hasUsersEdits, stop))
-      .catch((error: unknown) => logger.warn({ error }, "storing the versions before a turn failed"))
+      .catch(warn)
+      .then(storeStart)
       .then(() => (taking === null ? turn : this.#withDiscards(turn)));
   }
 

@@ -23,8 +23,13 @@ test("files from before the first turn cause neither events nor copies, and a ch
   const large = randomBytes(700_000);
   await work.write("large.bin", large);
   expect(await work.turn(async () => undefined)).toEqual([]);
-  expect(await blobsOf(work)).toEqual([]);
-  expect((await readdir(join(work.gateway.dataDir, "sessions", work.sessionId, "baseline"))).sort()).toEqual(["content", "index.json"]);
+  // The three pieces of the large file, and their list.
+  expect(await blobsOf(work)).toHaveLength(4);
+  expect((await readdir(join(work.gateway.dataDir, "sessions", work.sessionId, "baseline"))).sort()).toEqual([
+    "content",
+    "index.json",
+    "turn.json",
+  ]);
   work = await work.restart();
   expect(await work.turn(async () => undefined)).toEqual([]);
 
@@ -44,7 +49,7 @@ test("files from before the first turn cause neither events nor copies, and a ch
   expect((await work.version(changed, 1)).toString()).toBe(`export const file = "${changed}";\n`);
   expect((await work.version(deleted, 1)).toString()).toBe(`export const file = "${deleted}";\n`);
   expect((await work.version("large.bin", 1)).equals(large)).toBe(true);
-  expect(await blobsOf(work)).toHaveLength(6);
+  expect(await blobsOf(work)).toHaveLength(4 + 5);
 
   const { client, sessionId } = work;
   const last = client.eventsOf(sessionId).findLast(({ type }) => type === "turn_complete") as TurnComplete;

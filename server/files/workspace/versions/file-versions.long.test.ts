@@ -232,7 +232,7 @@ test("a file of the maximum size is stored; of a larger one, only size and hash 
   const created = (size: number) => ({ size, hash: sha256(zeros.subarray(0, size)), change: "created" });
   expect(byPath["kept"]).toMatchObject(created(LIMITS.iterationBytes));
   expect(byPath["recorded"]).toMatchObject(created(LIMITS.iterationBytes + 1));
-  const blob = (hash = "") => join(work.gateway.dataDir, "sessions", work.sessionId, "blobs", hash.slice(0, 2), hash);
+  const blob = (hash = "") => join(work.gateway.dataDir, "sessions", work.sessionId, "blobs", "lists", hash);
   expect(existsSync(blob(byPath["kept"]?.hash))).toBe(true);
   expect(existsSync(blob(byPath["recorded"]?.hash))).toBe(false);
   for (const path of ["kept", "recorded"]) {

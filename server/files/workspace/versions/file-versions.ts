@@ -17,7 +17,9 @@ import { EarlierState, fileSystemTime } from "./earlier-state.ts";
 import { isNewest, type KnownFile } from "./known-file.ts";
 import { type ListedFile, NewestVersions, type VersionPlaces } from "./newest-versions.ts";
 import { listPresentFiles, type PresentFile, type PresentFiles, presentFile, type Selection, unlistedReason } from "./present-files.ts";
+import { PrivatePaths, permissionsIn } from "./private-paths.ts";
 import { type Comparison, TrackedFiles } from "./tracked-files.ts";
+import { readTurnStart, writeTurnStart } from "./turn-start.ts";
 import { hashContent, openVersion, VersionBlobs } from "./version-blobs.ts";
 
 /** A file changed by a turn: the event `file_changed` without its turn. */
@@ -79,6 +81,7 @@ export class FileVersions {
   #listing: PresentFiles | undefined;
   /** Result of `fileSystemTime` at the start of the latest turn. */
   #turnStartedAt: Promise<number> = Promise.resolve(0);
+  #privatePaths: PrivatePaths | undefined;
   #hasRunTurns: boolean;
   /** Whether the last turn has left changes that the next one has to report; undefined if only the log has the answer. */
   #hasUnreported: boolean | undefined;
@@ -91,6 +94,7 @@ export class FileVersions {
     this.newest = new NewestVersions(this.places, isNew);
     this.#isInPlace = inPlaceFolder !== null;
     this.#tracked = new TrackedFiles({ ...this.places, checkpoints });
+    if (isNew) this.#privatePaths = PrivatePaths.empty(storage.layout, sessionId);
     this.#hasRunTurns = hasRunTurns;
     if (!hasRunTurns) this.#hasUnreported = false;
   }
@@ -104,6 +108,39 @@ export class FileVersions {
   noteTurnStart(): void {
     const { layout } = this.places.storage;
     this.#turnStartedAt = fileSystemTime(layout.session(this.places.sessionId), layout.hasLocalFiles);
+  }
+
+  /** Stores what the end of a turn is compared with, so that a restart does not lose it. Returns null if there is nothing to store. */
+  storeTurnStart(turnId: string): Promise<void> | null {
+    if (!this.#tracked.tree && !this.#listing?.present.size && !this.#listing?.unlisted.size) return null;
+    return this.exclusively(async () => {
+      const [listing, { tree, absent }, paths] = [this.#listing, this.#tracked, await this.#readPrivatePaths()];
+      if (listing === undefined) return;
+      const { present, unlisted, isWhole } = listing;
+      for (const [path, permissions] of paths.all) {
+        const file = present.get(path);
+        // This turn reports the changes that the last one has left, including those of permissions.
+        const differs = file !== undefined && file.permissions !== permissions;
+        if (differs && (await this.#hasUnreportedChanges())) present.set(path, { ...file, permissions });
+      }
+      paths.update(permissionsIn(listing));
+      await paths.save();
+      const files = { present: [...present], unlisted: [...unlisted], isWhole, tree, absent: absent && [...absent] };
+      await writeTurnStart(this.places, { turnId, startedAt: await this.#turnStartedAt, ...files });
+    });
+  }
+
+  /** Continues a turn that an earlier process has begun, from what `storeTurnStart` has stored. */
+  continueTurn(turnId: string): Promise<void> {
+    this.noteTurnStart();
+    return this.exclusively(async () => {
+      const start = await readTurnStart(this.places);
+      if (start?.turnId !== turnId) return;
+      this.#turnStartedAt = Promise.resolve(start.startedAt);
+      this.#listing = { present: new Map(start.present), unlisted: new Map(start.unlisted), isWhole: start.isWhole };
+      this.#tracked.tree = start.tree;
+      this.#tracked.absent = start.absent && new Set(start.absent);
+    });
   }
 
   /** Records which files exist, and their content unless a turn has run. Call it before an agent starts. No-op in a repository. */
@@ -217,6 +254,8 @@ export class FileVersions {
     return this.exclusively(async () => {
       const known = await this.newest.all();
       const before = reading && (await this.#tracked.treeOfTurn());
+      const start = before && this.#tracked.absent === undefined ? await readTurnStart(this.places) : undefined;
+      this.#tracked.absent ??= start?.absent && new Set(start.absent);
       const comparison = reading && before ? await this.#tracked.compare(before, { ...reading, touched: [] }, known) : undefined;
       const listing = await (comparison ? this.#listCompared(comparison) : this.#list());
       const paths = comparison ? await this.#tracked.deleted(comparison, listing, known, await this.#ignoredFolders()) : [];
@@ -376,7 +415,14 @@ export class FileVersions {
 
   async #list(part: Selection | string = ""): Promise<PresentFiles> {
     const isLocal = this.places.storage.layout.hasLocalFiles && !this.#isInPlace;
-    return listPresentFiles(this.places.workspace, await this.#ignoredFolders(), part, isLocal ? LISTING_BLOCKS_MS : 0);
+    const listing = await listPresentFiles(this.places.workspace, await this.#ignoredFolders(), part, isLocal ? LISTING_BLOCKS_MS : 0);
+    if (listing.present.size > 0) (await this.#readPrivatePaths()).add(permissionsIn(listing));
+    return listing;
+  }
+
+  async #readPrivatePaths(): Promise<PrivatePaths> {
+    this.#privatePaths ??= await PrivatePaths.read(this.places.storage.layout, this.places.sessionId);
+    return this.#privatePaths;
   }
 
   /** Returns a listing with all files that have an entry or may have changed. */

@@ -1,3 +1,4 @@
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { FileChanged, FileMode } from "../../../../generated/gateway/types.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import { modeField } from "../file-mode.ts";
@@ -5,7 +6,7 @@ import { BaselinePack, MAX_READ_BYTES, type PackedVersion } from "./baseline-pac
 import type { TreeFile } from "./checkpoint-source.ts";
 import { forget, isNewest, isUnreported, type KnownFile, nextUnreported, toPackEntry } from "./known-file.ts";
 import type { PresentFile } from "./present-files.ts";
-import { openVersions, type VersionBlobs, WHOLE_BYTES } from "./version-blobs.ts";
+import { measureFile, openVersions, type VersionBlobs, WHOLE_BYTES } from "./version-blobs.ts";
 
 /** The places of the files of a session and of their versions. */
 export interface VersionPlaces {
@@ -76,17 +77,14 @@ export class NewestVersions {
       return unchanged.has(path);
     };
     // The pack would have a whole copy of these.
-    const isUnpacked = ([path, { size }]: ListedFile) => objects.has(path) || (size > WHOLE_BYTES && known.has(path));
+    const isUnpacked = ([path, { size }]: ListedFile) => objects.has(path) || size > WHOLE_BYTES;
     const added = await this.#pack.add(
       files.flatMap((file) => (isUnpacked(file) ? [] : [file[0]])),
       { openFiles: (paths) => openVersions(this.#places.workspace, paths), isKnown, stop },
     );
-    let readBytes = 0;
-    for (const [path, { size }] of files.filter(isUnpacked)) {
-      if (stop.aborted || readBytes > MAX_READ_BYTES) break;
-      readBytes += size;
-      const version = await this.keep(path, known.get(path), objects.get(path)?.object);
-      if (version !== null && !isKnown(path, version)) added.set(path, { ...version, offset: null });
+    const packedBytes = [...added.values()].reduce((sum, { size }) => sum + size, 0);
+    for await (const [path, version] of this.#keepUnpacked(files.filter(isUnpacked), objects, packedBytes, stop)) {
+      if (!isKnown(path, version)) added.set(path, { ...version, offset: null });
     }
     for (const [path, { stamp, mode }] of files) {
       const [version, last] = [added.get(path), known.get(path)];
@@ -98,6 +96,22 @@ export class NewestVersions {
     for (const path of removed) forget(known, path);
     if (added.size > 0 || removed.length > 0) await this.writeIndex(new Set(removed));
     return added;
+  }
+
+  /** Stores files outside of the pack, and yields their versions. First copies share the limit `turnVersionBytes` with the pack. */
+  async *#keepUnpacked(files: readonly ListedFile[], objects: ReadonlyMap<string, TreeFile>, packedBytes: number, stop: AbortSignal) {
+    const known = await this.all();
+    let [readBytes, copiedBytes] = [0, packedBytes];
+    for (const [path, { size }] of files) {
+      if (stop.aborted || readBytes > MAX_READ_BYTES) break;
+      const [last, object] = [known.get(path), objects.get(path)?.object];
+      const isFirstCopy = last === undefined && object === undefined && size <= LIMITS.iterationBytes;
+      const hasSpace = !isFirstCopy || copiedBytes < LIMITS.turnVersionBytes;
+      readBytes += size;
+      if (isFirstCopy) copiedBytes += size;
+      const version = await (hasSpace ? this.keep(path, last, object) : measureFile(this.#places.workspace, path));
+      if (version !== null) yield [path, version] as const;
+    }
   }
 
   /** Stores the entries that no event has reported. Keeps those that events have replaced: forks from before a change need them. */

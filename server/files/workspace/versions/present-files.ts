@@ -47,6 +47,8 @@ export type UnlistedReason = "excluded" | "special" | "unreadable";
 export interface PresentFiles {
   readonly present: Map<string, PresentFile>;
   readonly unlisted: Map<string, UnlistedReason>;
+  /** The `privatePermissions` of the listed folders. Their paths end with a slash. */
+  readonly folders?: Map<string, number | undefined>;
   /** False if there are more than `workspaceFiles`, or too many folders. */
   isWhole: boolean;
 }
@@ -88,7 +90,7 @@ export async function listPresentFiles(
   blockingMs = 0,
 ): Promise<PresentFiles> {
   const [start, selection] = typeof part === "string" ? [part, undefined] : ["", part];
-  const listing: PresentFiles = { present: new Map(), unlisted: new Map(), isWhole: true };
+  const listing: PresentFiles = { present: new Map(), unlisted: new Map(), folders: new Map(), isWhole: true };
   if (start !== "" && (await ignored.containsFile(`${start}/file`))) {
     listing.unlisted.set(start, "excluded");
     return listing;
@@ -128,6 +130,7 @@ async function addFolder({ listing, ignored, reader, folders, selection }: Scan,
   const { present, unlisted } = listing;
   const children = await reader.children(folder);
   ignored.noteListing(at, children);
+  if (at !== "") listing.folders?.set(`${at}/`, privatePermissions(await reader.lstat(`${folder.location}/.`)));
   const pathOf = (name: string) => (at === "" ? name : `${at}/${name}`);
   const nameBytes = PATH_BYTES - Buffer.byteLength(folder.path) - 1;
   const files: string[] = [];

@@ -41,11 +41,11 @@ const MANY_ENTRIES = 1000;
 export class TrackedFiles {
   /** Null if all files have an entry; undefined if that is not known yet. */
   tree: string | null | undefined;
+  /** The result of `absentFiles` for the last comparison; undefined if there is none. */
+  absent: ReadonlySet<string> | undefined;
   readonly #options: TrackedFilesOptions;
   /** The last comparison and its listing; undefined if all files with an entry have to be listed. */
   #last: (Pick<Comparison, "outside"> & Pick<PresentFiles, "present"> & { readonly tree: string }) | undefined;
-  /** The result of `absentFiles` for the last comparison; undefined if there is none. */
-  #absent: ReadonlySet<string> | undefined;
 
   constructor(options: TrackedFilesOptions) {
     this.#options = options;
@@ -88,7 +88,7 @@ export class TrackedFiles {
   /** Records the listing of a comparison, from which the next one continues. */
   noteListing({ reading, outside }: Comparison, listing: PresentFiles): void {
     this.#last = { tree: reading.tree, outside, present: listing.present };
-    this.#absent = new Set(absentFiles(reading, listing));
+    this.absent = new Set(absentFiles(reading, listing));
   }
 
   /** Makes the next comparison list all files with an entry. Call it if its checkpoint may lack some `touched` files. */
@@ -98,7 +98,7 @@ export class TrackedFiles {
 
   /** Records that all files have an entry. */
   release(): void {
-    [this.tree, this.#last, this.#absent] = [null, undefined, undefined];
+    [this.tree, this.#last, this.absent] = [null, undefined, undefined];
   }
 
   /** Returns the paths of the files without an entry that were deleted. */
@@ -110,10 +110,10 @@ export class TrackedFiles {
   ): Promise<string[]> {
     const shown = [...differences].flatMap(([path, { before, after }]) => (before !== undefined && after === undefined ? [path] : []));
     // Without the earlier state, all files outside of a sparse checkout would count.
-    const hidden = this.#absent === undefined ? [] : absentFiles(reading, listing);
+    const hidden = this.absent === undefined ? [] : absentFiles(reading, listing);
     const paths: string[] = [];
     for (const path of new Set([...shown, ...hidden])) {
-      if (!known.has(path) && !this.#absent?.has(path) && !(await ignored.containsFile(path))) paths.push(path);
+      if (!known.has(path) && !this.absent?.has(path) && !(await ignored.containsFile(path))) paths.push(path);
     }
     return paths;
   }
@@ -187,7 +187,7 @@ export class TrackedFiles {
 
   async #add(tree: string, given: ReadonlyMap<string, TreeFile>, known: Map<string, KnownFile>): Promise<Map<string, KnownFile>> {
     const { checkpoints, workspace, blobs } = this.#options;
-    const files = new Map([...given].filter(([path]) => !this.#absent?.has(path)));
+    const files = new Map([...given].filter(([path]) => !this.absent?.has(path)));
     const added = new Map<string, KnownFile>();
     for (const [path, version] of await checkpoints.versions(tree, files, workspace, blobs)) {
       const entry = { ...version, iteration: 1, deleted: false, stamp: null, offset: null };

@@ -17,7 +17,7 @@ test("the versions of a large file share their pieces, also in a copy", async ()
   const hashes = contents.map((content) => hash("sha256", content));
   for (const [index, content] of contents.entries()) {
     await writeWorkspaceFile(layout.workspace("one"), "log", content);
-    const kept = await blobs.keepFile(layout.workspace("one"), "log", { last: "other", object: undefined });
+    const kept = await blobs.keepFile(layout.workspace("one"), "log", { last: hashes[index - 1], object: undefined });
     expect(kept).toEqual({ size: content.length, hash: hashes[index], mode: "file" });
   }
   await blobs.copyTo(copy, new Set(hashes), false);

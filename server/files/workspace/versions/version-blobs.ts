@@ -105,6 +105,12 @@ export async function hashContent(file: OpenVersion): Promise<string> {
   return hash.digest("hex");
 }
 
+/** Returns the version of a file or link without storing it; null if it cannot be opened. */
+export async function measureFile(workspace: string, path: string): Promise<Required<Version> | null> {
+  const file = await openVersion(workspace, path);
+  return file && (await measure(file, false)).version;
+}
+
 /**
  * Stores the file versions of a session by the hash of their content, each in one of three forms: as a file, as a reference to an object of
  * the checkpoints, or as a list of pieces, which the versions of a large file share.
@@ -124,8 +130,8 @@ export class VersionBlobs {
   async keepFile(workspace: string, path: string, { last, object }: KeepOptions): Promise<Required<Version> | null> {
     let file = await openVersion(workspace, path);
     if (file === null) return null;
-    const isLargeChange = last !== undefined && file.size > WHOLE_BYTES;
-    if (object !== undefined || isLargeChange) {
+    const isLarge = file.size > WHOLE_BYTES;
+    if (object !== undefined || (isLarge && last !== undefined)) {
       const measured = await measure(file, object !== undefined);
       const { version } = measured;
       if (version.hash === last || version.size > LIMITS.iterationBytes) return version;
@@ -134,7 +140,7 @@ export class VersionBlobs {
       file = await openVersion(workspace, path);
       if (file === null) return null;
     }
-    return isLargeChange && file.size <= LIMITS.iterationBytes ? this.#keepPieces(file) : this.keep(file, last);
+    return isLarge && file.size <= LIMITS.iterationBytes ? this.#keepPieces(file) : this.keep(file, last);
   }
 
   /** Records that objects of the checkpoints have the content of versions. */

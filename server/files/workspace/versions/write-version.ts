@@ -1,12 +1,12 @@
 import { randomUUID } from "node:crypto";
 import { constants, type Stats } from "node:fs";
 import { copyFile, lstat, open, readFile, readlink, rename, symlink, unlink, writeFile } from "node:fs/promises";
-import { dirname, posix } from "node:path";
+import { dirname, join, posix } from "node:path";
 import type { FileMode } from "../../../../generated/gateway/types.ts";
 import { syncPath } from "../../../core/util/files.ts";
 import { notFolder } from "../../../core/util/open-folder.ts";
 import { whenNotHeld } from "../../../core/util/work-guard.ts";
-import { modeOf } from "../file-mode.ts";
+import { modeOf, ownerMayRead } from "../file-mode.ts";
 import type { WorkspaceEntry } from "../path-walk.ts";
 import { PERMISSIONS } from "../workspace.ts";
 import { normalizePath, nullIfMissing, nullIfOutside, READ_ENTRY, withEntry } from "../workspace-path.ts";
@@ -14,7 +14,7 @@ import { normalizePath, nullIfMissing, nullIfOutside, READ_ENTRY, withEntry } fr
 /** Path of a stored version outside of every workspace, or its bytes. */
 type VersionContent = string | Buffer;
 
-/** Permission bits of files, by path. */
+/** Permission bits of files and folders, by path. That of a folder ends with a slash. */
 export type PathPermissions = readonly (readonly [path: string, bits: number])[];
 
 interface WriteOptions {
@@ -77,21 +77,32 @@ export async function moveVersion(workspace: string, path: string, source: strin
   }
 }
 
-/** Gives regular files the permissions to read and write that they once had. They stay executable or not. Follows no link. */
+/** Gives regular files and folders the permissions that they once had. Skips those that their owner cannot read. Follows no link. */
 export async function restorePermissions(workspace: string, permissions: PathPermissions): Promise<void> {
   for (const [path, bits] of permissions) {
+    // With a strict umask all files are private, and few differ. A link on the way can only lead to a wrong guess.
+    const guess = await lstat(join(workspace, path)).catch(() => null);
+    if (guess === null || restoredBits(guess, bits) === (guess.mode & PERMISSIONS)) continue;
     await whenNotHeld();
-    await withEntry(workspace, path, { follows: "none" }, async ({ folder, location, facts }) => {
-      const file = facts?.isFile() ? await open(location, READ_ENTRY).catch(nullIfMissing) : null;
-      if (facts === null || file === null) return;
+    await withEntry(workspace, path.replace(/\/$/, ""), { follows: "none" }, async ({ folder, location, facts }) => {
+      if (facts === null || !(path.endsWith("/") ? facts.isDirectory() : facts.isFile()) || !ownerMayRead(facts)) return;
+      const file = await open(location, READ_ENTRY).catch(nullIfMissing);
+      if (file === null) return;
       try {
         folder.assertInPlace();
-        await file.chmod((bits & 0o666) | (modeOf(facts) === "executable" ? 0o100 | ((bits & 0o044) >> 2) : 0));
+        await file.chmod(restoredBits(facts, bits));
       } finally {
         await file.close();
       }
     }).catch(nullIfOutside);
   }
+}
+
+/** Returns the permissions that an entry gets for its earlier ones. A file stays executable or not, and the owner is never locked out. */
+function restoredBits(facts: Stats, bits: number): number {
+  if (facts.isDirectory()) return bits | 0o700;
+  const access = ownerMayRead({ mode: bits }) ? bits & 0o666 : (bits & 0o066) | 0o600;
+  return access | (modeOf(facts) === "executable" ? 0o100 | ((bits & 0o044) >> 2) : 0);
 }
 
 async function withPlace(workspace: string, path: string, write: (entry: WorkspaceEntry) => Promise<void>): Promise<void> {
