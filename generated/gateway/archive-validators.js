@@ -99,6 +99,8 @@ const schema_187f84f70265 = {"type":"object","properties":{"type":{"type":"strin
 
 const schema_21b5d77dd9db = {"type":"object","required":["type"],"properties":{"type":{"enum":["text","diff","terminal"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/TextBlock"},{"$ref":"spec://protocol/#/$defs/DiffBlock"},{"$ref":"spec://protocol/#/$defs/TerminalBlock"}]};
 
+const schema_2413489796f3 = {"type":"object","properties":{"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"reason":{"type":"string","enum":["size","repository","submodule"]},"unreadable":{"type":"boolean","const":true}},"required":["path","reason"]};
+
 const schema_2ce5f086ea78 = {"type":"object","properties":{"type":{"type":"string","const":"file_restored"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"},"mode":{"$ref":"spec://protocol/#/$defs/FileMode"},"change":{"type":"string","enum":["created","modified","deleted"]},"baseline":{"$ref":"spec://protocol/#/$defs/FileBaseline"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","path","iteration","size","hash","change","userId"]};
 
 const schema_2f1852c2d20f = {"type":"object","properties":{"permissions":{"type":"string","enum":["reject","allow","ask"]},"questions":{"type":"string","enum":["dismiss","ask"]},"git":{"type":"string","enum":["read","write"]},"hosts":{"$ref":"spec://protocol/#/$defs/PermittedHosts"}},"required":[]};
@@ -160,8 +162,6 @@ const schema_cc41be6417b8 = {"type":"string","enum":["inactive","activating","re
 const schema_d2b04c86c7a4 = {"type":"object","required":["type"],"properties":{"type":{"enum":["session_state","turn_started","text_delta","turn_complete","turn_stopped","turn_error","steered","thinking.start","thinking.progress","thinking.complete","tool_call_start","tool_call_delta","tool_call","tool_call_update","tool_result","tool_error","question_requested","permission_requested","question_answered","approval_resolved","terminal.stream","terminal.complete","sandbox.provisioning","sandbox.init","sandbox.removed","sandbox.limit_exceeded","plan.updated","commands.updated","settings.updated","usage.updated","file_changed","agent.starting","agent.retrying","queue.updated","files_skipped","subagent.text","agent.notice","context.restored","mcp_server.failed","file_restored","file_saved","session_rewound","checkpoint.created","checkpoint.failed","changes.discarded","changes.restored","commit.created","commit.delivered","branch.updated","pull_request.updated","comparison.updated","process.started","process.output","process.exited"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/SessionState"},{"$ref":"spec://protocol/#/$defs/TurnStarted"},{"$ref":"spec://protocol/#/$defs/TextDelta"},{"$ref":"spec://protocol/#/$defs/TurnComplete"},{"$ref":"spec://protocol/#/$defs/TurnStopped"},{"$ref":"spec://protocol/#/$defs/TurnError"},{"$ref":"spec://protocol/#/$defs/Steered"},{"$ref":"spec://protocol/#/$defs/ThinkingStart"},{"$ref":"spec://protocol/#/$defs/ThinkingProgress"},{"$ref":"spec://protocol/#/$defs/ThinkingComplete"},{"$ref":"spec://protocol/#/$defs/ToolCallStart"},{"$ref":"spec://protocol/#/$defs/ToolCallDelta"},{"$ref":"spec://protocol/#/$defs/ToolCall"},{"$ref":"spec://protocol/#/$defs/ToolCallUpdate"},{"$ref":"spec://protocol/#/$defs/ToolResult"},{"$ref":"spec://protocol/#/$defs/ToolError"},{"$ref":"spec://protocol/#/$defs/QuestionRequested"},{"$ref":"spec://protocol/#/$defs/PermissionRequested"},{"$ref":"spec://protocol/#/$defs/QuestionAnswered"},{"$ref":"spec://protocol/#/$defs/ApprovalResolved"},{"$ref":"spec://protocol/#/$defs/TerminalStream"},{"$ref":"spec://protocol/#/$defs/TerminalComplete"},{"$ref":"spec://protocol/#/$defs/SandboxProvisioning"},{"$ref":"spec://protocol/#/$defs/SandboxInit"},{"$ref":"spec://protocol/#/$defs/SandboxRemoved"},{"$ref":"spec://protocol/#/$defs/SandboxLimitExceeded"},{"$ref":"spec://protocol/#/$defs/PlanUpdated"},{"$ref":"spec://protocol/#/$defs/CommandsUpdated"},{"$ref":"spec://protocol/#/$defs/SettingsUpdated"},{"$ref":"spec://protocol/#/$defs/UsageUpdated"},{"$ref":"spec://protocol/#/$defs/FileChanged"},{"$ref":"spec://protocol/#/$defs/AgentStarting"},{"$ref":"spec://protocol/#/$defs/AgentRetrying"},{"$ref":"spec://protocol/#/$defs/QueueUpdated"},{"$ref":"spec://protocol/#/$defs/FilesSkipped"},{"$ref":"spec://protocol/#/$defs/SubagentText"},{"$ref":"spec://protocol/#/$defs/AgentNotice"},{"$ref":"spec://protocol/#/$defs/ContextRestored"},{"$ref":"spec://protocol/#/$defs/McpServerFailed"},{"$ref":"spec://protocol/#/$defs/FileRestored"},{"$ref":"spec://protocol/#/$defs/FileSaved"},{"$ref":"spec://protocol/#/$defs/SessionRewound"},{"$ref":"spec://protocol/#/$defs/CheckpointCreated"},{"$ref":"spec://protocol/#/$defs/CheckpointFailed"},{"$ref":"spec://protocol/#/$defs/ChangesDiscarded"},{"$ref":"spec://protocol/#/$defs/ChangesRestored"},{"$ref":"spec://protocol/#/$defs/CommitCreated"},{"$ref":"spec://protocol/#/$defs/CommitDelivered"},{"$ref":"spec://protocol/#/$defs/BranchUpdated"},{"$ref":"spec://protocol/#/$defs/PullRequestUpdated"},{"$ref":"spec://protocol/#/$defs/ComparisonUpdated"},{"$ref":"spec://protocol/#/$defs/ProcessStarted"},{"$ref":"spec://protocol/#/$defs/ProcessOutput"},{"$ref":"spec://protocol/#/$defs/ProcessExited"}]};
 
 const schema_d967711f99f2 = {"type":"object","properties":{"type":{"type":"string","const":"agent.retrying"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"reason":{"type":"string","enum":["overloaded","rate_limited"]},"retryAt":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["type","sessionId","seq","ts","turnId","reason","retryAt"]};
-
-const schema_deed56d013f1 = {"type":"object","properties":{"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"reason":{"type":"string","enum":["size","repository","submodule"]}},"required":["path","reason"]};
 
 const schema_ed59b2168112 = {"type":"object","properties":{"type":{"type":"string","const":"sandbox.limit_exceeded"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"resource":{"type":"string","enum":["processes","memory","disk"]},"limit":{"$ref":"spec://protocol/#/$defs/Count"},"killed":{"type":"string","enum":["program","sandbox","nothing"]},"program":{"type":"string"},"setting":{"type":"string"},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["type","sessionId","seq","ts","resource","limit","killed","setting","message"]};
 
@@ -1549,6 +1549,107 @@ var valid0 = _errs9 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.privatePaths !== undefined){
+let data4 = data.privatePaths;
+const _errs11 = errors;
+if(errors === _errs11){
+if(Array.isArray(data4)){
+var valid3 = true;
+const len0 = data4.length;
+for(let i0=0; i0<len0; i0++){
+let data5 = data4[i0];
+const _errs13 = errors;
+const _errs14 = errors;
+if(errors === _errs14){
+if(data5 && typeof data5 == "object" && !Array.isArray(data5)){
+let missing1;
+if(((data5.paths === undefined) && (missing1 = "paths")) || ((data5.permissions === undefined) && (missing1 = "permissions"))){
+validate_type_ArchiveEntry.errors = [{instancePath:instancePath+"/privatePaths/" + i0,schemaPath:"spec://protocol/#/$defs/ArchivedPrivatePaths/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
+return false;
+}
+else {
+if(data5.paths !== undefined){
+let data6 = data5.paths;
+const _errs16 = errors;
+if(errors === _errs16){
+if(Array.isArray(data6)){
+var valid6 = true;
+const len1 = data6.length;
+for(let i1=0; i1<len1; i1++){
+const _errs18 = errors;
+if(typeof data6[i1] !== "string"){
+validate_type_ArchiveEntry.errors = [{instancePath:instancePath+"/privatePaths/" + i0+"/paths/" + i1,schemaPath:"spec://protocol/#/$defs/ArchivedPrivatePaths/properties/paths/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid6 = _errs18 === errors;
+if(!valid6){
+break;
+}
+}
+}
+else {
+validate_type_ArchiveEntry.errors = [{instancePath:instancePath+"/privatePaths/" + i0+"/paths",schemaPath:"spec://protocol/#/$defs/ArchivedPrivatePaths/properties/paths/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid5 = _errs16 === errors;
+}
+else {
+var valid5 = true;
+}
+if(valid5){
+if(data5.permissions !== undefined){
+let data8 = data5.permissions;
+const _errs20 = errors;
+if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
+validate_type_ArchiveEntry.errors = [{instancePath:instancePath+"/privatePaths/" + i0+"/permissions",schemaPath:"spec://protocol/#/$defs/ArchivedPrivatePaths/properties/permissions/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs20){
+if((typeof data8 == "number") && (isFinite(data8))){
+if(data8 > 511 || isNaN(data8)){
+validate_type_ArchiveEntry.errors = [{instancePath:instancePath+"/privatePaths/" + i0+"/permissions",schemaPath:"spec://protocol/#/$defs/ArchivedPrivatePaths/properties/permissions/maximum",keyword:"maximum",params:{comparison: "<=", limit: 511},message:"must be <= 511"}];
+return false;
+}
+else {
+if(data8 < 0 || isNaN(data8)){
+validate_type_ArchiveEntry.errors = [{instancePath:instancePath+"/privatePaths/" + i0+"/permissions",schemaPath:"spec://protocol/#/$defs/ArchivedPrivatePaths/properties/permissions/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+}
+var valid5 = _errs20 === errors;
+}
+else {
+var valid5 = true;
+}
+}
+}
+}
+else {
+validate_type_ArchiveEntry.errors = [{instancePath:instancePath+"/privatePaths/" + i0,schemaPath:"spec://protocol/#/$defs/ArchivedPrivatePaths/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid3 = _errs13 === errors;
+if(!valid3){
+break;
+}
+}
+}
+else {
+validate_type_ArchiveEntry.errors = [{instancePath:instancePath+"/privatePaths",schemaPath:"#/properties/privatePaths/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -16576,13 +16677,31 @@ validate_type_SkippedPath.errors = [{instancePath:instancePath+"/reason",schemaP
 return false;
 }
 if(!(((data1 === "size") || (data1 === "repository")) || (data1 === "submodule"))){
-validate_type_SkippedPath.errors = [{instancePath:instancePath+"/reason",schemaPath:"#/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_deed56d013f1.properties.reason.enum},message:"must be equal to one of the allowed values"}];
+validate_type_SkippedPath.errors = [{instancePath:instancePath+"/reason",schemaPath:"#/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_2413489796f3.properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs4 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.unreadable !== undefined){
+let data2 = data.unreadable;
+const _errs6 = errors;
+if(typeof data2 !== "boolean"){
+validate_type_SkippedPath.errors = [{instancePath:instancePath+"/unreadable",schemaPath:"#/properties/unreadable/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+if(true !== data2){
+validate_type_SkippedPath.errors = [{instancePath:instancePath+"/unreadable",schemaPath:"#/properties/unreadable/const",keyword:"const",params:{allowedValue: true},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }

@@ -1753,7 +1753,9 @@ export function serializeFileBaseline(value: FileBaseline): string {
 }
 
 export function serializeSkippedPath(value: SkippedPath): string {
-  return "{\"path\":" + JSON.stringify(value.path) + ",\"reason\":\"" + value.reason + "\"}";
+  let json = "{\"path\":" + JSON.stringify(value.path) + ",\"reason\":\"" + value.reason + "\"";
+  if (value.unreadable !== undefined) json += ",\"unreadable\":true";
+  return json + "}";
 }
 
 export function serializeHunkRange(value: HunkRange): string {

@@ -944,6 +944,11 @@ export interface ArchiveEntry {
   hash: ContentHash;
   /** Present for a workspace file that can be executed. */
   executable?: true;
+  /**
+   * For `session.json`: the files and folders of the workspace that not everybody may read, including deleted ones. They are not part of
+   * the content hash, because they depend on the umask of the gateway.
+   */
+  privatePaths?: ArchivedPrivatePaths[];
 }
 
 /** List of all other entries of an archive. */
@@ -1039,6 +1044,14 @@ export interface ArchivedMember {
   /** Email address. Absent if the gateway does not know it, or nobody has confirmed it. */
   email?: string;
   role: RoleName;
+}
+
+/** Files and folders of a workspace that have the same private permissions. */
+export interface ArchivedPrivatePaths {
+  /** Paths in the workspace. That of a folder ends with a slash. */
+  paths: string[];
+  /** Permission bits, such as 384 for `0600`. */
+  permissions: number;
 }
 
 /** A registered repository in an archive, without its mirror and its credential. */
@@ -8654,10 +8667,12 @@ export type SkillWarning = string;
 export interface SkippedPath {
   path: WorkspacePath;
   /**
-   * `size`: the file exceeds `checkpointFileBytes`. `repository`: the folder is a repository of its own, and no submodule. `submodule`: the
-   * folder is a submodule with uncommitted changes, and the checkpoint has only its commit.
+   * `size`: the file exceeds `checkpointFileBytes`, or is `unreadable`. `repository`: the folder is a repository of its own, and no
+   * submodule. `submodule`: the folder is a submodule with uncommitted changes, and the checkpoint has only its commit.
    */
   reason: "size" | "repository" | "submodule";
+  /** Present if the permissions of the file forbid reading it. Show this instead of `reason`. */
+  unreadable?: true;
 }
 
 /**

@@ -79,6 +79,12 @@ model ArchiveEntry {
 
   /** Present for a workspace file that can be executed. */
   executable?: true;
+
+  /**
+   * For `session.json`: the files and folders of the workspace that not everybody may read, including deleted ones. They are not part of
+   * the content hash, because they depend on the umask of the gateway.
+   */
+  privatePaths?: ArchivedPrivatePaths[];
 }
 
 /** A session in an archive. Its status and its usage follow from its events. */
@@ -165,6 +171,17 @@ model ArchivedLink {
   @minLength(1)
   @maxLength(4095)
   target: string;
+}
+
+/** Files and folders of a workspace that have the same private permissions. */
+model ArchivedPrivatePaths {
+  /** Paths in the workspace. That of a folder ends with a slash. */
+  paths: string[];
+
+  /** Permission bits, such as 384 for `0600`. */
+  @minValue(0)
+  @maxValue(511)
+  permissions: int32;
 }
 
 /** A version of a workspace file that no event has reported. */

@@ -13,7 +13,8 @@ import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { archiveOf, type Entries, entriesOf, lines, sessionOf } from "./testing/archives.ts";
 import { countsOf, TransferClient } from "./testing/transfer-client.ts";
 
-const STATE = "git status --porcelain; git log --format=%H; git ls-files --stage; readlink link; ./run.sh; cat .env";
+const STATE =
+  "git status --porcelain; git log --format=%H; git ls-files --stage; readlink link; ./run.sh; stat -c %a .env a.txt test; cat .env";
 
 async function started(withTokens = false) {
   const gateway = await useGateway({ withTokens, catalogue: shellAgents(), config: { integrationNetworks: ["127.0.0.1"] } });
@@ -38,9 +39,10 @@ test("a session moves with its repository, and its next turn has the remote, the
     id,
     `echo stashed > a.txt; git stash -q; ln -s a.txt link; git add link; git commit -qm Link; echo staged > a.txt; git add a.txt
      echo changed > a.txt; echo 'echo runs' > run.sh; chmod +x run.sh; mkdir -p .git/info; echo .env >> .git/info/exclude; echo own > .env
+     chmod 600 .env a.txt; chmod 700 test
      ${STATE}`,
   );
-  expect(state).toMatch(/^MM a.txt\n\?\? run.sh\n.*\na.txt\nruns\nown$/s);
+  expect(state).toMatch(/^MM a.txt\n\?\? run.sh\n.*\na.txt\nruns\n600\n600\n700\nown$/s);
   const hash = createHash("sha256").update("large").digest("hex");
   const lfs = join(here.gateway.dataDir, "sessions", id, "checkpoints", STORED_LFS_CONTENT);
   await mkdir(lfs);

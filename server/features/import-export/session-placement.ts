@@ -4,6 +4,8 @@ import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { type Actor, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { countItem, quotaExceeded } from "../../files/uploads/quota.ts";
+import { PrivatePaths } from "../../files/workspace/versions/private-paths.ts";
+import { restorePermissions } from "../../files/workspace/versions/write-version.ts";
 import { auditedSession } from "../../sessions/audited-session.ts";
 import { audienceOf } from "../../sessions/log/broadcaster.ts";
 import { type SessionRecord, toSession } from "../../sessions/session-record.ts";
@@ -32,6 +34,8 @@ export async function placeSessions(read: readonly MeasuredSession[], run: Impor
   await items.begin("sessions", ids);
   await (await sessionStore()).add(tenantId, records, staging, async () => {
     for (const session of sessions) await restoreRepository(session, run);
+    const { layout } = run.storage;
+    for (const id of ids) await restorePermissions(layout.workspace(id), (await PrivatePaths.read(layout, id)).all);
     await commit([...statements(), ...sizes]);
   });
   for (const record of records)

@@ -52,7 +52,7 @@ test("a commit is read as a checkpoint only if each field is valid and it has it
   expect(absentPaths(STATE.skipped)).toEqual(["huge", "nested"]);
 });
 
-test("a file is skipped only above the maximum size, and a path is below whole folders only", async () => {
+test("a file is skipped only if unreadable or above the maximum size, and a path is below whole folders only", async () => {
   const folder = await temporaryFolder();
   for (const [name, size] of Object.entries({ fits: LIMITS.checkpointFileBytes, größer: LIMITS.checkpointFileBytes + 1 })) {
     await writeFile(join(folder, name), "");
@@ -60,12 +60,14 @@ test("a file is skipped only above the maximum size, and a path is below whole f
   }
   await symlink("größer", join(folder, "link"));
   await mkdir(join(folder, "sub"));
-  expect(await classifyFiles(folder, ["fits", "größer", "link", "sub", "gone", "é/"].map(toBytes))).toEqual({
+  await writeFile(join(folder, "locked"), "", { mode: 0 });
+  expect(await classifyFiles(folder, ["fits", "größer", "link", "sub", "gone", "é/", "locked"].map(toBytes))).toEqual({
     stored: new Map(["fits", "link", "sub", "gone"].map((path) => [path, expect.toBeOneOf([null, expect.any(String)])])),
     special: [],
     skipped: [
       { path: "größer", reason: "size" },
       { path: "é", reason: "repository" },
+      { path: "locked", reason: "size", unreadable: true },
     ],
   });
   const paths = ["a/x", "b/c/d/x", "a", "ab/x", "b/x", "x/a/x"];

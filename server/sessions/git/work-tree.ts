@@ -1,9 +1,10 @@
 import { hash } from "node:crypto";
-import type { Stats } from "node:fs";
-import { lstat } from "node:fs/promises";
+import { constants, type Stats } from "node:fs";
+import { access, lstat } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { SkippedPath } from "../../../generated/gateway/types.ts";
+import { ownerMayRead } from "../../files/workspace/file-mode.ts";
 import { foldCase, Spellings } from "../../files/workspace/spellings.ts";
 import { statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside, withFolder } from "../../files/workspace/workspace-path.ts";
@@ -131,18 +132,32 @@ export async function classifyFiles(
   workspace: string,
   paths: readonly string[],
 ): Promise<{ stored: Map<string, string | null>; special: string[]; skipped: SkippedPath[] }> {
-  const root = Buffer.from(`${workspace}/`);
   // A link in the place of a folder can only lead to a wrong size: git reads the files, in the sandbox.
-  const facts = await Promise.all(paths.map((path) => lstat(Buffer.concat([root, Buffer.from(path, "latin1")])).catch(() => null)));
+  const facts = await Promise.all(paths.map((path) => readableStats(workspace, path)));
   const sorted = { stored: new Map<string, string | null>(), special: [] as string[], skipped: [] as SkippedPath[] };
   for (const [index, path] of paths.entries()) {
     const stats = facts[index];
     if (path.endsWith("/")) sorted.skipped.push({ path: toText(path.slice(0, -1)), reason: "repository" });
+    // Released clients and gateways know no further reason.
+    else if (stats === "unreadable") sorted.skipped.push({ path: toText(path), reason: "size", unreadable: true });
     else if (stats?.isFile() && stats.size > LIMITS.checkpointFileBytes) sorted.skipped.push({ path: toText(path), reason: "size" });
     else if (stats && !stats.isFile() && !stats.isSymbolicLink() && !stats.isDirectory()) sorted.special.push(path);
     else sorted.stored.set(path, stampOf(stats));
   }
   return sorted;
+}
+
+/** Returns the metadata of an entry; null if it is missing. A file that only privileges make readable is not: git has none in a sandbox. */
+export async function readableStats(folder: string, path: string): Promise<Stats | "unreadable" | null> {
+  const location = Buffer.concat([Buffer.from(`${folder}/`), Buffer.from(path, "latin1")]);
+  try {
+    const stats = await lstat(location);
+    if (!stats.isFile()) return stats;
+    if (stats.uid !== process.getuid?.()) await access(location, constants.R_OK);
+    return ownerMayRead(stats) ? stats : "unreadable";
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === "EACCES" ? "unreadable" : null;
+  }
 }
 
 /** Runs `git update-index` for each entry. */

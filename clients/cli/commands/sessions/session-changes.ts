@@ -12,6 +12,7 @@ const SUBJECT_LENGTH = 80;
 const SHORT_HASH = 10;
 const SKIP_REASONS = {
   size: "is left out: it is too large",
+  unreadable: "is left out: it cannot be read",
   repository: "is left out: it is a repository",
   submodule: "is a submodule with uncommitted changes, which are left out",
 };
@@ -142,7 +143,10 @@ function reviewWarningOf(changes: ChangedFilePage): { warning?: string } {
 }
 
 function warningOf({ warning, skipped = [] }: ChangedFilePage, further: readonly string[] = []): { warning?: string } {
-  const lines = [...further, ...skipped.map(({ path, reason }) => `${formatPath(path)} ${SKIP_REASONS[reason]}.`)];
+  const lines = [
+    ...further,
+    ...skipped.map(({ path, reason, unreadable }) => `${formatPath(path)} ${SKIP_REASONS[unreadable ? "unreadable" : reason]}.`),
+  ];
   if (warning !== undefined) lines.push(harmless(warning));
   return lines.length === 0 ? {} : { warning: lines.join("\n") };
 }

@@ -189,9 +189,9 @@ function Remarks({ changes: { commits, warning, skipped } }: { changes: ChangedF
         <div class="warning">
           These paths are not part of the changes:
           <ul class="paths">
-            {skipped.map(({ path, reason }) => (
+            {skipped.map(({ path, reason, unreadable }) => (
               <li key={path}>
-                <code>{visibleText(path)}</code> ({SKIP_REASONS[reason]})
+                <code>{visibleText(path)}</code> ({unreadable ? "unreadable" : SKIP_REASONS[reason]})
               </li>
             ))}
           </ul>

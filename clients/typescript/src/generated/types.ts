@@ -7667,10 +7667,12 @@ export type SkillWarning = string;
 export interface SkippedPath {
   path: WorkspacePath;
   /**
-   * `size`: the file exceeds `checkpointFileBytes`. `repository`: the folder is a repository of its own, and no submodule. `submodule`: the
-   * folder is a submodule with uncommitted changes, and the checkpoint has only its commit.
+   * `size`: the file exceeds `checkpointFileBytes`, or is `unreadable`. `repository`: the folder is a repository of its own, and no
+   * submodule. `submodule`: the folder is a submodule with uncommitted changes, and the checkpoint has only its commit.
    */
   reason: "size" | "repository" | "submodule";
+  /** Present if the permissions of the file forbid reading it. Show this instead of `reason`. */
+  unreadable?: true;
 }
 
 /**

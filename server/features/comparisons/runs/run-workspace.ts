@@ -7,7 +7,9 @@ import { startBySpawner } from "../../../agents/sandbox/runner/spawner.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { removeSessionFiles, removeTree } from "../../../core/storage/data-folder/remove-tree.ts";
+import { PrivatePaths } from "../../../files/workspace/versions/private-paths.ts";
 import { removeFile } from "../../../files/workspace/versions/staged-restore.ts";
+import { restorePermissions } from "../../../files/workspace/versions/write-version.ts";
 import { changedPaths, type TreeChange } from "../../../sessions/changes/tree-diff.ts";
 import { setIndexEntries } from "../../../sessions/changes/trees.ts";
 import type { Checkpoint } from "../../../sessions/git/checkpoint.ts";
@@ -44,6 +46,7 @@ export class RunWorkspace {
   readonly #services: RunServices;
   readonly #tenantId: string;
   readonly #session: SessionRecord;
+  readonly #originalId: string;
   readonly #store: CheckpointStore;
   readonly #checkpoint: Checkpoint;
   readonly #workspace: string;
@@ -64,6 +67,7 @@ export class RunWorkspace {
       source: session.source && { ...session.source, state: "ready" },
       repository: session.repository && { ...session.repository, state: "ready" },
     };
+    this.#originalId = session.id;
     this.#store = store;
     this.#checkpoint = checkpoint;
     this.#workspace = resolve(services.layout.workspace(id));
@@ -76,10 +80,11 @@ export class RunWorkspace {
 
   /** Writes the files as for a fork: with submodules, LFS content and `copyFiles`. */
   async checkOut(signal: AbortSignal): Promise<void> {
-    const { git, filler } = this.#services;
+    const { git, filler, layout } = this.#services;
     const [tenantId, session] = [this.#tenantId, this.#session];
     const restore = { store: this.#store, checkpoint: this.#checkpoint, isInPlace: false, signal };
     await git.sandboxes.reuse(tenantId, session, (place) => restoreCheckpoint({ ...restore, place }));
+    await restorePermissions(this.#workspace, (await PrivatePaths.read(layout, this.#originalId)).all);
     if ((session.source ?? session.repository) !== null) this.notes = (await filler.fill(tenantId, session, signal, () => undefined)).notes;
     await git.sandboxes.release(session.id);
   }

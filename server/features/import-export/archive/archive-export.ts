@@ -9,7 +9,7 @@ import { ARCHIVE_VERSION, contentHashOf, type ListName, listEntry, MANIFEST, roo
 import { linePieces, readFilePieces } from "./file-pieces.ts";
 import { type ExtractedVersions, exportSession, type PackedCheckpoints } from "./session-export.ts";
 import type { ThreadContext } from "./thread-context.ts";
-import { type ZipPart, ZipWriter } from "./zip-writer.ts";
+import { type EntryDetails, type ZipPart, ZipWriter } from "./zip-writer.ts";
 
 /** Writes the archive of an export. All methods throw TransferError if it exceeds a limit. */
 export class ArchiveExport {
@@ -114,7 +114,7 @@ export class ArchiveExport {
     return lines.length <= archiveItems && bytes <= archiveJsonBytes && !hasMoreValues(lines, archiveJsonValues);
   }
 
-  #add(name: string, pieces: Iterable<Buffer>, isExecutable = false): void {
+  #add(name: string, pieces: Iterable<Buffer>, details?: EntryDetails): void {
     const { checkAborted } = this.#context;
     function* checked() {
       for (const piece of pieces) {
@@ -122,6 +122,6 @@ export class ArchiveExport {
         yield piece;
       }
     }
-    this.#zip.add(name, checked(), isExecutable);
+    this.#zip.add(name, checked(), details);
   }
 }

@@ -17,6 +17,7 @@ import type { StoredTotals } from "../../../core/storage/projections/session-tot
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { readPlacedSkills } from "../../../files/workspace/placed-skills.ts";
 import { BaselinePack } from "../../../files/workspace/versions/baseline-pack.ts";
+import { PrivatePaths } from "../../../files/workspace/versions/private-paths.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { versionBlobs } from "../../../sessions/git/checkpoint-files.ts";
 import { ALTERNATES, STORED_LFS_CONTENT } from "../../../sessions/git/checkpoint-store.ts";
@@ -29,6 +30,7 @@ import { type ArchiveLimits, sessionEntries } from "./archive-format.ts";
 import { linePieces, readFilePieces } from "./file-pieces.ts";
 import { logEnding } from "./log-ending.ts";
 import { visitWorkspace } from "./workspace-export.ts";
+import type { EntryDetails } from "./zip-writer.ts";
 
 /** A file with the checkpoints of a session. */
 export interface PackedCheckpoints {
@@ -48,7 +50,7 @@ export interface SessionExportOptions {
   readonly limits: ArchiveLimits;
   readonly tally: Tally;
   /** Adds an entry to the archive. */
-  readonly add: (name: string, pieces: Iterable<Buffer>, isExecutable?: boolean) => void;
+  readonly add: (name: string, pieces: Iterable<Buffer>, details?: EntryDetails) => void;
 }
 
 const NOT_CLONED = "The session was exported before its repository was cloned.";
@@ -89,6 +91,7 @@ export async function exportSession(record: SessionRecord, options: SessionExpor
   const placed = new Set(skills.map(({ folder }) => folder));
   const isRestored = packed?.described.current !== undefined;
   const links: ArchivedLink[] = [];
+  const privateOnes = await PrivatePaths.read(layout, id);
   const workspace = workspaceOf(layout, record);
   // A checkpoint replaces a repository that is useless without the mirror, or belongs to the user.
   const isReplaced = isRestored && (record.inPlaceFolder !== null || (await statWorkspaceEntry(workspace, ALTERNATES)) !== null);
@@ -102,16 +105,22 @@ export async function exportSession(record: SessionRecord, options: SessionExpor
         workspace,
         { isSkipped, prefix: names.workspace, maxFileBytes: limits.archiveEntryBytes },
         {
-          file: (path, pieces, isExecutable) => add(names.workspace + path, pieces, isExecutable),
+          file: (path, pieces, isExecutable) => add(names.workspace + path, pieces, isExecutable ? { executable: true } : {}),
           link: (path, target) => void links.push({ path, target }),
+          permissions: (path, bits) => privateOnes.update(path.startsWith(".git/") ? [] : [[path, bits]]),
           leftOut: (path, reason) => tally.warn({ entry: names.workspace + path }, reason),
         },
       )
     : [];
   const emptyFolders = empty.filter((path) => !isRestored || !/^\.git(\/|$)/.test(path));
   if (record.queuedTurns > 0) tally.warn({ entry: names.session }, "The session has queued turns, which are not exported.");
+  const privatePaths = [...Map.groupBy(privateOnes.all, ([, bits]) => bits)].map(([permissions, group]) => ({
+    permissions,
+    paths: group.map(([path]) => path),
+  }));
   const optional = omitUndefined({ checkpoints: packed?.described, links: links.length > 0 ? links : undefined });
-  add(names.session, [Buffer.from(`${JSON.stringify({ ...described(record), ...optional, emptyFolders, baseline }, null, 2)}\n`)]);
+  const text = JSON.stringify({ ...described(record), ...optional, emptyFolders, baseline }, null, 2);
+  add(names.session, [Buffer.from(`${text}\n`)], privatePaths.length > 0 ? { privatePaths } : {});
 }
 
 function described(record: SessionRecord): Omit<ArchivedSession, "emptyFolders" | "baseline"> {

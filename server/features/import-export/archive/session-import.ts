@@ -7,6 +7,8 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { isHash } from "../../../core/storage/data-folder/content-hash.ts";
 import { modeField } from "../../../files/workspace/file-mode.ts";
 import { BaselinePack } from "../../../files/workspace/versions/baseline-pack.ts";
+import { PrivatePaths } from "../../../files/workspace/versions/private-paths.ts";
+import type { PathPermissions } from "../../../files/workspace/versions/write-version.ts";
 import { normalizePath } from "../../../files/workspace/workspace-path.ts";
 import { addLoggedEvent, chosenValues, NO_CHOICES } from "../../../sessions/agent/settings/chosen-settings.ts";
 import { modeChoices } from "../../../sessions/approvers.ts";
@@ -87,6 +89,11 @@ class SessionImport {
     }
   }
 
+  get #privatePaths(): PathPermissions {
+    const groups = this.#entries.find(this.#names.session)?.privatePaths ?? [];
+    return groups.flatMap(({ paths, permissions }) => paths.map((path) => [path, permissions] as const));
+  }
+
   #recordOf(id: string, described: ArchivedSession): SessionRecord {
     const { name, agentType, projectId, metadata, archived, cwd = null, repository, createdBy, emptyFolders, baseline } = described;
     if (described.id.toLowerCase() !== this.#originalId) throw new TransferError("The ID does not match the name of the entry.");
@@ -94,6 +101,7 @@ class SessionImport {
     for (const { path } of described.links ?? []) checkPath(this.#names.workspace + path);
     if ((described.links?.length ?? 0) > this.#context.limits.archiveEntries) throw new TransferError("The workspace has too many links.");
     for (const { path } of baseline) checkRecordedPath(path);
+    for (const [path] of this.#privatePaths) checkRecordedPath(path);
     const stored = this.#entries.find(this.#names.baseline)?.size ?? 0;
     if (baseline.some(({ offset, size }) => offset !== null && (offset + size > stored || size > LIMITS.iterationBytes))) {
       throw new TransferError("A version lies outside of the entry baseline, or is too large.");
@@ -178,6 +186,10 @@ class SessionImport {
     for (const { path, target } of placed) {
       await attempt(workspace + path, async () => this.#entries.makeLink(join(staging.workspace(id), path), target));
     }
+    // The permissions are set when git has written its files.
+    const stored = PrivatePaths.empty(staging, id);
+    stored.update(this.#privatePaths);
+    await stored.save();
     if (baseline.length === 0) return;
     await new BaselinePack(staging, id).writeIndex(
       baseline.map(({ path, iteration, size, hash, mode, deleted, offset }) => [

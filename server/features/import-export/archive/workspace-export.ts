@@ -1,5 +1,6 @@
-import { closeSync, type Dirent, fstatSync, openSync, readdirSync, readlinkSync } from "node:fs";
+import { closeSync, type Dirent, fstatSync, openSync, readdirSync, readlinkSync, statSync } from "node:fs";
 import { OpenFolder } from "../../../core/util/open-folder.ts";
+import { privatePermissions } from "../../../files/workspace/file-mode.ts";
 import { nullIfMissing, READ_ENTRY } from "../../../files/workspace/workspace-path.ts";
 import { pathDefect } from "./archive-format.ts";
 import { readPieces } from "./file-pieces.ts";
@@ -14,6 +15,8 @@ const UNREADABLE = "The file cannot be read.";
 export interface WorkspaceVisitor {
   file(path: string, pieces: Iterable<Buffer>, isExecutable: boolean): void;
   link(path: string, target: string): void;
+  /** Receives the `privatePermissions` of each file and folder. The path of a folder ends with a slash. */
+  permissions(path: string, bits: number | undefined): void;
   leftOut(path: string, reason: string): void;
 }
 
@@ -37,6 +40,8 @@ export function visitWorkspace(workspace: string, options: WorkspaceOptions, vis
     try {
       const children = folder && unlessMissing(() => readdirSync(folder.location, { withFileTypes: true }));
       if (children === null && at !== "") visitor.leftOut(at, "The folder cannot be read.");
+      const facts = folder && unlessMissing(() => statSync(folder.location));
+      if (facts !== null && at !== "") visitor.permissions(`${at}/`, privatePermissions(facts));
       const visited = (children ?? [])
         .sort(byName)
         .filter((child) => folder !== null && visitChild(folder, at === "" ? child.name : `${at}/${child.name}`, child));
@@ -68,6 +73,7 @@ export function visitWorkspace(workspace: string, options: WorkspaceOptions, vis
       const facts = fstatSync(file);
       if (!facts.isFile() || unlessMissing(() => folder.assertOpened(folder.entry(child.name), facts)) === null) return UNREADABLE;
       if (facts.size > options.maxFileBytes) return `The file exceeds the maximum size of ${options.maxFileBytes} bytes.`;
+      visitor.permissions(path, privatePermissions(facts));
       if (isGitConfig(path)) {
         if (facts.size > GIT_CONFIG_BYTES) return `The file exceeds the maximum size of ${GIT_CONFIG_BYTES} bytes.`;
         const config = Buffer.concat(Array.from(readPieces(file, facts.size), (piece) => Buffer.from(piece)));

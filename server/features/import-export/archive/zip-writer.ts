@@ -14,6 +14,9 @@ interface Written {
   readonly packedSize: number;
 }
 
+/** The fields of an entry in the manifest that do not follow from its content. */
+export type EntryDetails = Pick<ArchiveEntry, "executable" | "privatePaths">;
+
 /** Entries in the file of another `ZipWriter`. */
 export interface ZipPart {
   readonly path: string;
@@ -74,7 +77,7 @@ export class ZipWriter {
    *
    * @throws TransferError if the archive exceeds a limit
    */
-  add(name: string, pieces: Iterable<Buffer>, isExecutable = false): void {
+  add(name: string, pieces: Iterable<Buffer>, details: EntryDetails = {}): void {
     const { archiveEntryBytes } = this.#limits;
     const offset = this.#offset;
     const start = offset + LOCAL_HEADER_BYTES + Buffer.byteLength(name);
@@ -95,7 +98,7 @@ export class ZipWriter {
       previous = piece;
     }
     write(previous ?? Buffer.alloc(0), true);
-    const entry = { name, size, hash: digest.digest("hex"), ...(isExecutable ? { executable: true as const } : {}) };
+    const entry = { name, size, hash: digest.digest("hex"), ...details };
     const written = { entry, offset, crc, packedSize: this.#offset - start };
     this.#writeAt(offset, localHeader(written));
     this.#written.push(written);
@@ -203,7 +206,8 @@ function localHeader(written: Written): Buffer {
 // biome-ignore format: The fields stand in the groups of the format.
 function directoryHeader(written: Written): Buffer {
   const { entry, offset } = written;
-  const mode = entry.executable ? 0o100755 : 0o100644;
+  // Other programs unpack all entries as private files, because versions and packs have the content of private ones.
+  const mode = entry.executable ? 0o100700 : 0o100600;
   // The extra field of ZIP64 has the ID 1 and a length of 8.
   const extra = offset < MAX_32 ? Buffer.alloc(0) : record(0x00080001, [[8, offset]]);
   const fields: Field[] = [

@@ -31,6 +31,7 @@ test("a session gets a branch and the uncommitted files, ignore rules and hooks 
   await git(folder, "--literal-pathspecs", "add", "--intent-to-add", ":ü*");
   await Promise.all([rm(join(folder, "gone")), chmod(join(folder, "-x"), 0o755), symlink("a b", join(folder, "link"))]);
   await symlink(rules, join(folder, "out.env"));
+  await chmod(join(folder, "a b"), 0o600);
   const [status, before] = [await git(folder, "status", "--porcelain"), await fingerprint(folder)];
 
   const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder, copyFiles: [".env", "out.env"] });
@@ -47,7 +48,7 @@ test("a session gets a branch and the uncommitted files, ignore rules and hooks 
   await git(folder, "commit", "-m", "Newer");
   const script =
     "git fetch -q origin; git log -1 --format=%s origin/main; git branch --show-current; git show ':a b'; git config user.name";
-  expect(await shell(id, script)).toBe(`Newer\n${branch}\nstaged\nGrace "G" Hopper`);
+  expect(await shell(id, `${script}; stat -c %a 'a b'`)).toBe(`Newer\n${branch}\nstaged\nGrace "G" Hopper\n600`);
 });
 
 test("a source that cannot be used is rejected, that of a project is the default, and a private submodule has a remedy", async () => {

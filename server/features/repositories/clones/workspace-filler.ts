@@ -4,6 +4,7 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { SecretValues } from "../../../core/security/secret-values.ts";
 import { prependExclusions } from "../../../files/workspace/git-exclusions.ts";
+import { restorePermissions } from "../../../files/workspace/versions/write-version.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { readMember } from "../../../identity/people/members/member-store.ts";
 import { LOCAL_SETTINGS } from "../../../sessions/changes/personal-files.ts";
@@ -155,6 +156,7 @@ export class WorkspaceFiller {
         await sandbox.close();
         if (await borrows(root)) await borrowObjects(root, base.mirror, workspace);
         const { commit: head = null, branch = null } = (await readHead(root)) ?? {};
+        await restorePermissions(root, uncommitted?.permissions ?? []);
         const isWhole = await moveClone(root, workspace);
         return isWhole && uncommitted === null && head !== null ? { head, branch } : undefined;
       });

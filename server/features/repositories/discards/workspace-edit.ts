@@ -1,6 +1,8 @@
 import { join } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { privateAmong } from "../../../files/workspace/versions/private-paths.ts";
+import { restorePermissions } from "../../../files/workspace/versions/write-version.ts";
 import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside } from "../../../files/workspace/workspace-path.ts";
 import type { TreeChange, TreeFile } from "../../../sessions/changes/tree-diff.ts";
@@ -97,7 +99,12 @@ export class WorkspaceEdit {
     }
     // First, because another git may have locked the index.
     if (staged.length > 0) await setIndexEntries(own, staged);
+    const permissions = await privateAmong(
+      workspace,
+      files.map(({ path }) => path),
+    );
     await git.bytes(["-c", lineEndings, "read-tree", "--reset", "-u", tree], { signal });
+    await restorePermissions(workspace, permissions);
   }
 
   /** Returns git with a temporary index that has only some files. */

@@ -5,9 +5,10 @@ import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { isSameMode, modeOf } from "../../../files/workspace/file-mode.ts";
 import { BaselinePack, type PackEntry } from "../../../files/workspace/versions/baseline-pack.ts";
 import { isUnreported } from "../../../files/workspace/versions/known-file.ts";
+import { PrivatePaths } from "../../../files/workspace/versions/private-paths.ts";
 import { removeFile } from "../../../files/workspace/versions/staged-restore.ts";
 import { hashContent, openVersion } from "../../../files/workspace/versions/version-blobs.ts";
-import { writeVersion } from "../../../files/workspace/versions/write-version.ts";
+import { restorePermissions, writeVersion } from "../../../files/workspace/versions/write-version.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
 import { versionBlobs } from "../../git/checkpoint-files.ts";
@@ -81,6 +82,19 @@ export class ForkedFiles {
         if (content !== undefined) await writeVersion(workspace, path, content, mode).catch(nullIfMissing);
       }
     });
+  }
+
+  /**
+   * Makes the files and folders private that are so in the original. Call it when all are written.
+   *
+   * @param former the permissions that files had before the changes which the fork lacks
+   */
+  async keepPrivate(former: ReadonlyMap<string, number>): Promise<void> {
+    const layout = this.#layout;
+    const paths = PrivatePaths.empty(layout, this.#forkId);
+    paths.update([...(await PrivatePaths.current(layout, this.#original.id, workspaceOf(layout, this.#original))), ...former]);
+    await paths.save();
+    await restorePermissions(layout.workspace(this.#forkId), paths.all);
   }
 
   #versionsOf(paths: readonly string[]): [path: string, version: NewestVersion][] {

@@ -27,9 +27,11 @@ import type { InitialScope } from "../../credential-scope.ts";
 import type { SessionDirectory } from "../../directory/session-directory.ts";
 import { sessionNotFound } from "../../errors.ts";
 import { GitError } from "../../git/git.ts";
+import { upToDateQuery } from "../../history/history.ts";
 import type { HistoryService } from "../../history/history-service.ts";
 import type { SessionLog } from "../../log/session-log.ts";
 import type { McpServers } from "../../mcp/mcp-servers.ts";
+import { formerPermissions } from "../../restoring/rewind-queries.ts";
 import type { SessionRuntime } from "../../runtime/session-runtime.ts";
 import type { SessionCall } from "../../session-call.ts";
 import type { SessionGit } from "../../session-git.ts";
@@ -248,6 +250,7 @@ export class SessionForker {
     const left = await this.#restoreCheckpoint(tenantId, source, record, copied, files);
     await files.copyVersions();
     await files.write(left ?? files.paths);
+    await files.keepPrivate(await this.#formerPermissions(source, untilSeq));
     // Another agent reads the conversation from the log.
     if (isSameAgent) {
       await copyTranscripts(this.#options.storage.layout, source.record.id, record.id, copied.turnIds);
@@ -257,6 +260,10 @@ export class SessionForker {
     if (source.deletion !== null) throw sessionNotFound(source.record.id);
     await this.#options.storage.applyWal({ sessionId: record.id });
     return copied.openTurn;
+  }
+
+  async #formerPermissions({ record, log }: SessionRuntime, untilSeq: number): Promise<ReadonlyMap<string, number>> {
+    return untilSeq < log.committedSeq ? formerPermissions(await upToDateQuery(this.#options.storage, record.id), untilSeq) : new Map();
   }
 
   /** To bring back a mode that the original has left is to choose it. @throws GatewayError as `Approvers.admit` */

@@ -2781,9 +2781,11 @@ class SkippedPath(TypedDict):
 
     path: WorkspacePath
     reason: Literal["size", "repository", "submodule"]
-    """`size`: the file exceeds `checkpointFileBytes`. `repository`: the folder is a repository of its own, and no submodule. `submodule`: the
-    folder is a submodule with uncommitted changes, and the checkpoint has only its commit.
+    """`size`: the file exceeds `checkpointFileBytes`, or is `unreadable`. `repository`: the folder is a repository of its own, and no
+    submodule. `submodule`: the folder is a submodule with uncommitted changes, and the checkpoint has only its commit.
     """
+    unreadable: NotRequired[Literal[True]]
+    """Present if the permissions of the file forbid reading it. Show this instead of `reason`."""
 
 
 ChangedFilePage = TypedDict(
