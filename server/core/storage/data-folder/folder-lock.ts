@@ -3,6 +3,9 @@ import { join } from "node:path";
 import Database from "better-sqlite3";
 import { StorageError, toStorageError } from "../../../../packages/event-log/storage-error.ts";
 
+/** Time for which a lock waits for `isFolderLocked` of another process, in ms. */
+const CHECK_MS = 100;
+
 /**
  * Locks the data folder for this process. SQLite's file lock is released when the process exits, even after a crash. The lock file has
  * no data, so a damaged one is emptied.
@@ -24,7 +27,7 @@ export function lockFolder(root: string): () => void {
 }
 
 function lockFile(file: string): () => void {
-  const database = new Database(file, { timeout: 0 });
+  const database = new Database(file, { timeout: CHECK_MS });
   try {
     // Never committed, so that the lock is held: two gateways would overwrite each other's journal.
     database.exec("BEGIN EXCLUSIVE");
@@ -41,10 +44,11 @@ function lockFile(file: string): () => void {
 export function isFolderLocked(root: string): boolean {
   const database = new Database(join(root, "gateway.lock"), { timeout: 0 });
   try {
-    database.exec("BEGIN EXCLUSIVE");
+    // Only a read, so that two commands that check at the same time do not take each other for a gateway.
+    database.pragma("schema_version");
     return false;
-  } catch {
-    return true;
+  } catch (error) {
+    return toStorageError(error).failure !== "corrupt";
   } finally {
     database.close();
   }
