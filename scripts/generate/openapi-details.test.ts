@@ -89,6 +89,12 @@ test("an error is shown as it comes: with its code, its status and its words", (
   });
 });
 
+test("a response without a body that is no deletion has its own description", () => {
+  const others = OPERATIONS.filter(([, { method }]) => method.toUpperCase() !== "DELETE");
+  const texts = others.map(([name, , { responses }]) => `${name}: ${JSON.stringify(responses["204"])}`);
+  expect(texts.filter((text) => /resource was deleted|no content to send/.test(text))).toEqual([]);
+});
+
 test.each([
   ["One. Two.", "One."],
   ["One line\nand another. `b` follows.", "One line and another."],

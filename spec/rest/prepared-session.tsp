@@ -4,6 +4,11 @@ using Protocol;
 
 namespace Diminuendo;
 
+/** The request was accepted. The preparation runs in the background. */
+model PreparationAccepted {
+  @statusCode _: 204;
+}
+
 @route("/api/v1/prepared-session")
 @tag("Sessions")
 interface PreparedSession {
@@ -23,7 +28,7 @@ interface PreparedSession {
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.AGENT_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.INVALID_STATE,
     ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE
   )
-  prepare(@body body: NewSession): Deleted | Problem;
+  prepare(@body body: NewSession): PreparationAccepted | Problem;
 
   /** Discards the caller's prepared session before it expires. Also succeeds if there is none. */
   @summary("Discards the prepared session")

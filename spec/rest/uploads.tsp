@@ -52,6 +52,12 @@ model UploadProgress {
   @header("Upload-Expires") uploadExpires: string;
 }
 
+/** The bytes were stored. */
+model UploadAppended {
+  @statusCode _: 204;
+  ...UploadProgress;
+}
+
 @route("/api/v1/uploads")
 @tag("Files")
 interface Uploads {
@@ -133,10 +139,7 @@ interface Uploads {
 
     @header contentType: "application/offset+octet-stream",
     @body body: bytes,
-  ): {
-    @statusCode _: 204;
-    ...UploadProgress;
-  } | Problem;
+  ): UploadAppended | Problem;
 
   /** Discards an upload, and frees its quota. With `file:manage`, also that of another user. The file of a finished upload stays. */
   @delete
