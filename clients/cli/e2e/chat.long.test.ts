@@ -125,6 +125,17 @@ test("lines of a pipe are turns, one after the other, and the end of the input i
   expect(client.errors).toBe("");
 });
 
+test("the session is prepared only if a person types its first task", async () => {
+  const { url } = await sharedGateway();
+  const preparations = async (env: Record<string, string>) => {
+    expect(await new Chat(["--url", url, "--agent", "echo"], env).finish()).toBe(0);
+    return (await (await fetch(`${url}/metrics`)).text()).match(/^diminuendo_http_requests_total.*prepared.*/gim);
+  };
+  expect(await preparations({})).toBeNull();
+  const inTerminal = { NODE_OPTIONS: "--import=data:text/javascript,process.stdin.isTTY=true" };
+  expect(await preparations(inTerminal)).toEqual([expect.stringMatching(/"204".* 1$/)]);
+});
+
 test("/rewind shows its effect, and undoes the last turn only after a yes", async () => {
   const client = await chat(await sharedGateway(), "--agent", "echo");
   expect(await client.finish("hello", "/rewind", "no", "/rewind", "y", "again")).toBe(0);
