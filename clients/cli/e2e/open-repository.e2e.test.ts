@@ -31,6 +31,8 @@ testWith("Linux", "script")(
       COMMAND,
       BROWSER: "browser",
       DIMINUENDO_PORT: "0",
+      DIMINUENDO_ALLOWED_ORIGINS: "http://localhost:5173",
+      ALLOWED_ORIGINS: "http://localhost:3000",
       DATABASE_URL: "of the project",
       NODE_ENV: "production",
     };
@@ -43,9 +45,17 @@ testWith("Linux", "script")(
 
     const outputs = await Promise.all([inTerminal(project), inTerminal(join(project, "src"))]);
 
-    expect(outputs.filter((output) => output.includes("Started a gateway"))).toHaveLength(1);
+    expect(
+      outputs.filter((output) => output.includes("Started a gateway")),
+      outputs.join(""),
+    ).toHaveLength(1);
     expect(outputs[0]).toContain("Agents run without a sandbox");
     expect(await diminuendo("--no-sandbox")).toMatch(/^A gateway runs.*\nAgents run without a sandbox/);
+    const others = { ...env, DIMINUENDO_PORT: "1", DIMINUENDO_ALLOWED_ORIGINS: env.ALLOWED_ORIGINS };
+    await expect(run(process.execPath, [COMMAND, "--no-sandbox"], { cwd: project, env: others })).rejects.toMatchObject({
+      stdout: expect.stringContaining("DIMINUENDO_PORT=1 is not used"),
+      stderr: expect.stringContaining("started without http://localhost:3000"),
+    });
     await expect(diminuendo("--sandbox", "--no-sandbox")).rejects.toMatchObject({ code: 2 });
     expect(await diminuendo("agents")).toContain("gemini");
     const agents = JSON.parse(await readFile(join(userDataFolder(env), "found-agents.json"), "utf8"));
@@ -53,6 +63,8 @@ testWith("Linux", "script")(
     expect((await readdir(project)).sort()).toEqual([".git", "src"]);
     await expect(diminuendo()).rejects.toMatchObject({ code: 2 });
     expect(await diminuendo("restart")).toContain("has restarted");
+    const statusFor = async (origin: string) => (await fetch(`${localGatewayUrl(env)}/api/v1/sessions`, { headers: { origin } })).status;
+    expect(await Promise.all([env.DIMINUENDO_ALLOWED_ORIGINS, env.ALLOWED_ORIGINS].map(statusFor))).toEqual([200, 403]);
     const [file, stopped] = ["process", "stopped-process"].map((name) => join(userDataFolder(env), name)) as [string, string];
     expect(await diminuendo("stop")).toContain("has stopped");
     expect(localGatewayUrl(env)).toBeNull();

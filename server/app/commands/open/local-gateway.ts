@@ -15,7 +15,7 @@ import { KEY_PROVIDERS } from "../../../agents/sandbox/keys/key-providers.ts";
 import { readAssistant } from "../../../core/config/assistant.ts";
 import { ALLOCATOR, heapFlagsBeside } from "../../../core/config/memory.ts";
 import { VARIABLES } from "../../../core/config/variable-definitions.ts";
-import type { Env } from "../../../core/config/variables.ts";
+import { type Env, list } from "../../../core/config/variables.ts";
 import { isFolderLocked, lockFolder } from "../../../core/storage/data-folder/folder-lock.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { forgetProcess, markStopped, type RecordedGateway, readEarlierGateway, readGateway, readProcess } from "../../gateway-process.ts";
@@ -63,7 +63,8 @@ async function start(dataDir: string, user: Environment): Promise<() => Promise<
   const wanted = Number(process.env["DIMINUENDO_PORT"] || (earlier && new URL(earlier.url).port) || DEFAULT_PORT);
   const notice = await placeWorkspaces(dataDir, homedir());
   if (notice !== null) process.stdout.write(`${notice}\n`);
-  const access = { OWNER_ONLY: "true", ALLOWED_ORIGINS: user["DIMINUENDO_ALLOWED_ORIGINS"] ?? "" };
+  // An ALLOWED_ORIGINS of the shell may be meant for the user's project, and must not give its pages the user's rights.
+  const access = { OWNER_ONLY: "true", ALLOWED_ORIGINS: namedOrigins().join() };
   const own = { ...(await gatewayEnvironment(user, dataDir)), ...access, PORT: String((await freePort(wanted)) ?? (await freePort(0))) };
   const env = withUserEnvironment(own, Object.fromEntries(Object.entries(user).filter(([name]) => !isGatewaySetting(name))));
   await forgetProcess(dataDir);
@@ -77,6 +78,11 @@ async function start(dataDir: string, user: Environment): Promise<() => Promise<
     const lines = (await readFile(logPath(dataDir), "utf8")).trimEnd().split("\n").slice(-SHOWN_LOG_LINES);
     throw new CommandFailure(`The gateway has exited. End of ${logPath(dataDir)}:\n${lines.join("\n")}`);
   };
+}
+
+/** Returns the origins of the pages that the user allows. Variables of the command are not among those that sessions get. */
+export function namedOrigins(): string[] {
+  return list({ ALLOWED_ORIGINS: process.env["DIMINUENDO_ALLOWED_ORIGINS"] }, "ALLOWED_ORIGINS");
 }
 
 /** Whether a variable of the user is meant only for the gateway. Gemini CLI has its own meaning for `SANDBOX`. */

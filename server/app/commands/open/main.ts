@@ -23,7 +23,7 @@ import { ownerKey } from "../../../transports/http/owner-gate.ts";
 import { EXIT_FAILURE, NEEDS_WSL } from "../../bootstrap.ts";
 import { readGateway } from "../../gateway-process.ts";
 import { CommandFailure, explain } from "../command-failure.ts";
-import { ensureGateway, stopGateway } from "./local-gateway.ts";
+import { ensureGateway, namedOrigins, stopGateway } from "./local-gateway.ts";
 import {
   describeSandbox,
   isolates,
@@ -59,6 +59,7 @@ async function openRepository(folder: string, dataDir: string, flag: SandboxSwit
   print(`${isNew ? "Started a gateway" : "A gateway runs"} at ${url}, with its data in ${dataDir}. Stop it with: diminuendo stop`);
   if (version !== ownVersion()) print(`It has version ${version}. To use ${ownVersion()}, stop it and run diminuendo again.`);
   const agents = await listAll<Agent>(`${url}/api/v1/agents`);
+  await checkNamedSettings(url);
   print(describeSandbox(sandboxStates(agents), environment["SANDBOX"]));
   if (isNew && changed.length > 0) print(`Sessions do not get what this shell has set for its project, in: ${changed.join(", ")}.`);
   if (isNew && environment["IN_NIX_SHELL"]) {
@@ -78,6 +79,19 @@ async function openRepository(folder: string, dataDir: string, flag: SandboxSwit
   if (program === undefined || existsSync(join(dataDir, "agents.json"))) return;
   // A session tries again, so the command succeeds in any case.
   await installProgram(`${url}/api/v1/agent-programs`, program.id).catch((error: unknown) => print(explain(error)));
+}
+
+/** Reports a port or an origin that the user has named, and the gateway does not use. @throws CommandFailure for an origin */
+async function checkNamedSettings(url: string): Promise<void> {
+  const port = process.env["DIMINUENDO_PORT"] || "0";
+  if (![0, Number(new URL(url).port || 80)].includes(Number(port))) {
+    print(`DIMINUENDO_PORT=${port} is not used. It applies when the gateway starts, if the port is free.`);
+  }
+  for (const origin of namedOrigins()) {
+    await request(`${url}/api/v1/agents`, { headers: { origin } }).catch(() => {
+      throw new CommandFailure(`It was started without ${origin} in DIMINUENDO_ALLOWED_ORIGINS. Run diminuendo stop, and try again.`);
+    });
+  }
 }
 
 /** Installs a program unless the gateway has it, while the user writes the first prompt. */
