@@ -169,6 +169,8 @@ describe.each([
     const earlier = page.getByRole("button", { name: "Show earlier turns" });
     await earlier.waitFor();
     expect(await page.locator(".user").allTextContents()).toEqual(prompts.slice(1));
+    const last = await page.locator("article").last().boundingBox();
+    expect(last?.y).toBeLessThan(page.viewportSize()?.height ?? 0);
     await earlier.click();
     await earlier.waitFor({ state: "detached" });
     expect(await page.locator(".user").allTextContents()).toEqual(prompts);
