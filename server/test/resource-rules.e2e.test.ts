@@ -14,7 +14,7 @@ import {
   readResource,
   withHeaders,
 } from "./endpoints/concurrent-writes.ts";
-import { ENDPOINTS, type Endpoint, exampleRequest, FULL_EXAMPLES } from "./endpoints/endpoints.ts";
+import { ENDPOINTS, type Endpoint, type EndpointRequest, exampleRequest, FULL_EXAMPLES } from "./endpoints/endpoints.ts";
 import { uniqueName } from "./endpoints/fixture.ts";
 import { shareTenants } from "./endpoints/share-tenants.ts";
 import type { TestTenant } from "./endpoints/test-tenant.ts";
@@ -30,6 +30,7 @@ const UNRECORDED: Readonly<Record<string, readonly string[]>> = {
   "Stores nothing: its link opens what the caller can already use.": ["SessionPreviews.create"],
   "A prepared session is recorded when it is created.": ["PreparedSession.prepare", "PreparedSession.discard"],
   "Changes nothing.": ["Agents.check", "Automations.preview", "Comparisons.estimate", "ModelLists.create"],
+  "Changes no resource. What the agent uses is recorded as usage.": ["SessionDrafts.create"],
   "Is an event in the log of a session, from which the journal gets its entries later.": [
     ...["runTurn", "stop", "steer", "answer", "rewind", "restoreFile"].map((name) => `Sessions.${name}`),
     ...["SessionQueue.update", "SessionQueue.withdraw", "SessionSettings.update", "SessionFiles.save"],
@@ -67,9 +68,23 @@ const CONDITIONAL = endpointsWith("ifMatch");
 /** A drained gateway exits, so it answers no second request. */
 const WRITES = ENDPOINTS.filter(({ method, key }) => method !== "GET" && key !== "Gateways.drain");
 
-/** Checks the status and the request ID. `send` has checked the other headers and the body. */
-function expectSuccess(endpoint: Endpoint, answer: Answer | undefined, requestId: string): void {
-  expect([answer?.status, answer?.headers.get("x-request-id")], answer?.text).toEqual([endpoint.responses[0]?.status, requestId]);
+function withUpperIds(request: EndpointRequest): EndpointRequest {
+  return hasUuid(request.endpoint) ? { ...request, path: upper(request.path) } : request;
+}
+
+/** Checks the status, the request ID, and that the IDs of the path return in lower case. `send` has checked the rest of the answer. */
+function expectSuccess({ endpoint, path }: EndpointRequest, answer: Answer, requestId: string): void {
+  expect([answer.status, answer.headers.get("x-request-id")], answer.text).toEqual([endpoint.responses[0]?.status, requestId]);
+  for (const id of Object.values(path).join().match(UUID) ?? []) expect(answer.text).not.toContain(id.toUpperCase());
+}
+
+/** Checks the location and the ETag of a new resource. */
+async function expectLocated(tenant: TestTenant, endpoint: Endpoint, { headers, body }: Answer): Promise<void> {
+  const read = await tenant.gateway.request("GET", headers.get("location") ?? "", { token: tenant.token });
+  expect(await read.json()).toMatchObject({ id: body.id });
+  // The ETags of exports and imports follow their progress, and no write takes them.
+  if (!CONDITIONAL.some(({ resource }) => resource === endpoint.resource)) return;
+  expect(read.headers.get("etag")?.split(".")[0]).toBe(headers.get("etag")?.split(".")[0]);
 }
 
 test.each(ENDPOINTS.filter((endpoint) => endpoint.path.includes("{") && endpoint.authenticated && !endpoint.fixture.hasGlobalIds))(
@@ -84,18 +99,19 @@ test.each(ENDPOINTS.filter((endpoint) => endpoint.path.includes("{") && endpoint
   },
 );
 
-test.each(ENDPOINTS.filter((endpoint) => !WRITES.includes(endpoint) || hasUuid(endpoint)))(
-  "$key answers with its status, its headers and a body of its type, also for IDs in upper case",
+test.each(ENDPOINTS.filter((endpoint) => !WRITES.includes(endpoint)))(
+  "$key answers with its status, its headers and a body of its type, also for IDs in upper case, and with 304 for its ETag",
   async (endpoint) => {
     const tenant = await tenantFor(endpoint);
     const request = withHeaders(await tenant.prepare(endpoint), { "x-request-id": "mine-1" });
-    const path = hasUuid(endpoint) ? upper(request.path) : request.path;
-    const answer = await tenant.send({ ...request, path });
-    expectSuccess(endpoint, answer, "mine-1");
-    if (!hasUuid(endpoint)) return;
-    for (const id of Object.values(request.path).join().match(UUID) ?? []) expect(answer.text).not.toContain(id.toUpperCase());
-    // The last test of this file sends the writes in lower case.
-    if (endpoint.method === "GET") expectSuccess(endpoint, await tenant.send(request), "mine-1");
+    const answer = await tenant.send(withUpperIds(request));
+    expectSuccess(request, answer, "mine-1");
+    if (endpoint.method !== "GET") return;
+    if (hasUuid(endpoint)) expectSuccess(request, await tenant.send(request), "mine-1");
+    if (!hasEtag(endpoint)) return;
+    const etag = answer.headers.get("etag");
+    const statusFor = async (listed: string) => (await tenant.send(withHeaders(request, { "if-none-match": listed }))).status;
+    expect(await Promise.all([`${etag}`, `"other", W/${etag}`, "*", '"other"'].map(statusFor))).toEqual([304, 304, 304, 200]);
   },
 );
 
@@ -118,30 +134,6 @@ test("IDs in bodies and filters may be in upper case", async () => {
   expect(await tenant.call("Sessions.create", { body: { agentType: "echo", projectId } })).toMatchObject({ projectId: id });
   expect(await tenant.call("Sessions.list", { query: { projectId } })).toMatchObject({ items: [{ projectId: id }] });
 });
-
-test.each(ENDPOINTS.filter((endpoint) => endpoint.method === "GET" && hasEtag(endpoint)))(
-  "$key answers 304 if If-None-Match has its ETag",
-  async (endpoint) => {
-    const tenant = await tenantFor(endpoint);
-    const request = await tenant.prepare(endpoint);
-    const etag = (await tenant.send(request)).headers.get("etag");
-    const statusFor = async (listed: string) => (await tenant.send(withHeaders(request, { "if-none-match": listed }))).status;
-    expect(await Promise.all([`${etag}`, `"other", W/${etag}`, "*", '"other"'].map(statusFor))).toEqual([304, 304, 304, 200]);
-  },
-);
-
-test.each(ENDPOINTS.filter((endpoint) => endpoint.method === "POST" && isCreating(endpoint) && hasEtag(endpoint) && !isOfGithub(endpoint)))(
-  "$key answers with the location and the ETag of the new resource",
-  async (endpoint) => {
-    const tenant = await tenantFor(endpoint);
-    const { headers, body } = await tenant.send(await tenant.prepare(endpoint));
-    const read = await tenant.gateway.request("GET", headers.get("location") ?? "", { token: tenant.token });
-    expect(await read.json()).toMatchObject({ id: body.id });
-    // The ETags of exports and imports follow their progress, and no write takes them.
-    if (!CONDITIONAL.some(({ resource }) => resource === endpoint.resource)) return;
-    expect(read.headers.get("etag")?.split(".")[0]).toBe(headers.get("etag")?.split(".")[0]);
-  },
-);
 
 test.each(CONDITIONAL)("$key changes nothing if a precondition is false", async (endpoint) => {
   const tenant = await tenantFor(endpoint);
@@ -238,32 +230,43 @@ async function entriesOf(tenant: TestTenant, endpoint: Endpoint, requestId: stri
   return entries.filter(({ correlationid }) => correlationid === requestId);
 }
 
-test.each(WRITES)("$key takes effect and is recorded once, also beside rejected and repeated requests", async (endpoint) => {
-  const tenant = await tenantFor(endpoint);
-  const requestId = uniqueName();
-  const request = withHeaders(await tenant.prepare(endpoint), { "x-request-id": requestId });
-  if (has(endpoint, "ifMatch")) await tenant.send(withHeaders(request, { "if-match": '"999999"' }));
-  if (has(endpoint, "idempotencyKey")) {
-    const keyed = withHeaders(request, { "idempotency-key": requestId });
-    const answers = await Promise.all(Array.from({ length: CONCURRENT }, () => tenant.send(keyed)));
-    const handled = answers.filter((answer) => !answer.headers.has("idempotency-replayed") && outcomeOf(answer) !== "CONFLICT");
-    expect(handled.map(outcomeOf)).toEqual(["ok"]);
-    expectSuccess(endpoint, handled[0], requestId);
-    const replay = await tenant.send(keyed);
-    expect([replay.status, replay.headers.get("idempotency-replayed")]).toEqual([handled[0]?.status, "true"]);
-    // A stored answer has no secrets.
-    expect(handled[0]?.body ?? {}).toMatchObject(replay.body ?? {});
-    const other = endpoint.body === null ? { query: { other: "1" } } : { body: { ...request.body, other: 1 } };
-    expect(outcomeOf(await tenant.send({ ...keyed, ...other }))).toBe("CONFLICT");
-  } else {
-    expectSuccess(endpoint, await tenant.send(request), requestId);
-  }
-  const actor = `${endpoint.forOperators ? "operator" : "user"}:${tenant.userId}`;
-  const keys = RECORDED_BY_KEY.includes(endpoint.key) ? Object.values(Object.values(request.body ?? {})[0] ?? {}) : [true];
-  const count = Object.values(UNRECORDED).flat().includes(endpoint.key) ? 0 : keys.filter((value) => value !== null).length;
-  const entries = await entriesOf(tenant, endpoint, requestId);
-  expect(
-    entries.map((entry) => entry.actor),
-    entries.map(({ type }) => type).join(),
-  ).toEqual(Array(count).fill(actor));
-});
+/** Sends a request several times at once, again, and changed, all with one idempotency key. Returns the answer of the one that is handled. */
+async function sendRepeatedly(tenant: TestTenant, request: EndpointRequest, key: string): Promise<Answer> {
+  const keyed = withHeaders(request, { "idempotency-key": key });
+  const answers = await Promise.all(Array.from({ length: CONCURRENT }, () => tenant.send(keyed)));
+  const handled = answers.filter((answer) => !answer.headers.has("idempotency-replayed") && outcomeOf(answer) !== "CONFLICT");
+  expect(handled.map(outcomeOf)).toEqual(["ok"]);
+  const answer = handled[0] as Answer;
+  const replay = await tenant.send(keyed);
+  expect([replay.status, replay.headers.get("idempotency-replayed")]).toEqual([answer.status, "true"]);
+  // A stored answer has no secrets.
+  expect(answer.body ?? {}).toMatchObject(replay.body ?? {});
+  const other = request.endpoint.body === null ? { query: { other: "1" } } : { body: { ...request.body, other: 1 } };
+  expect(outcomeOf(await tenant.send({ ...keyed, ...other }))).toBe("CONFLICT");
+  return answer;
+}
+
+// One test has all rules of a successful write, because the write uses up its fixture.
+test.each(WRITES)(
+  "$key takes effect and is recorded once, with IDs in upper case, beside rejected and repeated requests",
+  async (endpoint) => {
+    const tenant = await tenantFor(endpoint);
+    const requestId = uniqueName();
+    const prepared = withHeaders(await tenant.prepare(endpoint), { "x-request-id": requestId });
+    const request = withUpperIds(prepared);
+    if (has(endpoint, "ifMatch")) await tenant.send(withHeaders(request, { "if-match": '"999999"' }));
+    const answer = await (has(endpoint, "idempotencyKey") ? sendRepeatedly(tenant, request, requestId) : tenant.send(request));
+    expectSuccess(prepared, answer, requestId);
+    if (endpoint.method === "POST" && isCreating(endpoint) && hasEtag(endpoint) && !isOfGithub(endpoint)) {
+      await expectLocated(tenant, endpoint, answer);
+    }
+    const actor = `${endpoint.forOperators ? "operator" : "user"}:${tenant.userId}`;
+    const keys = RECORDED_BY_KEY.includes(endpoint.key) ? Object.values(Object.values(request.body ?? {})[0] ?? {}) : [true];
+    const count = Object.values(UNRECORDED).flat().includes(endpoint.key) ? 0 : keys.filter((value) => value !== null).length;
+    const entries = await entriesOf(tenant, endpoint, requestId);
+    expect(
+      entries.map((entry) => entry.actor),
+      entries.map(({ type }) => type).join(),
+    ).toEqual(Array(count).fill(actor));
+  },
+);
