@@ -27,6 +27,7 @@ import type { OwnerGate } from "../http/owner-gate.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
 import { sendProblem, unknownPathError } from "../http/send-problem.ts";
 import { rejectExpectation, rejectRequest, rejectSocket, rejectTunnel, rejectUnreadable } from "../http/unroutable.ts";
+import { WITHOUT_SCHEMAS } from "../http/without-schemas.ts";
 import { parseJsonInSlices } from "../pipeline/decode.ts";
 import type { PreviewServer } from "../previews/preview-server.ts";
 import type { SocketIoEndpoint } from "../socket-io/socket-io-endpoint.ts";
@@ -81,13 +82,6 @@ interface RequestState {
 
 /** State of each request that is being handled. */
 type RequestStates = WeakMap<FastifyRequest, RequestState>;
-
-/** Replaces Fastify's schema compilers, as no route has a schema. Saves loading 110 modules at startup. */
-const NO_SCHEMA_COMPILERS = { buildValidator: withoutSchemas, buildSerializer: withoutSchemas };
-
-function withoutSchemas(): never {
-  throw new Error("Fastify schemas are not supported: generated code validates requests.");
-}
 
 /** Creates the HTTP server with a route for every endpoint of the spec. */
 export function createHttpServer(options: HttpServerOptions): FastifyInstance {
@@ -145,7 +139,7 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
     routerOptions: { maxParamLength: 5000, constraints: { upgrade: UPGRADE_CONSTRAINT } },
     genReqId: (request) => requestIdOf(request),
     exposeHeadRoutes: true,
-    schemaController: { compilersFactory: NO_SCHEMA_COMPILERS },
+    schemaController: WITHOUT_SCHEMAS,
     frameworkErrors: reject,
     clientErrorHandler: (error, socket) => rejectUnreadable(error, socket, cors),
   });

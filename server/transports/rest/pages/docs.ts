@@ -6,6 +6,7 @@ import type { GatewayError } from "../../../core/request/gateway-error.ts";
 import { requestIdOf } from "../../http/headers.ts";
 import type { ReverseProxies } from "../../http/reverse-proxies.ts";
 import { unknownPathError } from "../../http/send-problem.ts";
+import { WITHOUT_SCHEMAS } from "../../http/without-schemas.ts";
 import { BUILT_DOCS, warnIfOutdated } from "./built-files.ts";
 import { CONTENTS_FILE, fileOfPage, withServedLinks } from "./manual-links.ts";
 
@@ -130,7 +131,12 @@ async function sendFile(address: string, { raw }: FastifyRequest, reply: Fastify
 
 async function createRestPage(reject: Reject): Promise<FastifyInstance> {
   const [{ default: Fastify }, { default: reference }] = await Promise.all([import("fastify"), import("@scalar/fastify-api-reference")]);
-  const page = Fastify({ logger: false, genReqId: (request) => requestIdOf(request), frameworkErrors: reject });
+  const page = Fastify({
+    logger: false,
+    genReqId: (request) => requestIdOf(request),
+    frameworkErrors: reject,
+    schemaController: WITHOUT_SCHEMAS,
+  });
   page.setErrorHandler((error, request, reply) => reject(error as FastifyError, request, reply));
   page.setNotFoundHandler((request, reply) => reject(unknownPathError(), request, reply));
   page.addHook("onSend", async (_request, reply, payload) => {
