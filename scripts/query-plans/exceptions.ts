@@ -140,7 +140,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/restoring/rewind-queries.ts: '$.formerPermissions'",
       "server/sessions/restoring/rewind-queries.ts: 'commit.delivered'",
       "server/sessions/session-store.ts: WHERE is_copying = 0 ORDER BY id",
-      "server/files/workspace/versions/file-versions.ts: deleted FROM files",
+      "server/files/workspace/versions/newest-versions.ts: deleted FROM files",
     ],
   },
   {
