@@ -5,11 +5,13 @@ import type { SessionSource } from "../../../../generated/gateway/types.ts";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { nullIfAbsent } from "../../../core/util/files.ts";
 import { prependExclusions } from "../../../files/workspace/git-exclusions.ts";
+import { PrivatePaths } from "../../../files/workspace/versions/private-paths.ts";
+import { restorePermissions } from "../../../files/workspace/versions/write-version.ts";
 import { writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { nullIfOutside, openInside } from "../../../files/workspace/workspace-path.ts";
 import type { Checkpoint } from "../../git/checkpoint.ts";
 import type { CheckpointStore } from "../../git/checkpoint-store.ts";
-import { expectSuccess, Git } from "../../git/git.ts";
+import { expectSuccess, Git, GitError } from "../../git/git.ts";
 import { globalIgnoreRules } from "../../git/global-ignore-rules.ts";
 import { copyIndex } from "../../git/index-copy.ts";
 import { readHead } from "../../git/read-head.ts";
@@ -137,6 +139,13 @@ export async function forkEarlierRepository(options: RepositoryFork, later: stri
     await git.bytes(["reset", "--quiet", "--hard", ...(head === null ? [] : [head])]);
     await git.bytes(["clean", "--quiet", "--force", "-d"]);
   });
+}
+
+/** Gives a fork the files of one checkpoint, without their versions. @throws GitError */
+export async function forkCheckpoint(options: RepositoryFork, id: string): Promise<void> {
+  const { layout, original, fork } = options;
+  if ((await restoreInFork(options, id)) === null) throw new GitError("The files of the session are no longer stored.");
+  await restorePermissions(layout.workspace(fork.id), (await PrivatePaths.read(layout, original.id)).all);
 }
 
 /** Returns null if the store of the original lacks the checkpoint. */

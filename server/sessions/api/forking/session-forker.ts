@@ -45,7 +45,7 @@ import type { AttemptAccess } from "../sharing/attempt-access.ts";
 import { inheritedAccess } from "../sharing/attempt-access.ts";
 import { ForkedFiles } from "./forked-files.ts";
 import { ForkedLog, firstCheckpoint, isOfFormerAgent } from "./forked-log.ts";
-import { forkEarlierRepository, forkedSource, forkRepository } from "./forked-repository.ts";
+import { forkCheckpoint, forkEarlierRepository, forkedSource, forkRepository } from "./forked-repository.ts";
 
 export interface SessionForkerOptions
   extends Pick<ModuleContext, "storage">,
@@ -60,6 +60,11 @@ export interface SessionForkerOptions
   attemptAccess: Pick<AttemptAccess, "exclusively">;
   git: SessionGit;
   repositories: Pick<SessionsServiceOptions["repositories"], "findSource" | "branchNaming" | "keepUncommitted" | "whenCloned">;
+}
+
+interface ForkRequest extends Fork {
+  /** Gives the fork only the files of a checkpoint, and nothing of the log. */
+  readonly filesOnly?: { readonly checkpoint: string } & Pick<SessionRecord, "metadata" | "restrictions">;
 }
 
 /** The state of the original that a fork gets. */
@@ -97,11 +102,11 @@ export class SessionForker {
   }
 
   /**
-   * Like `fork`, for an attempt of a comparison, whose access follows that of the original.
+   * Like `fork`, for an attempt of a comparison or a reviewer, whose access follows that of the original.
    *
    * @param id of the new session. Never use one twice: an interrupted fork is deleted, and the logs discard the events of a deleted ID.
    */
-  async forkAttempt(call: SessionCall, request: Fork, id: string): Promise<Session> {
+  async forkAttempt(call: SessionCall, request: ForkRequest, id: string): Promise<Session> {
     const { session, membership } = call;
     const storeServers = await this.#prepare(call, request);
     await this.whenCloned(call);
@@ -113,20 +118,27 @@ export class SessionForker {
 
   async #create(
     call: SessionCall,
-    request: Fork,
+    request: ForkRequest,
     preset: Pick<SessionRecord, "id"> & Partial<AccessState>,
     storeServers: (sessionId: string) => readonly Statement[],
     keep: (record: SessionRecord) => Statement[],
   ): Promise<Session> {
     const source = call.session;
     const { tenantId, userId } = call.membership;
-    const { seq, name, settings, source: wanted, agentType = source.record.agentType } = request;
+    const { filesOnly, seq = filesOnly && 0, name, settings, source: wanted, agentType = source.record.agentType } = request;
     // Files may have changed since the last turn.
     const present = seq === undefined && !source.isBusy ? await this.#takeCheckpoint(tenantId, source) : null;
     const untilSeq = seq ?? source.log.committedSeq;
     if (untilSeq > source.log.committedSeq)
       throw invalidField("/seq", `must not exceed ${source.log.committedSeq}, the last event of the session`);
-    const { name: original, projectId, metadata, instructions, restrictions, cwd } = source.record;
+    const {
+      name: original,
+      projectId,
+      metadata,
+      instructions,
+      restrictions,
+      cwd,
+    } = { ...source.record, ...(filesOnly && { ...filesOnly, cwd: null }) };
     const chosen = wanted === undefined ? null : await this.#findSource(tenantId, source.record, wanted);
     const repository = chosen !== null || source.record.repository === null ? null : unclonedRepository(source.record.repository);
     const origin = chosen ?? source.record.source;
@@ -134,7 +146,7 @@ export class SessionForker {
     const sourceOf = (fork: SessionRecord) => origin && forkedSource(origin, fork, naming);
     // A session without events has no database yet.
     const wasOtherAgent = untilSeq < source.log.committedSeq && (await isOfFormerAgent(this.#options.storage, source.record.id, untilSeq));
-    const isSameAgent = agentType === source.record.agentType && !wasOtherAgent;
+    const isSameAgent = !filesOnly && agentType === source.record.agentType && !wasOtherAgent;
     const project = isSameAgent || projectId === null ? {} : await this.#options.defaultsOf(tenantId, projectId);
     const added = forkSettingsEvents({ agentType, settings, userId }, isSameAgent, project);
     const credentialScope = await this.#options.scopeOf(call, agentType);
@@ -160,13 +172,18 @@ export class SessionForker {
       ],
       async (record, log) => {
         if (chosen?.includeUncommitted) await this.#options.repositories.keepUncommitted(tenantId, record.id, chosen);
-        return this.#fill(
-          tenantId,
-          source,
-          { untilSeq, present, isSameAgent, added },
-          Object.assign(record, { source: sourceOf(record) }),
-          log,
+        record.source = sourceOf(record);
+        if (!filesOnly) return this.#fill(tenantId, source, { untilSeq, present, isSameAgent, added }, record, log);
+        const { git, storage } = this.#options;
+        await forkCheckpoint(
+          { git, layout: storage.layout, tenantId, original: source.record, fork: record, checkpoints: [] },
+          filesOnly.checkpoint,
         );
+        for (const event of added) log.append(event);
+        record.lastSeq = log.lastSeq;
+        await log.whenPersisted();
+        await storage.applyWal({ sessionId: record.id });
+        return null;
       },
       keep,
     );
