@@ -70,6 +70,7 @@ import "./rest/session-delivery-ways.tsp";
 import "./rest/session-pull-requests.tsp";
 import "./rest/session-branch-names.tsp";
 import "./rest/comparisons.tsp";
+import "./rest/reviews.tsp";
 import "./rest/files.tsp";
 import "./rest/uploads.tsp";
 import "./rest/agents.tsp";

@@ -105,6 +105,8 @@ const schema_2ce5f086ea78 = {"type":"object","properties":{"type":{"type":"strin
 
 const schema_2f1852c2d20f = {"type":"object","properties":{"permissions":{"type":"string","enum":["reject","allow","ask"]},"questions":{"type":"string","enum":["dismiss","ask"]},"git":{"type":"string","enum":["read","write"]},"hosts":{"$ref":"spec://protocol/#/$defs/PermittedHosts"}},"required":[]};
 
+const schema_2f9de437a797 = {"type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"autoReview":{"$ref":"spec://protocol/#/$defs/AutoReview"},"createdBy":{"$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","kind","location","createdBy","createdAt"]};
+
 const schema_2ff1e6ea3ccc = {"type":"string","enum":["file","executable","link"]};
 
 const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
@@ -129,9 +131,9 @@ const schema_63245454dd17 = {"type":"object","properties":{"type":{"type":"strin
 
 const schema_678cb4c3dae1 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"name":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"ref":{"$ref":"spec://protocol/#/$defs/GitReference"},"state":{"type":"string","enum":["cloning","ready","failed"]},"progress":{"type":"integer","minimum":0,"maximum":100},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["owner","name","ref","state"]};
 
-const schema_6f47e5b50f68 = {"type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"createdBy":{"$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","kind","location","createdBy","createdAt"]};
-
 const schema_7435901a9386 = {"type":"string","enum":["skip","queue","allow"]};
+
+const schema_7a68f866b80f = {"type":"object","required":["type"],"properties":{"type":{"enum":["session_state","turn_started","text_delta","turn_complete","turn_stopped","turn_error","steered","thinking.start","thinking.progress","thinking.complete","tool_call_start","tool_call_delta","tool_call","tool_call_update","tool_result","tool_error","question_requested","permission_requested","question_answered","approval_resolved","terminal.stream","terminal.complete","sandbox.provisioning","sandbox.init","sandbox.removed","sandbox.limit_exceeded","plan.updated","commands.updated","settings.updated","usage.updated","file_changed","agent.starting","agent.retrying","queue.updated","files_skipped","subagent.text","agent.notice","context.restored","mcp_server.failed","file_restored","file_saved","session_rewound","checkpoint.created","checkpoint.failed","changes.discarded","changes.restored","commit.created","commit.delivered","branch.updated","pull_request.updated","comparison.updated","review.updated","process.started","process.output","process.exited"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/SessionState"},{"$ref":"spec://protocol/#/$defs/TurnStarted"},{"$ref":"spec://protocol/#/$defs/TextDelta"},{"$ref":"spec://protocol/#/$defs/TurnComplete"},{"$ref":"spec://protocol/#/$defs/TurnStopped"},{"$ref":"spec://protocol/#/$defs/TurnError"},{"$ref":"spec://protocol/#/$defs/Steered"},{"$ref":"spec://protocol/#/$defs/ThinkingStart"},{"$ref":"spec://protocol/#/$defs/ThinkingProgress"},{"$ref":"spec://protocol/#/$defs/ThinkingComplete"},{"$ref":"spec://protocol/#/$defs/ToolCallStart"},{"$ref":"spec://protocol/#/$defs/ToolCallDelta"},{"$ref":"spec://protocol/#/$defs/ToolCall"},{"$ref":"spec://protocol/#/$defs/ToolCallUpdate"},{"$ref":"spec://protocol/#/$defs/ToolResult"},{"$ref":"spec://protocol/#/$defs/ToolError"},{"$ref":"spec://protocol/#/$defs/QuestionRequested"},{"$ref":"spec://protocol/#/$defs/PermissionRequested"},{"$ref":"spec://protocol/#/$defs/QuestionAnswered"},{"$ref":"spec://protocol/#/$defs/ApprovalResolved"},{"$ref":"spec://protocol/#/$defs/TerminalStream"},{"$ref":"spec://protocol/#/$defs/TerminalComplete"},{"$ref":"spec://protocol/#/$defs/SandboxProvisioning"},{"$ref":"spec://protocol/#/$defs/SandboxInit"},{"$ref":"spec://protocol/#/$defs/SandboxRemoved"},{"$ref":"spec://protocol/#/$defs/SandboxLimitExceeded"},{"$ref":"spec://protocol/#/$defs/PlanUpdated"},{"$ref":"spec://protocol/#/$defs/CommandsUpdated"},{"$ref":"spec://protocol/#/$defs/SettingsUpdated"},{"$ref":"spec://protocol/#/$defs/UsageUpdated"},{"$ref":"spec://protocol/#/$defs/FileChanged"},{"$ref":"spec://protocol/#/$defs/AgentStarting"},{"$ref":"spec://protocol/#/$defs/AgentRetrying"},{"$ref":"spec://protocol/#/$defs/QueueUpdated"},{"$ref":"spec://protocol/#/$defs/FilesSkipped"},{"$ref":"spec://protocol/#/$defs/SubagentText"},{"$ref":"spec://protocol/#/$defs/AgentNotice"},{"$ref":"spec://protocol/#/$defs/ContextRestored"},{"$ref":"spec://protocol/#/$defs/McpServerFailed"},{"$ref":"spec://protocol/#/$defs/FileRestored"},{"$ref":"spec://protocol/#/$defs/FileSaved"},{"$ref":"spec://protocol/#/$defs/SessionRewound"},{"$ref":"spec://protocol/#/$defs/CheckpointCreated"},{"$ref":"spec://protocol/#/$defs/CheckpointFailed"},{"$ref":"spec://protocol/#/$defs/ChangesDiscarded"},{"$ref":"spec://protocol/#/$defs/ChangesRestored"},{"$ref":"spec://protocol/#/$defs/CommitCreated"},{"$ref":"spec://protocol/#/$defs/CommitDelivered"},{"$ref":"spec://protocol/#/$defs/BranchUpdated"},{"$ref":"spec://protocol/#/$defs/PullRequestUpdated"},{"$ref":"spec://protocol/#/$defs/ComparisonUpdated"},{"$ref":"spec://protocol/#/$defs/ReviewUpdated"},{"$ref":"spec://protocol/#/$defs/ProcessStarted"},{"$ref":"spec://protocol/#/$defs/ProcessOutput"},{"$ref":"spec://protocol/#/$defs/ProcessExited"}]};
 
 const schema_7f0248ac586d = {"type":"object","properties":{"optionId":{"type":"string","minLength":1,"maxLength":256},"name":{"type":"string"},"description":{"type":"string"},"category":{"type":"string"},"kind":{"type":"string","enum":["select","boolean"]},"value":{"anyOf":[{"type":"string"},{"type":"boolean"}]},"choices":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/SessionOptionChoice"}}},"required":["optionId","name","kind","value"]};
 
@@ -153,13 +155,13 @@ const schema_aabe2088cf4c = {"type":"object","properties":{"repositoryId":{"$ref
 
 const schema_ae2666ce0fee = {"type":"string","enum":["comment","review","pullRequest"]};
 
+const schema_b9c66a000f75 = {"type":"string","enum":["reviewing","waiting","testing","ready","fixing","confirming","stopped","failed"]};
+
 const schema_c2780b0cd047 = {"type":"object","properties":{"type":{"type":"string","const":"branch.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["merge","rebase","continue","abort"]},"branch":{"type":"string"},"hasConflicts":{"type":"boolean"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","commit","how","hasConflicts","userId"]};
 
 const schema_c3ff6d176dcf = {"type":"object","properties":{"type":{"type":"string","const":"turn_complete"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"finalText":{"type":"string"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["type","sessionId","seq","ts","turnId","finalText","stopReason","usage"]};
 
 const schema_cc41be6417b8 = {"type":"string","enum":["inactive","activating","ready","running","waiting","deactivating","error"]};
-
-const schema_d2b04c86c7a4 = {"type":"object","required":["type"],"properties":{"type":{"enum":["session_state","turn_started","text_delta","turn_complete","turn_stopped","turn_error","steered","thinking.start","thinking.progress","thinking.complete","tool_call_start","tool_call_delta","tool_call","tool_call_update","tool_result","tool_error","question_requested","permission_requested","question_answered","approval_resolved","terminal.stream","terminal.complete","sandbox.provisioning","sandbox.init","sandbox.removed","sandbox.limit_exceeded","plan.updated","commands.updated","settings.updated","usage.updated","file_changed","agent.starting","agent.retrying","queue.updated","files_skipped","subagent.text","agent.notice","context.restored","mcp_server.failed","file_restored","file_saved","session_rewound","checkpoint.created","checkpoint.failed","changes.discarded","changes.restored","commit.created","commit.delivered","branch.updated","pull_request.updated","comparison.updated","process.started","process.output","process.exited"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/SessionState"},{"$ref":"spec://protocol/#/$defs/TurnStarted"},{"$ref":"spec://protocol/#/$defs/TextDelta"},{"$ref":"spec://protocol/#/$defs/TurnComplete"},{"$ref":"spec://protocol/#/$defs/TurnStopped"},{"$ref":"spec://protocol/#/$defs/TurnError"},{"$ref":"spec://protocol/#/$defs/Steered"},{"$ref":"spec://protocol/#/$defs/ThinkingStart"},{"$ref":"spec://protocol/#/$defs/ThinkingProgress"},{"$ref":"spec://protocol/#/$defs/ThinkingComplete"},{"$ref":"spec://protocol/#/$defs/ToolCallStart"},{"$ref":"spec://protocol/#/$defs/ToolCallDelta"},{"$ref":"spec://protocol/#/$defs/ToolCall"},{"$ref":"spec://protocol/#/$defs/ToolCallUpdate"},{"$ref":"spec://protocol/#/$defs/ToolResult"},{"$ref":"spec://protocol/#/$defs/ToolError"},{"$ref":"spec://protocol/#/$defs/QuestionRequested"},{"$ref":"spec://protocol/#/$defs/PermissionRequested"},{"$ref":"spec://protocol/#/$defs/QuestionAnswered"},{"$ref":"spec://protocol/#/$defs/ApprovalResolved"},{"$ref":"spec://protocol/#/$defs/TerminalStream"},{"$ref":"spec://protocol/#/$defs/TerminalComplete"},{"$ref":"spec://protocol/#/$defs/SandboxProvisioning"},{"$ref":"spec://protocol/#/$defs/SandboxInit"},{"$ref":"spec://protocol/#/$defs/SandboxRemoved"},{"$ref":"spec://protocol/#/$defs/SandboxLimitExceeded"},{"$ref":"spec://protocol/#/$defs/PlanUpdated"},{"$ref":"spec://protocol/#/$defs/CommandsUpdated"},{"$ref":"spec://protocol/#/$defs/SettingsUpdated"},{"$ref":"spec://protocol/#/$defs/UsageUpdated"},{"$ref":"spec://protocol/#/$defs/FileChanged"},{"$ref":"spec://protocol/#/$defs/AgentStarting"},{"$ref":"spec://protocol/#/$defs/AgentRetrying"},{"$ref":"spec://protocol/#/$defs/QueueUpdated"},{"$ref":"spec://protocol/#/$defs/FilesSkipped"},{"$ref":"spec://protocol/#/$defs/SubagentText"},{"$ref":"spec://protocol/#/$defs/AgentNotice"},{"$ref":"spec://protocol/#/$defs/ContextRestored"},{"$ref":"spec://protocol/#/$defs/McpServerFailed"},{"$ref":"spec://protocol/#/$defs/FileRestored"},{"$ref":"spec://protocol/#/$defs/FileSaved"},{"$ref":"spec://protocol/#/$defs/SessionRewound"},{"$ref":"spec://protocol/#/$defs/CheckpointCreated"},{"$ref":"spec://protocol/#/$defs/CheckpointFailed"},{"$ref":"spec://protocol/#/$defs/ChangesDiscarded"},{"$ref":"spec://protocol/#/$defs/ChangesRestored"},{"$ref":"spec://protocol/#/$defs/CommitCreated"},{"$ref":"spec://protocol/#/$defs/CommitDelivered"},{"$ref":"spec://protocol/#/$defs/BranchUpdated"},{"$ref":"spec://protocol/#/$defs/PullRequestUpdated"},{"$ref":"spec://protocol/#/$defs/ComparisonUpdated"},{"$ref":"spec://protocol/#/$defs/ProcessStarted"},{"$ref":"spec://protocol/#/$defs/ProcessOutput"},{"$ref":"spec://protocol/#/$defs/ProcessExited"}]};
 
 const schema_d967711f99f2 = {"type":"object","properties":{"type":{"type":"string","const":"agent.retrying"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"reason":{"type":"string","enum":["overloaded","rate_limited"]},"retryAt":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["type","sessionId","seq","ts","turnId","reason","retryAt"]};
 
@@ -2606,7 +2608,7 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",sc
 return false;
 }
 if(!(((((data1 === "folder") || (data1 === "git")) || (data1 === "github")) || (data1 === "gitlab")) || (data1 === "gitea"))){
-validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_6f47e5b50f68.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_2f9de437a797.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs4 === errors;
@@ -2834,18 +2836,30 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.createdBy !== undefined){
-let data11 = data.createdBy;
+if(data.autoReview !== undefined){
 const _errs28 = errors;
+if(!(validate_type_AutoReview(data.autoReview, {instancePath:instancePath+"/autoReview",parentData:data,parentDataProperty:"autoReview",rootData}))){
+vErrors = vErrors === null ? validate_type_AutoReview.errors : vErrors.concat(validate_type_AutoReview.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs28 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.createdBy !== undefined){
+let data12 = data.createdBy;
 const _errs29 = errors;
-if(errors === _errs29){
-if(typeof data11 === "string"){
-if(data11.length > 255 && func_0044e423799d(data11) > 255){
+const _errs30 = errors;
+if(errors === _errs30){
+if(typeof data12 === "string"){
+if(data12.length > 255 && func_0044e423799d(data12) > 255){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data11.length < 1){
+if(data12.length < 1){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -2856,19 +2870,19 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdB
 return false;
 }
 }
-var valid0 = _errs28 === errors;
+var valid0 = _errs29 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createdAt !== undefined){
-let data12 = data.createdAt;
-const _errs31 = errors;
+let data13 = data.createdAt;
 const _errs32 = errors;
-if(errors === _errs32){
-if(typeof data12 === "string"){
-if(!pattern_f1b6aacfe57f.test(data12)){
+const _errs33 = errors;
+if(errors === _errs33){
+if(typeof data13 === "string"){
+if(!pattern_f1b6aacfe57f.test(data13)){
 validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -2878,10 +2892,11 @@ validate_type_ArchivedRepository.errors = [{instancePath:instancePath+"/createdA
 return false;
 }
 }
-var valid0 = _errs31 === errors;
+var valid0 = _errs32 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -4107,6 +4122,112 @@ validate_type_ArchivedSkill.errors = vErrors;
 return errors === 0;
 }
 
+function validate_type_AutoReview(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.agentType === undefined) && (missing0 = "agentType")) || ((data.maxRounds === undefined) && (missing0 = "maxRounds"))){
+validate_type_AutoReview.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.agentType !== undefined){
+let data0 = data.agentType;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 64 && func_0044e423799d(data0) > 64){
+validate_type_AutoReview.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_type_AutoReview.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data0)){
+validate_type_AutoReview.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
+return false;
+}
+}
+}
+}
+else {
+validate_type_AutoReview.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.maxRounds !== undefined){
+let data1 = data.maxRounds;
+const _errs4 = errors;
+if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
+validate_type_AutoReview.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"#/properties/maxRounds/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs4){
+if((typeof data1 == "number") && (isFinite(data1))){
+if(data1 > 5 || isNaN(data1)){
+validate_type_AutoReview.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"#/properties/maxRounds/maximum",keyword:"maximum",params:{comparison: "<=", limit: 5},message:"must be <= 5"}];
+return false;
+}
+else {
+if(data1 < 0 || isNaN(data1)){
+validate_type_AutoReview.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"#/properties/maxRounds/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.maxCost !== undefined){
+let data2 = data.maxCost;
+const _errs6 = errors;
+const _errs7 = errors;
+if(errors === _errs7){
+if(typeof data2 === "string"){
+if(!pattern_ff2eb8677a2e.test(data2)){
+validate_type_AutoReview.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$\""}];
+return false;
+}
+}
+else {
+validate_type_AutoReview.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+validate_type_AutoReview.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_AutoReview.errors = vErrors;
+return errors === 0;
+}
+
 function validate_type_AutomationPolicy(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -4184,6 +4305,47 @@ return false;
 }
 }
 validate_type_AutomationPolicy.errors = vErrors;
+return errors === 0;
+}
+
+function validate_type_AutomationReview(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.repositoryId === undefined) && (missing0 = "repositoryId")){
+validate_type_AutomationReview.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.repositoryId !== undefined){
+let data0 = data.repositoryId;
+const _errs2 = errors;
+if(typeof data0 === "string"){
+func_223810ecdb56(data0, data, "repositoryId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_7048d6116204.test(data0)){
+validate_type_AutomationReview.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_type_AutomationReview.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate_type_AutomationReview.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_AutomationReview.errors = vErrors;
 return errors === 0;
 }
 
@@ -6793,8 +6955,8 @@ else {
 if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((data0 === "session_state") || (data0 === "turn_started")) || (data0 === "text_delta")) || (data0 === "turn_complete")) || (data0 === "turn_stopped")) || (data0 === "turn_error")) || (data0 === "steered")) || (data0 === "thinking.start")) || (data0 === "thinking.progress")) || (data0 === "thinking.complete")) || (data0 === "tool_call_start")) || (data0 === "tool_call_delta")) || (data0 === "tool_call")) || (data0 === "tool_call_update")) || (data0 === "tool_result")) || (data0 === "tool_error")) || (data0 === "question_requested")) || (data0 === "permission_requested")) || (data0 === "question_answered")) || (data0 === "approval_resolved")) || (data0 === "terminal.stream")) || (data0 === "terminal.complete")) || (data0 === "sandbox.provisioning")) || (data0 === "sandbox.init")) || (data0 === "sandbox.removed")) || (data0 === "sandbox.limit_exceeded")) || (data0 === "plan.updated")) || (data0 === "commands.updated")) || (data0 === "settings.updated")) || (data0 === "usage.updated")) || (data0 === "file_changed")) || (data0 === "agent.starting")) || (data0 === "agent.retrying")) || (data0 === "queue.updated")) || (data0 === "files_skipped")) || (data0 === "subagent.text")) || (data0 === "agent.notice")) || (data0 === "context.restored")) || (data0 === "mcp_server.failed")) || (data0 === "file_restored")) || (data0 === "file_saved")) || (data0 === "session_rewound")) || (data0 === "checkpoint.created")) || (data0 === "checkpoint.failed")) || (data0 === "changes.discarded")) || (data0 === "changes.restored")) || (data0 === "commit.created")) || (data0 === "commit.delivered")) || (data0 === "branch.updated")) || (data0 === "pull_request.updated")) || (data0 === "comparison.updated")) || (data0 === "process.started")) || (data0 === "process.output")) || (data0 === "process.exited"))){
-validate_type_DurableEvent.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema_d2b04c86c7a4.properties.type.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((data0 === "session_state") || (data0 === "turn_started")) || (data0 === "text_delta")) || (data0 === "turn_complete")) || (data0 === "turn_stopped")) || (data0 === "turn_error")) || (data0 === "steered")) || (data0 === "thinking.start")) || (data0 === "thinking.progress")) || (data0 === "thinking.complete")) || (data0 === "tool_call_start")) || (data0 === "tool_call_delta")) || (data0 === "tool_call")) || (data0 === "tool_call_update")) || (data0 === "tool_result")) || (data0 === "tool_error")) || (data0 === "question_requested")) || (data0 === "permission_requested")) || (data0 === "question_answered")) || (data0 === "approval_resolved")) || (data0 === "terminal.stream")) || (data0 === "terminal.complete")) || (data0 === "sandbox.provisioning")) || (data0 === "sandbox.init")) || (data0 === "sandbox.removed")) || (data0 === "sandbox.limit_exceeded")) || (data0 === "plan.updated")) || (data0 === "commands.updated")) || (data0 === "settings.updated")) || (data0 === "usage.updated")) || (data0 === "file_changed")) || (data0 === "agent.starting")) || (data0 === "agent.retrying")) || (data0 === "queue.updated")) || (data0 === "files_skipped")) || (data0 === "subagent.text")) || (data0 === "agent.notice")) || (data0 === "context.restored")) || (data0 === "mcp_server.failed")) || (data0 === "file_restored")) || (data0 === "file_saved")) || (data0 === "session_rewound")) || (data0 === "checkpoint.created")) || (data0 === "checkpoint.failed")) || (data0 === "changes.discarded")) || (data0 === "changes.restored")) || (data0 === "commit.created")) || (data0 === "commit.delivered")) || (data0 === "branch.updated")) || (data0 === "pull_request.updated")) || (data0 === "comparison.updated")) || (data0 === "review.updated")) || (data0 === "process.started")) || (data0 === "process.output")) || (data0 === "process.exited"))){
+validate_type_DurableEvent.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema_7a68f866b80f.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -7108,6 +7270,12 @@ errors = vErrors.length;
 else if(tag0 === "comparison.updated"){
 if(!(validate_type_ComparisonUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_ComparisonUpdated.errors : vErrors.concat(validate_type_ComparisonUpdated.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "review.updated"){
+if(!(validate_type_ReviewUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewUpdated.errors : vErrors.concat(validate_type_ReviewUpdated.errors);
 errors = vErrors.length;
 }
 }
@@ -10043,13 +10211,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.maxCost !== undefined){
-let data18 = data.maxCost;
+if(data.review !== undefined){
 const _errs45 = errors;
+if(!(validate_type_AutomationReview(data.review, {instancePath:instancePath+"/review",parentData:data,parentDataProperty:"review",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationReview.errors : vErrors.concat(validate_type_AutomationReview.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs45 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.maxCost !== undefined){
+let data19 = data.maxCost;
 const _errs46 = errors;
-if(errors === _errs46){
-if(typeof data18 === "string"){
-if(!pattern_ff2eb8677a2e.test(data18)){
+const _errs47 = errors;
+if(errors === _errs47){
+if(typeof data19 === "string"){
+if(!pattern_ff2eb8677a2e.test(data19)){
 validate_type_NewAutomation.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$\""}];
 return false;
 }
@@ -10059,10 +10239,11 @@ validate_type_NewAutomation.errors = [{instancePath:instancePath+"/maxCost",sche
 return false;
 }
 }
-var valid0 = _errs45 === errors;
+var valid0 = _errs46 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -12707,6 +12888,160 @@ validate_type_RepositoryReference.errors = vErrors;
 return errors === 0;
 }
 
+function validate_type_ReviewUpdated(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.seq === undefined) && (missing0 = "seq"))) || ((data.ts === undefined) && (missing0 = "ts"))) || ((data.reviewId === undefined) && (missing0 = "reviewId"))) || ((data.state === undefined) && (missing0 = "state"))){
+validate_type_ReviewUpdated.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.type !== undefined){
+let data0 = data.type;
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+validate_type_ReviewUpdated.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("review.updated" !== data0){
+validate_type_ReviewUpdated.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "review.updated"},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.sessionId !== undefined){
+let data1 = data.sessionId;
+const _errs3 = errors;
+const _errs4 = errors;
+if(typeof data1 === "string"){
+func_223810ecdb56(data1, data, "sessionId");
+}
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern_7048d6116204.test(data1)){
+validate_type_ReviewUpdated.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_type_ReviewUpdated.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.seq !== undefined){
+let data2 = data.seq;
+const _errs6 = errors;
+const _errs7 = errors;
+if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+validate_type_ReviewUpdated.errors = [{instancePath:instancePath+"/seq",schemaPath:"spec://protocol/#/$defs/Seq/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs7){
+if((typeof data2 == "number") && (isFinite(data2))){
+if(data2 < 1 || isNaN(data2)){
+validate_type_ReviewUpdated.errors = [{instancePath:instancePath+"/seq",schemaPath:"spec://protocol/#/$defs/Seq/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.ts !== undefined){
+let data3 = data.ts;
+const _errs9 = errors;
+const _errs10 = errors;
+if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+validate_type_ReviewUpdated.errors = [{instancePath:instancePath+"/ts",schemaPath:"spec://protocol/#/$defs/UnixMillis/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs10){
+if((typeof data3 == "number") && (isFinite(data3))){
+if(data3 < 0 || isNaN(data3)){
+validate_type_ReviewUpdated.errors = [{instancePath:instancePath+"/ts",schemaPath:"spec://protocol/#/$defs/UnixMillis/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.reviewId !== undefined){
+let data4 = data.reviewId;
+const _errs12 = errors;
+const _errs13 = errors;
+if(typeof data4 === "string"){
+func_223810ecdb56(data4, data, "reviewId");
+}
+if(errors === _errs13){
+if(typeof data4 === "string"){
+if(!pattern_7048d6116204.test(data4)){
+validate_type_ReviewUpdated.errors = [{instancePath:instancePath+"/reviewId",schemaPath:"spec://protocol/#/$defs/ReviewId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_type_ReviewUpdated.errors = [{instancePath:instancePath+"/reviewId",schemaPath:"spec://protocol/#/$defs/ReviewId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.state !== undefined){
+let data5 = data.state;
+const _errs15 = errors;
+if(typeof data5 !== "string"){
+validate_type_ReviewUpdated.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/ReviewState/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((((((((data5 === "reviewing") || (data5 === "waiting")) || (data5 === "testing")) || (data5 === "ready")) || (data5 === "fixing")) || (data5 === "confirming")) || (data5 === "stopped")) || (data5 === "failed"))){
+validate_type_ReviewUpdated.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/ReviewState/enum",keyword:"enum",params:{allowedValues: schema_b9c66a000f75.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs15 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+validate_type_ReviewUpdated.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_ReviewUpdated.errors = vErrors;
+return errors === 0;
+}
+
 function validate_type_RoomAgent(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -15225,6 +15560,24 @@ var valid0 = _errs3 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.credentials !== undefined){
+let data2 = data.credentials;
+const _errs4 = errors;
+if(typeof data2 !== "string"){
+validate_type_SessionRestrictions.errors = [{instancePath:instancePath+"/credentials",schemaPath:"#/properties/credentials/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("none" !== data2){
+validate_type_SessionRestrictions.errors = [{instancePath:instancePath+"/credentials",schemaPath:"#/properties/credentials/const",keyword:"const",params:{allowedValue: "none"},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -22783,7 +23136,7 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",s
 return false;
 }
 if(!(((((data1 === "folder") || (data1 === "git")) || (data1 === "github")) || (data1 === "gitlab")) || (data1 === "gitea"))){
-validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_6f47e5b50f68.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_2f9de437a797.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs4 === errors;
@@ -23011,18 +23364,30 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.createdBy !== undefined){
-let data11 = data.createdBy;
+if(data.autoReview !== undefined){
 const _errs28 = errors;
+if(!(validate_type_AutoReview(data.autoReview, {instancePath:instancePath+"/autoReview",parentData:data,parentDataProperty:"autoReview",rootData}))){
+vErrors = vErrors === null ? validate_type_AutoReview.errors : vErrors.concat(validate_type_AutoReview.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs28 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.createdBy !== undefined){
+let data12 = data.createdBy;
 const _errs29 = errors;
-if(errors === _errs29){
-if(typeof data11 === "string"){
-if(data11.length > 255 && func_0044e423799d(data11) > 255){
+const _errs30 = errors;
+if(errors === _errs30){
+if(typeof data12 === "string"){
+if(data12.length > 255 && func_0044e423799d(data12) > 255){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data11.length < 1){
+if(data12.length < 1){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/createdBy",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -23033,19 +23398,19 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/created
 return false;
 }
 }
-var valid0 = _errs28 === errors;
+var valid0 = _errs29 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.createdAt !== undefined){
-let data12 = data.createdAt;
-const _errs31 = errors;
+let data13 = data.createdAt;
 const _errs32 = errors;
-if(errors === _errs32){
-if(typeof data12 === "string"){
-if(!pattern_f1b6aacfe57f.test(data12)){
+const _errs33 = errors;
+if(errors === _errs33){
+if(typeof data13 === "string"){
+if(!pattern_f1b6aacfe57f.test(data13)){
 validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -23055,10 +23420,11 @@ validate_whole_ArchivedRepository.errors = [{instancePath:instancePath+"/created
 return false;
 }
 }
-var valid0 = _errs31 === errors;
+var valid0 = _errs32 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -24298,8 +24664,8 @@ else {
 if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((data0 === "session_state") || (data0 === "turn_started")) || (data0 === "text_delta")) || (data0 === "turn_complete")) || (data0 === "turn_stopped")) || (data0 === "turn_error")) || (data0 === "steered")) || (data0 === "thinking.start")) || (data0 === "thinking.progress")) || (data0 === "thinking.complete")) || (data0 === "tool_call_start")) || (data0 === "tool_call_delta")) || (data0 === "tool_call")) || (data0 === "tool_call_update")) || (data0 === "tool_result")) || (data0 === "tool_error")) || (data0 === "question_requested")) || (data0 === "permission_requested")) || (data0 === "question_answered")) || (data0 === "approval_resolved")) || (data0 === "terminal.stream")) || (data0 === "terminal.complete")) || (data0 === "sandbox.provisioning")) || (data0 === "sandbox.init")) || (data0 === "sandbox.removed")) || (data0 === "sandbox.limit_exceeded")) || (data0 === "plan.updated")) || (data0 === "commands.updated")) || (data0 === "settings.updated")) || (data0 === "usage.updated")) || (data0 === "file_changed")) || (data0 === "agent.starting")) || (data0 === "agent.retrying")) || (data0 === "queue.updated")) || (data0 === "files_skipped")) || (data0 === "subagent.text")) || (data0 === "agent.notice")) || (data0 === "context.restored")) || (data0 === "mcp_server.failed")) || (data0 === "file_restored")) || (data0 === "file_saved")) || (data0 === "session_rewound")) || (data0 === "checkpoint.created")) || (data0 === "checkpoint.failed")) || (data0 === "changes.discarded")) || (data0 === "changes.restored")) || (data0 === "commit.created")) || (data0 === "commit.delivered")) || (data0 === "branch.updated")) || (data0 === "pull_request.updated")) || (data0 === "comparison.updated")) || (data0 === "process.started")) || (data0 === "process.output")) || (data0 === "process.exited"))){
-validate_whole_DurableEvent.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema_d2b04c86c7a4.properties.type.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((data0 === "session_state") || (data0 === "turn_started")) || (data0 === "text_delta")) || (data0 === "turn_complete")) || (data0 === "turn_stopped")) || (data0 === "turn_error")) || (data0 === "steered")) || (data0 === "thinking.start")) || (data0 === "thinking.progress")) || (data0 === "thinking.complete")) || (data0 === "tool_call_start")) || (data0 === "tool_call_delta")) || (data0 === "tool_call")) || (data0 === "tool_call_update")) || (data0 === "tool_result")) || (data0 === "tool_error")) || (data0 === "question_requested")) || (data0 === "permission_requested")) || (data0 === "question_answered")) || (data0 === "approval_resolved")) || (data0 === "terminal.stream")) || (data0 === "terminal.complete")) || (data0 === "sandbox.provisioning")) || (data0 === "sandbox.init")) || (data0 === "sandbox.removed")) || (data0 === "sandbox.limit_exceeded")) || (data0 === "plan.updated")) || (data0 === "commands.updated")) || (data0 === "settings.updated")) || (data0 === "usage.updated")) || (data0 === "file_changed")) || (data0 === "agent.starting")) || (data0 === "agent.retrying")) || (data0 === "queue.updated")) || (data0 === "files_skipped")) || (data0 === "subagent.text")) || (data0 === "agent.notice")) || (data0 === "context.restored")) || (data0 === "mcp_server.failed")) || (data0 === "file_restored")) || (data0 === "file_saved")) || (data0 === "session_rewound")) || (data0 === "checkpoint.created")) || (data0 === "checkpoint.failed")) || (data0 === "changes.discarded")) || (data0 === "changes.restored")) || (data0 === "commit.created")) || (data0 === "commit.delivered")) || (data0 === "branch.updated")) || (data0 === "pull_request.updated")) || (data0 === "comparison.updated")) || (data0 === "review.updated")) || (data0 === "process.started")) || (data0 === "process.output")) || (data0 === "process.exited"))){
+validate_whole_DurableEvent.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema_7a68f866b80f.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -24613,6 +24979,12 @@ errors = vErrors.length;
 else if(tag0 === "comparison.updated"){
 if(!(validate_type_ComparisonUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_ComparisonUpdated.errors : vErrors.concat(validate_type_ComparisonUpdated.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "review.updated"){
+if(!(validate_type_ReviewUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewUpdated.errors : vErrors.concat(validate_type_ReviewUpdated.errors);
 errors = vErrors.length;
 }
 }

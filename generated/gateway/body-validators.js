@@ -35,6 +35,9 @@ export const ComparisonsCreate_body = validate_whole_NewComparison;
 export const ComparisonsEstimate_body = validate_whole_ComparisonEstimateRequest;
 export const ComparisonsFeedback_body = validate_whole_AttemptReference;
 export const ComparisonsKeep_body = validate_whole_AttemptReference;
+export const ReviewsCreate_body = validate_whole_NewReview;
+export const ReviewsSend_body = validate_whole_FindingsToSend;
+export const ReviewsDismiss_body = validate_whole_FindingsToDismiss;
 export const FilesSign_body = validate_whole_NewFileLink;
 export const AgentsWrite_body = validate_whole_NewAgent;
 export const AgentSignInsStart_body = validate_whole_AgentSignInRequest;
@@ -232,6 +235,8 @@ const schema_da94a52a47f4 = {"type":"object","properties":{"whenBusy":{"type":"s
 const schema_e27d11a01dc3 = {"type":"object","properties":{"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20},"seq":{"type":"integer","minimum":1},"attempts":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/NewAttempt"},"minItems":2,"maxItems":4},"permissions":{"type":"string","enum":["ask","allow","reject"],"default":"ask"}},"required":["text","attempts"]};
 
 const schema_f46cc0ba2aae = {"type":"string","enum":["none","one","all"]};
+
+const schema_f4b55b3b1cea = {"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768},"text":{"$ref":"spec://protocol/#/$defs/ReviewNote"},"permissions":{"type":"string","enum":["ask","allow","reject"]},"maxCost":{"$ref":"spec://protocol/#/$defs/CreditAmount"}},"required":[]};
 
 const schema_f7d30ee76013 = {"type":"string","enum":["merge","rebase"]};
 
@@ -1608,6 +1613,112 @@ validate_type_Attachment.errors = vErrors;
 return errors === 0;
 }
 
+function validate_type_AutoReview(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.agentType === undefined) && (missing0 = "agentType")) || ((data.maxRounds === undefined) && (missing0 = "maxRounds"))){
+validate_type_AutoReview.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.agentType !== undefined){
+let data0 = data.agentType;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_55c966bf99d2.test(data0)){
+validate_type_AutoReview.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 64 && func_0044e423799d(data0) > 64){
+validate_type_AutoReview.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_type_AutoReview.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate_type_AutoReview.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.maxRounds !== undefined){
+let data1 = data.maxRounds;
+const _errs4 = errors;
+if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
+validate_type_AutoReview.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"#/properties/maxRounds/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs4){
+if((typeof data1 == "number") && (isFinite(data1))){
+if(data1 > 5 || isNaN(data1)){
+validate_type_AutoReview.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"#/properties/maxRounds/maximum",keyword:"maximum",params:{comparison: "<=", limit: 5},message:"must be <= 5"}];
+return false;
+}
+else {
+if(data1 < 0 || isNaN(data1)){
+validate_type_AutoReview.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"#/properties/maxRounds/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.maxCost !== undefined){
+let data2 = data.maxCost;
+const _errs6 = errors;
+const _errs7 = errors;
+if(errors === _errs7){
+if(typeof data2 === "string"){
+if(!pattern_104c4714be7b.test(data2)){
+validate_type_AutoReview.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+return false;
+}
+}
+else {
+validate_type_AutoReview.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+validate_type_AutoReview.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_AutoReview.errors = vErrors;
+return errors === 0;
+}
+
 function validate_type_AutomationPolicy(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -1685,6 +1796,47 @@ return false;
 }
 }
 validate_type_AutomationPolicy.errors = vErrors;
+return errors === 0;
+}
+
+function validate_type_AutomationReview(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.repositoryId === undefined) && (missing0 = "repositoryId")){
+validate_type_AutomationReview.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.repositoryId !== undefined){
+let data0 = data.repositoryId;
+const _errs2 = errors;
+if(typeof data0 === "string"){
+func_223810ecdb56(data0, data, "repositoryId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_64183f370c71.test(data0)){
+validate_type_AutomationReview.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate_type_AutomationReview.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate_type_AutomationReview.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_AutomationReview.errors = vErrors;
 return errors === 0;
 }
 
@@ -2302,6 +2454,62 @@ return false;
 }
 }
 validate_type_FileAttachment.errors = vErrors;
+return errors === 0;
+}
+
+function validate_type_FindingNumbers(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(Array.isArray(data)){
+if(data.length > 20){
+validate_type_FindingNumbers.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+return false;
+}
+else {
+if(data.length < 1){
+validate_type_FindingNumbers.errors = [{instancePath,schemaPath:"#/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+let data0 = data[i0];
+const _errs1 = errors;
+const _errs2 = errors;
+if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
+validate_type_FindingNumbers.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/FindingNumber/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs2){
+if((typeof data0 == "number") && (isFinite(data0))){
+if(data0 > 20 || isNaN(data0)){
+validate_type_FindingNumbers.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/FindingNumber/maximum",keyword:"maximum",params:{comparison: "<=", limit: 20},message:"must be <= 20"}];
+return false;
+}
+else {
+if(data0 < 1 || isNaN(data0)){
+validate_type_FindingNumbers.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/FindingNumber/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs1 === errors;
+if(!valid0){
+break;
+}
+}
+}
+}
+}
+else {
+validate_type_FindingNumbers.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+validate_type_FindingNumbers.errors = vErrors;
 return errors === 0;
 }
 
@@ -7337,17 +7545,22 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.maxCost !== undefined){
-let data18 = data.maxCost;
+if(data.review !== undefined){
+let data18 = data.review;
 const _errs73 = errors;
 const _errs74 = errors;
 let valid21 = false;
 const _errs75 = errors;
+if(!(validate_type_AutomationReview(data18, {instancePath:instancePath+"/review",parentData:data,parentDataProperty:"review",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationReview.errors : vErrors.concat(validate_type_AutomationReview.errors);
+errors = vErrors.length;
+}
+var _valid7 = _errs75 === errors;
+valid21 = valid21 || _valid7;
+if(!valid21){
 const _errs76 = errors;
-if(errors === _errs76){
-if(typeof data18 === "string"){
-if(!pattern_104c4714be7b.test(data18)){
-const err28 = {instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""};
+if(data18 !== null){
+const err28 = {instancePath:instancePath+"/review",schemaPath:"#/properties/review/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err28];
 }
@@ -7356,42 +7569,16 @@ vErrors.push(err28);
 }
 errors++;
 }
+var _valid7 = _errs76 === errors;
+valid21 = valid21 || _valid7;
 }
-else {
-const err29 = {instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(!valid21){
+const err29 = {instancePath:instancePath+"/review",schemaPath:"#/properties/review/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err29];
 }
 else {
 vErrors.push(err29);
-}
-errors++;
-}
-}
-var _valid7 = _errs75 === errors;
-valid21 = valid21 || _valid7;
-if(!valid21){
-const _errs78 = errors;
-if(data18 !== null){
-const err30 = {instancePath:instancePath+"/maxCost",schemaPath:"#/properties/maxCost/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
-if(vErrors === null){
-vErrors = [err30];
-}
-else {
-vErrors.push(err30);
-}
-errors++;
-}
-var _valid7 = _errs78 === errors;
-valid21 = valid21 || _valid7;
-}
-if(!valid21){
-const err31 = {instancePath:instancePath+"/maxCost",schemaPath:"#/properties/maxCost/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
-if(vErrors === null){
-vErrors = [err31];
-}
-else {
-vErrors.push(err31);
 }
 errors++;
 validate_whole_AutomationPatch.errors = vErrors;
@@ -7412,6 +7599,84 @@ var valid0 = _errs73 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.maxCost !== undefined){
+let data19 = data.maxCost;
+const _errs78 = errors;
+const _errs79 = errors;
+let valid22 = false;
+const _errs80 = errors;
+const _errs81 = errors;
+if(errors === _errs81){
+if(typeof data19 === "string"){
+if(!pattern_104c4714be7b.test(data19)){
+const err30 = {instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""};
+if(vErrors === null){
+vErrors = [err30];
+}
+else {
+vErrors.push(err30);
+}
+errors++;
+}
+}
+else {
+const err31 = {instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err31];
+}
+else {
+vErrors.push(err31);
+}
+errors++;
+}
+}
+var _valid8 = _errs80 === errors;
+valid22 = valid22 || _valid8;
+if(!valid22){
+const _errs83 = errors;
+if(data19 !== null){
+const err32 = {instancePath:instancePath+"/maxCost",schemaPath:"#/properties/maxCost/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err32];
+}
+else {
+vErrors.push(err32);
+}
+errors++;
+}
+var _valid8 = _errs83 === errors;
+valid22 = valid22 || _valid8;
+}
+if(!valid22){
+const err33 = {instancePath:instancePath+"/maxCost",schemaPath:"#/properties/maxCost/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err33];
+}
+else {
+vErrors.push(err33);
+}
+errors++;
+validate_whole_AutomationPatch.errors = vErrors;
+return false;
+}
+else {
+errors = _errs79;
+if(vErrors !== null){
+if(_errs79){
+vErrors.length = _errs79;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs78 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -8083,6 +8348,105 @@ return false;
 }
 }
 validate_whole_FileVersion.errors = vErrors;
+return errors === 0;
+}
+
+function validate_whole_FindingsToDismiss(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.dismissed === undefined){
+data.dismissed = true;
+}
+let missing0;
+if((data.numbers === undefined) && (missing0 = "numbers")){
+validate_whole_FindingsToDismiss.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.numbers !== undefined){
+const _errs1 = errors;
+if(!(validate_type_FindingNumbers(data.numbers, {instancePath:instancePath+"/numbers",parentData:data,parentDataProperty:"numbers",rootData}))){
+vErrors = vErrors === null ? validate_type_FindingNumbers.errors : vErrors.concat(validate_type_FindingNumbers.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs2 = errors;
+if(typeof data.dismissed !== "boolean"){
+validate_whole_FindingsToDismiss.errors = [{instancePath:instancePath+"/dismissed",schemaPath:"#/properties/dismissed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs2 === errors;
+}
+}
+}
+else {
+validate_whole_FindingsToDismiss.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_FindingsToDismiss.errors = vErrors;
+return errors === 0;
+}
+
+function validate_whole_FindingsToSend(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.numbers !== undefined){
+const _errs1 = errors;
+if(!(validate_type_FindingNumbers(data.numbers, {instancePath:instancePath+"/numbers",parentData:data,parentDataProperty:"numbers",rootData}))){
+vErrors = vErrors === null ? validate_type_FindingNumbers.errors : vErrors.concat(validate_type_FindingNumbers.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.text !== undefined){
+let data1 = data.text;
+const _errs2 = errors;
+const _errs3 = errors;
+if(errors === _errs3){
+if(typeof data1 === "string"){
+if(data1.length > 10000 && func_0044e423799d(data1) > 10000){
+validate_whole_FindingsToSend.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/ReviewNote/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate_whole_FindingsToSend.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/ReviewNote/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_FindingsToSend.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/ReviewNote/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+else {
+validate_whole_FindingsToSend.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_FindingsToSend.errors = vErrors;
 return errors === 0;
 }
 
@@ -10413,13 +10777,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.maxCost !== undefined){
-let data18 = data.maxCost;
+if(data.review !== undefined){
 const _errs45 = errors;
+if(!(validate_type_AutomationReview(data.review, {instancePath:instancePath+"/review",parentData:data,parentDataProperty:"review",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationReview.errors : vErrors.concat(validate_type_AutomationReview.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs45 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.maxCost !== undefined){
+let data19 = data.maxCost;
 const _errs46 = errors;
-if(errors === _errs46){
-if(typeof data18 === "string"){
-if(!pattern_104c4714be7b.test(data18)){
+const _errs47 = errors;
+if(errors === _errs47){
+if(typeof data19 === "string"){
+if(!pattern_104c4714be7b.test(data19)){
 validate_whole_NewAutomation.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
 return false;
 }
@@ -10429,10 +10805,11 @@ validate_whole_NewAutomation.errors = [{instancePath:instancePath+"/maxCost",sch
 return false;
 }
 }
-var valid0 = _errs45 === errors;
+var valid0 = _errs46 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -13078,6 +13455,144 @@ return false;
 }
 }
 validate_whole_NewRepository.errors = vErrors;
+return errors === 0;
+}
+
+function validate_whole_NewReview(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.agentType !== undefined){
+let data0 = data.agentType;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_55c966bf99d2.test(data0)){
+validate_whole_NewReview.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 64 && func_0044e423799d(data0) > 64){
+validate_whole_NewReview.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_whole_NewReview.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate_whole_NewReview.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.settings !== undefined){
+let data1 = data.settings;
+const _errs4 = errors;
+if(!(validate_type_SettingValues(data1, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
+vErrors = vErrors === null ? validate_type_SettingValues.errors : vErrors.concat(validate_type_SettingValues.errors);
+errors = vErrors.length;
+}
+else {
+if(func_d00d3541ce50(data1) > 32768){
+validate_whole_NewReview.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.text !== undefined){
+let data2 = data.text;
+const _errs5 = errors;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(data2.length > 10000 && func_0044e423799d(data2) > 10000){
+validate_whole_NewReview.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/ReviewNote/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
+return false;
+}
+else {
+if(data2.length < 1){
+validate_whole_NewReview.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/ReviewNote/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_NewReview.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/ReviewNote/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.permissions !== undefined){
+let data3 = data.permissions;
+const _errs8 = errors;
+if(typeof data3 !== "string"){
+validate_whole_NewReview.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data3 === "ask") || (data3 === "allow")) || (data3 === "reject"))){
+validate_whole_NewReview.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/enum",keyword:"enum",params:{allowedValues: schema_f4b55b3b1cea.properties.permissions.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.maxCost !== undefined){
+let data4 = data.maxCost;
+const _errs10 = errors;
+const _errs11 = errors;
+if(errors === _errs11){
+if(typeof data4 === "string"){
+if(!pattern_104c4714be7b.test(data4)){
+validate_whole_NewReview.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+return false;
+}
+}
+else {
+validate_whole_NewReview.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+else {
+validate_whole_NewReview.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_NewReview.errors = vErrors;
 return errors === 0;
 }
 
@@ -16285,13 +16800,69 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.reviewedSetup !== undefined){
-let data11 = data.reviewedSetup;
+if(data.autoReview !== undefined){
+let data11 = data.autoReview;
 const _errs57 = errors;
 const _errs58 = errors;
-if(errors === _errs58){
-if(typeof data11 === "string"){
-if(!pattern_48c63f0ee138.test(data11)){
+let valid16 = false;
+const _errs59 = errors;
+if(!(validate_type_AutoReview(data11, {instancePath:instancePath+"/autoReview",parentData:data,parentDataProperty:"autoReview",rootData}))){
+vErrors = vErrors === null ? validate_type_AutoReview.errors : vErrors.concat(validate_type_AutoReview.errors);
+errors = vErrors.length;
+}
+var _valid7 = _errs59 === errors;
+valid16 = valid16 || _valid7;
+if(!valid16){
+const _errs60 = errors;
+if(data11 !== null){
+const err36 = {instancePath:instancePath+"/autoReview",schemaPath:"#/properties/autoReview/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err36];
+}
+else {
+vErrors.push(err36);
+}
+errors++;
+}
+var _valid7 = _errs60 === errors;
+valid16 = valid16 || _valid7;
+}
+if(!valid16){
+const err37 = {instancePath:instancePath+"/autoReview",schemaPath:"#/properties/autoReview/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err37];
+}
+else {
+vErrors.push(err37);
+}
+errors++;
+validate_whole_RepositoryPatch.errors = vErrors;
+return false;
+}
+else {
+errors = _errs58;
+if(vErrors !== null){
+if(_errs58){
+vErrors.length = _errs58;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs57 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.reviewedSetup !== undefined){
+let data12 = data.reviewedSetup;
+const _errs62 = errors;
+const _errs63 = errors;
+if(errors === _errs63){
+if(typeof data12 === "string"){
+if(!pattern_48c63f0ee138.test(data12)){
 validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/reviewedSetup",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{64}$"},message:"must match pattern \""+"^[0-9a-f]{64}$"+"\""}];
 return false;
 }
@@ -16301,10 +16872,11 @@ validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/reviewedSe
 return false;
 }
 }
-var valid0 = _errs57 === errors;
+var valid0 = _errs62 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

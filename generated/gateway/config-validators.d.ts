@@ -16,6 +16,7 @@ export declare const FromAgentHost: Validator;
 export declare const JournalData: Validator;
 export declare const PushMessage: Validator;
 export declare const RepositoryFile: Validator;
+export declare const ReviewerAnswer: Validator;
 export declare const RoomsFile: Validator;
 export declare const ToAgentHost: Validator;
 export declare const WebhookNotification: Validator;

@@ -15,6 +15,7 @@ export const FromAgentHost = validate_whole_FromAgentHost;
 export const JournalData = validate_whole_JournalData;
 export const PushMessage = validate_whole_PushMessage;
 export const RepositoryFile = validate_whole_RepositoryFile;
+export const ReviewerAnswer = validate_whole_ReviewerAnswer;
 export const RoomsFile = validate_whole_RoomsFile;
 export const ToAgentHost = validate_whole_ToAgentHost;
 export const WebhookNotification = validate_whole_WebhookNotification;
@@ -67,11 +68,15 @@ const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 
 const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
 
+const schema_4964c8308e18 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"review.created":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.ready":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.failed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.changed":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.sent":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.retested":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"review.stopped":{"$ref":"spec://protocol/#/$defs/ReviewEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","pull_request.proposed","pull_request.merged","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","review.created","review.ready","review.failed","review.changed","review.sent","review.retested","review.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","member.erased","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
+
 const schema_5186f2189363 = {"type":"object","properties":{"runtime":{"type":"string","const":"demo"},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"startMs":{"type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"type":"boolean","default":false},"sandbox":{"anyOf":[{"$ref":"spec://protocol/#/$defs/AgentSandboxSettings"},{"type":"boolean"}]},"script":{"type":"string","enum":["echo","coding-agent"]}},"required":["runtime","script"]};
 
 const schema_5696378187a1 = {"type":"string","enum":["INVALID_JSON","INVALID_MESSAGE","INVALID_REQUEST","METHOD_NOT_FOUND","REQUEST_CANCELLED","MESSAGE_TOO_LARGE","UNAUTHENTICATED","AUTH_FAILED","AUTH_TIMEOUT","AUTH_RATE_LIMITED","FORBIDDEN","STEP_UP_REQUIRED","RATE_LIMITED","PROTOCOL_VERSION_MISMATCH","SESSION_NOT_FOUND","SESSION_ARCHIVED","INVALID_STATE","TURN_IN_PROGRESS","NO_ACTIVE_TURN","QUESTION_NOT_FOUND","FILE_NOT_FOUND","ITERATION_NOT_FOUND","PATH_OUTSIDE_WORKSPACE","FILE_TOO_LARGE","RANGE_NOT_SATISFIABLE","QUOTA_EXCEEDED","UNSUPPORTED_MEDIA_TYPE","OBJECTS_UNAVAILABLE","QUEUE_FULL","TURN_NOT_QUEUED","TURN_STOPPED","TURN_TIMED_OUT","OUTPUT_INVALID","AGENT_NOT_FOUND","AGENT_UNAVAILABLE","AGENT_FAILED","UPSTREAM_TIMEOUT","GATEWAY_RESTARTED","INSUFFICIENT_CREDITS","BUDGET_EXCEEDED","ROOM_NOT_FOUND","ROOM_EXISTS","ROOM_FULL","JOIN_DENIED","EVENT_NOT_ALLOWED","VALIDATION_FAILED","MEMBER_NOT_FOUND","LAST_OWNER","TENANT_SUSPENDED","TENANT_ARCHIVED","NOT_FOUND","CONFLICT","VERSION_CONFLICT","PRECONDITION_FAILED","INTEGRATION_NOT_CONNECTED","INTEGRATION_REFUSED","INTEGRATION_UNAVAILABLE","CONFIG_UNAVAILABLE","COMPACTED","SLOW_CONSUMER","SHUTTING_DOWN","OWNER_UNAVAILABLE","OUTCOME_UNKNOWN","INTERNAL"]};
 
 const schema_74e1672dc6ad = {"type":"object","properties":{"runtime":{"type":"string","const":"ensemble"},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"startMs":{"type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"type":"boolean","default":false},"outlivesGateway":{"type":"boolean","default":true},"sandbox":{"anyOf":[{"$ref":"spec://protocol/#/$defs/AgentSandboxSettings"},{"type":"boolean"}]},"api":{"type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"$ref":"spec://protocol/#/$defs/AgentModelName"},"deployment":{"type":"string","minLength":1,"maxLength":200},"contextTokens":{"type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"type":"string","maxLength":200,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"},"headers":{"type":"object","additionalProperties":{"type":"string"}},"secretHeaders":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"mcpServers":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}},"instructions":{"type":"string","maxLength":10000},"namesSessions":{"type":"boolean","default":false}},"required":["runtime","api","model"]};
+
+const schema_7fd352cde3b9 = {"type":"object","properties":{"findings":{"type":"array","items":{"type":"object","properties":{"path":{"type":"string","minLength":1,"maxLength":1000},"line":{"type":"integer","minimum":1,"maximum":2147483647},"severity":{"type":"string","enum":["high","medium","low"]},"claim":{"type":"string","minLength":1,"maxLength":2000},"testPath":{"type":"string","minLength":1,"maxLength":1000}},"required":["path","severity","claim"]},"maxItems":20}},"required":["findings"]};
 
 const schema_816e742f8b89 = {"type":"object","required":["type"],"properties":{"type":{"enum":["start","command","call","result","taken","committed","client","resume","discard","end","permit","process_call"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/StartHostedAgent"},{"$ref":"spec://protocol/#/$defs/HostCommand"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostTaken"},{"$ref":"spec://protocol/#/$defs/HostCommitted"},{"$ref":"spec://protocol/#/$defs/HostClient"},{"$ref":"spec://protocol/#/$defs/ResumeHostedAgent"},{"$ref":"spec://protocol/#/$defs/DiscardHostedAgent"},{"$ref":"spec://protocol/#/$defs/EndHost"},{"$ref":"spec://protocol/#/$defs/HostPermit"},{"$ref":"spec://protocol/#/$defs/HostProcessCall"}]};
 
@@ -86,8 +91,6 @@ const schema_c8a92a794c5b = {"type":"object","required":["runtime"],"properties"
 const schema_cf79766e88d7 = {"type":"object","properties":{"kind":{"type":"string","enum":["agent","gateway","other"]},"code":{"type":"string"},"message":{"type":"string"},"isSafe":{"type":"boolean"},"data":{"type":"object","additionalProperties":true}},"required":["kind","code","message"]};
 
 const schema_d557c4e0fc15 = {"type":"string","enum":["pause","dailyLimit","overload"]};
-
-const schema_da00a7e36c29 = {"type":"object","properties":{"session.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"type":"object","properties":{},"required":[]},"session.access_changed":{"type":"object","properties":{"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"}},"required":["visibility"]},"session.opened":{"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["owner"]},"session.archived":{"type":"object","properties":{},"required":[]},"session.unarchived":{"type":"object","properties":{},"required":[]},"session.deleted":{"type":"object","properties":{},"required":[]},"session.rewound":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"type":"object","properties":{"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.changes_discarded":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.changes_restored":{"type":"object","properties":{"discardId":{"$ref":"spec://protocol/#/$defs/DiscardId"}},"required":["discardId"]},"session.committed":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.branch_updated":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"type":"object","properties":{},"required":[]},"session.queue_changed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"type":"object","properties":{},"required":[]},"member.removed":{"type":"object","properties":{},"required":[]},"member.signed_in":{"type":"object","properties":{"signInId":{"type":"string","maxLength":64},"secondFactor":{"type":"boolean"},"method":{"$ref":"spec://protocol/#/$defs/SignInMethod"},"provider":{"type":"string","maxLength":64}},"required":["signInId","secondFactor"]},"member.signed_out":{"$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"type":"object","properties":{"secondFactor":{"type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"type":"object","properties":{},"required":[]},"member.passkey_added":{"type":"object","properties":{},"required":[]},"member.passkey_removed":{"type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"type":"object","properties":{},"required":[]},"invitation.created":{"$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"type":"object","properties":{},"required":[]},"setting.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"type":"object","properties":{"afterRevision":{"$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"type":"object","properties":{},"required":[]},"file.restored":{"type":"object","properties":{},"required":[]},"file.purged":{"type":"object","properties":{},"required":[]},"file.signed":{"type":"object","properties":{"expiresAt":{"$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"type":"object","properties":{"action":{"type":"string","maxLength":128},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"type":"object","properties":{},"required":[]},"notification.closed":{"type":"object","properties":{"key":{"type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"type":"object","properties":{},"required":[]},"repository.changed":{"type":"object","properties":{},"required":[]},"repository.deleted":{"type":"object","properties":{},"required":[]},"permission_rule.created":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"permission_rule.applied":{"type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId"]},"permission_rule.deleted":{"type":"object","properties":{"ruleId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["ruleId"]},"pull_request.proposed":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"$ref":"spec://protocol/#/$defs/GitReference"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"type":"boolean"}},"required":["number","commit","head","base","isNew"]},"pull_request.merged":{"type":"object","properties":{"number":{"type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"base":{"$ref":"spec://protocol/#/$defs/GitReference"},"method":{"$ref":"spec://protocol/#/$defs/MergeMethod"},"isQueued":{"type":"boolean"}},"required":["number","commit","base","method","isQueued"]},"branch.renamed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/GitReference"}},"required":["name"]},"comparison.created":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.ready":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.feedback_sent":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.retested":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"comparison.kept":{"$ref":"spec://protocol/#/$defs/AttemptEntry"},"comparison.stopped":{"$ref":"spec://protocol/#/$defs/ComparisonEntry"},"agent.changed":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"member.erased":{"type":"object","properties":{},"required":[]},"room.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"type":"object","properties":{},"required":[]},"api_key.changed":{"type":"object","properties":{},"required":[]},"api_key.rotated":{"type":"object","properties":{},"required":[]},"api_key.deleted":{"type":"object","properties":{},"required":[]},"role.created":{"type":"object","properties":{},"required":[]},"role.changed":{"type":"object","properties":{},"required":[]},"role.deleted":{"type":"object","properties":{},"required":[]},"job.dead":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"type":"object","properties":{},"required":[]},"directory_user.created":{"type":"object","properties":{},"required":[]},"directory_user.changed":{"type":"object","properties":{},"required":[]},"directory_user.deleted":{"type":"object","properties":{},"required":[]},"directory_group.created":{"type":"object","properties":{},"required":[]},"directory_group.changed":{"type":"object","properties":{},"required":[]},"directory_group.deleted":{"type":"object","properties":{},"required":[]},"credential.changed":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"type":"object","properties":{"keyId":{"$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"type":"object","properties":{},"required":[]},"integration.changed":{"type":"object","properties":{},"required":[]},"integration.disconnected":{"type":"object","properties":{},"required":[]},"issue.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"type":"object","properties":{},"required":[]},"webhook.changed":{"type":"object","properties":{},"required":[]},"webhook.rotated":{"type":"object","properties":{},"required":[]},"webhook.disabled":{"type":"object","properties":{"reason":{"type":"string","enum":["gone","failing"]},"owner":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"type":"object","properties":{},"required":[]},"webhook.deleted":{"type":"object","properties":{},"required":[]},"credits.granted":{"type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"type":"object","properties":{},"required":[]},"budget.exceeded":{"type":"object","properties":{"period":{"type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"type":"object","properties":{},"required":[]},"automation.changed":{"type":"object","properties":{},"required":[]},"automation.paused":{"type":"object","properties":{},"required":[]},"automation.resumed":{"type":"object","properties":{},"required":[]},"automation.deleted":{"type":"object","properties":{},"required":[]},"automation_run.created":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.held":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"heldBy":{"$ref":"spec://protocol/#/$defs/RunHold"}},"required":["runId","heldBy"]},"automation_run.released":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.started":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.posted":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"url":{"type":"string","maxLength":2000}},"required":["runId","url"]},"automation_run.failed":{"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"type":"object","properties":{},"required":[]},"import.created":{"type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.access_changed","session.opened","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.file_saved","session.changes_discarded","session.changes_restored","session.committed","session.branch_updated","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","permission_rule.created","permission_rule.applied","permission_rule.deleted","pull_request.proposed","pull_request.merged","branch.renamed","comparison.created","comparison.ready","comparison.feedback_sent","comparison.retested","comparison.kept","comparison.stopped","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","member.erased","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","directory_user.created","directory_user.changed","directory_user.deleted","directory_group.created","directory_group.changed","directory_group.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.held","automation_run.released","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.posted","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"]};
 
 const schema_e0d26e3e3751 = {"type":"object","properties":{"clientTurnId":{"$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"type":"string","enum":["reject","queue","interrupt"],"default":"reject"}},"required":[]};
 
@@ -6657,6 +6660,47 @@ validate_type_ResumeHostedAgent.errors = vErrors;
 return errors === 0;
 }
 
+function validate_type_ReviewEntry(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.reviewId === undefined) && (missing0 = "reviewId")){
+validate_type_ReviewEntry.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.reviewId !== undefined){
+let data0 = data.reviewId;
+const _errs2 = errors;
+if(typeof data0 === "string"){
+func_223810ecdb56(data0, data, "reviewId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_7048d6116204.test(data0)){
+validate_type_ReviewEntry.errors = [{instancePath:instancePath+"/reviewId",schemaPath:"spec://protocol/#/$defs/ReviewId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate_type_ReviewEntry.errors = [{instancePath:instancePath+"/reviewId",schemaPath:"spec://protocol/#/$defs/ReviewId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate_type_ReviewEntry.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_type_ReviewEntry.errors = vErrors;
+return errors === 0;
+}
+
 function validate_type_RoomAgent(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -9637,7 +9681,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.access_changed"] === undefined) && (missing0 = "session.access_changed"))) || ((data["session.opened"] === undefined) && (missing0 = "session.opened"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.file_saved"] === undefined) && (missing0 = "session.file_saved"))) || ((data["session.changes_discarded"] === undefined) && (missing0 = "session.changes_discarded"))) || ((data["session.changes_restored"] === undefined) && (missing0 = "session.changes_restored"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.branch_updated"] === undefined) && (missing0 = "session.branch_updated"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["session.process_started"] === undefined) && (missing0 = "session.process_started"))) || ((data["session.process_removed"] === undefined) && (missing0 = "session.process_removed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["permission_rule.created"] === undefined) && (missing0 = "permission_rule.created"))) || ((data["permission_rule.applied"] === undefined) && (missing0 = "permission_rule.applied"))) || ((data["permission_rule.deleted"] === undefined) && (missing0 = "permission_rule.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["pull_request.merged"] === undefined) && (missing0 = "pull_request.merged"))) || ((data["branch.renamed"] === undefined) && (missing0 = "branch.renamed"))) || ((data["comparison.created"] === undefined) && (missing0 = "comparison.created"))) || ((data["comparison.ready"] === undefined) && (missing0 = "comparison.ready"))) || ((data["comparison.feedback_sent"] === undefined) && (missing0 = "comparison.feedback_sent"))) || ((data["comparison.retested"] === undefined) && (missing0 = "comparison.retested"))) || ((data["comparison.kept"] === undefined) && (missing0 = "comparison.kept"))) || ((data["comparison.stopped"] === undefined) && (missing0 = "comparison.stopped"))) || ((data["agent.changed"] === undefined) && (missing0 = "agent.changed"))) || ((data["agent.deleted"] === undefined) && (missing0 = "agent.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["member.erased"] === undefined) && (missing0 = "member.erased"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["directory_user.created"] === undefined) && (missing0 = "directory_user.created"))) || ((data["directory_user.changed"] === undefined) && (missing0 = "directory_user.changed"))) || ((data["directory_user.deleted"] === undefined) && (missing0 = "directory_user.deleted"))) || ((data["directory_group.created"] === undefined) && (missing0 = "directory_group.created"))) || ((data["directory_group.changed"] === undefined) && (missing0 = "directory_group.changed"))) || ((data["directory_group.deleted"] === undefined) && (missing0 = "directory_group.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.held"] === undefined) && (missing0 = "automation_run.held"))) || ((data["automation_run.released"] === undefined) && (missing0 = "automation_run.released"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.posted"] === undefined) && (missing0 = "automation_run.posted"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
+if(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.access_changed"] === undefined) && (missing0 = "session.access_changed"))) || ((data["session.opened"] === undefined) && (missing0 = "session.opened"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.file_saved"] === undefined) && (missing0 = "session.file_saved"))) || ((data["session.changes_discarded"] === undefined) && (missing0 = "session.changes_discarded"))) || ((data["session.changes_restored"] === undefined) && (missing0 = "session.changes_restored"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.branch_updated"] === undefined) && (missing0 = "session.branch_updated"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["session.process_started"] === undefined) && (missing0 = "session.process_started"))) || ((data["session.process_removed"] === undefined) && (missing0 = "session.process_removed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["permission_rule.created"] === undefined) && (missing0 = "permission_rule.created"))) || ((data["permission_rule.applied"] === undefined) && (missing0 = "permission_rule.applied"))) || ((data["permission_rule.deleted"] === undefined) && (missing0 = "permission_rule.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["pull_request.merged"] === undefined) && (missing0 = "pull_request.merged"))) || ((data["branch.renamed"] === undefined) && (missing0 = "branch.renamed"))) || ((data["comparison.created"] === undefined) && (missing0 = "comparison.created"))) || ((data["comparison.ready"] === undefined) && (missing0 = "comparison.ready"))) || ((data["comparison.feedback_sent"] === undefined) && (missing0 = "comparison.feedback_sent"))) || ((data["comparison.retested"] === undefined) && (missing0 = "comparison.retested"))) || ((data["comparison.kept"] === undefined) && (missing0 = "comparison.kept"))) || ((data["comparison.stopped"] === undefined) && (missing0 = "comparison.stopped"))) || ((data["review.created"] === undefined) && (missing0 = "review.created"))) || ((data["review.ready"] === undefined) && (missing0 = "review.ready"))) || ((data["review.failed"] === undefined) && (missing0 = "review.failed"))) || ((data["review.changed"] === undefined) && (missing0 = "review.changed"))) || ((data["review.sent"] === undefined) && (missing0 = "review.sent"))) || ((data["review.retested"] === undefined) && (missing0 = "review.retested"))) || ((data["review.stopped"] === undefined) && (missing0 = "review.stopped"))) || ((data["agent.changed"] === undefined) && (missing0 = "agent.changed"))) || ((data["agent.deleted"] === undefined) && (missing0 = "agent.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["member.erased"] === undefined) && (missing0 = "member.erased"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["directory_user.created"] === undefined) && (missing0 = "directory_user.created"))) || ((data["directory_user.changed"] === undefined) && (missing0 = "directory_user.changed"))) || ((data["directory_user.deleted"] === undefined) && (missing0 = "directory_user.deleted"))) || ((data["directory_group.created"] === undefined) && (missing0 = "directory_group.created"))) || ((data["directory_group.changed"] === undefined) && (missing0 = "directory_group.changed"))) || ((data["directory_group.deleted"] === undefined) && (missing0 = "directory_group.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.held"] === undefined) && (missing0 = "automation_run.held"))) || ((data["automation_run.released"] === undefined) && (missing0 = "automation_run.released"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.posted"] === undefined) && (missing0 = "automation_run.posted"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
 validate_whole_JournalData.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -10279,7 +10323,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delive
 return false;
 }
 if(!((((data30 === "branch") || (data30 === "merge")) || (data30 === "apply")) || (data30 === "push"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_da00a7e36c29.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema_4964c8308e18.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid25 = _errs75 === errors;
@@ -10566,7 +10610,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed
 return false;
 }
 if(!((((data43 === "end_turn") || (data43 === "max_tokens")) || (data43 === "max_turn_requests")) || (data43 === "refusal"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_da00a7e36c29.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema_4964c8308e18.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid36 = _errs108 === errors;
@@ -12681,33 +12725,117 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["agent.changed"] !== undefined){
-let data155 = data["agent.changed"];
+if(data["review.created"] !== undefined){
 const _errs340 = errors;
-if(errors === _errs340){
-if(data155 && typeof data155 == "object" && !Array.isArray(data155)){
+if(!(validate_type_ReviewEntry(data["review.created"], {instancePath:instancePath+"/review.created",parentData:data,parentDataProperty:"review.created",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs340 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.ready"] !== undefined){
+const _errs341 = errors;
+if(!(validate_type_ReviewEntry(data["review.ready"], {instancePath:instancePath+"/review.ready",parentData:data,parentDataProperty:"review.ready",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs341 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.failed"] !== undefined){
+const _errs342 = errors;
+if(!(validate_type_ReviewEntry(data["review.failed"], {instancePath:instancePath+"/review.failed",parentData:data,parentDataProperty:"review.failed",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs342 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.changed"] !== undefined){
+const _errs343 = errors;
+if(!(validate_type_ReviewEntry(data["review.changed"], {instancePath:instancePath+"/review.changed",parentData:data,parentDataProperty:"review.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs343 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.sent"] !== undefined){
+const _errs344 = errors;
+if(!(validate_type_ReviewEntry(data["review.sent"], {instancePath:instancePath+"/review.sent",parentData:data,parentDataProperty:"review.sent",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs344 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.retested"] !== undefined){
+const _errs345 = errors;
+if(!(validate_type_ReviewEntry(data["review.retested"], {instancePath:instancePath+"/review.retested",parentData:data,parentDataProperty:"review.retested",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs345 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["review.stopped"] !== undefined){
+const _errs346 = errors;
+if(!(validate_type_ReviewEntry(data["review.stopped"], {instancePath:instancePath+"/review.stopped",parentData:data,parentDataProperty:"review.stopped",rootData}))){
+vErrors = vErrors === null ? validate_type_ReviewEntry.errors : vErrors.concat(validate_type_ReviewEntry.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs346 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["agent.changed"] !== undefined){
+let data162 = data["agent.changed"];
+const _errs347 = errors;
+if(errors === _errs347){
+if(data162 && typeof data162 == "object" && !Array.isArray(data162)){
 let missing39;
-if((data155.agentType === undefined) && (missing39 = "agentType")){
+if((data162.agentType === undefined) && (missing39 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/required",keyword:"required",params:{missingProperty: missing39},message:"must have required property '"+missing39+"'"}];
 return false;
 }
 else {
-if(data155.agentType !== undefined){
-let data156 = data155.agentType;
-const _errs343 = errors;
-if(errors === _errs343){
-if(typeof data156 === "string"){
-if(data156.length > 64 && func_0044e423799d(data156) > 64){
+if(data162.agentType !== undefined){
+let data163 = data162.agentType;
+const _errs350 = errors;
+if(errors === _errs350){
+if(typeof data163 === "string"){
+if(data163.length > 64 && func_0044e423799d(data163) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data156.length < 1){
+if(data163.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data156)){
+if(!pattern_2cc762e757a6.test(data163)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -12727,39 +12855,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.changed"
 return false;
 }
 }
-var valid0 = _errs340 === errors;
+var valid0 = _errs347 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["agent.deleted"] !== undefined){
-let data157 = data["agent.deleted"];
-const _errs345 = errors;
-if(errors === _errs345){
-if(data157 && typeof data157 == "object" && !Array.isArray(data157)){
+let data164 = data["agent.deleted"];
+const _errs352 = errors;
+if(errors === _errs352){
+if(data164 && typeof data164 == "object" && !Array.isArray(data164)){
 let missing40;
-if((data157.agentType === undefined) && (missing40 = "agentType")){
+if((data164.agentType === undefined) && (missing40 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/required",keyword:"required",params:{missingProperty: missing40},message:"must have required property '"+missing40+"'"}];
 return false;
 }
 else {
-if(data157.agentType !== undefined){
-let data158 = data157.agentType;
-const _errs348 = errors;
-if(errors === _errs348){
-if(typeof data158 === "string"){
-if(data158.length > 64 && func_0044e423799d(data158) > 64){
+if(data164.agentType !== undefined){
+let data165 = data164.agentType;
+const _errs355 = errors;
+if(errors === _errs355){
+if(typeof data165 === "string"){
+if(data165.length > 64 && func_0044e423799d(data165) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data158.length < 1){
+if(data165.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data158)){
+if(!pattern_2cc762e757a6.test(data165)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -12779,39 +12907,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/agent.deleted"
 return false;
 }
 }
-var valid0 = _errs345 === errors;
+var valid0 = _errs352 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.changed"] !== undefined){
-let data159 = data["mcp_server.changed"];
-const _errs350 = errors;
-if(errors === _errs350){
-if(data159 && typeof data159 == "object" && !Array.isArray(data159)){
+let data166 = data["mcp_server.changed"];
+const _errs357 = errors;
+if(errors === _errs357){
+if(data166 && typeof data166 == "object" && !Array.isArray(data166)){
 let missing41;
-if((data159.name === undefined) && (missing41 = "name")){
+if((data166.name === undefined) && (missing41 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing41},message:"must have required property '"+missing41+"'"}];
 return false;
 }
 else {
-if(data159.name !== undefined){
-let data160 = data159.name;
-const _errs353 = errors;
-if(errors === _errs353){
-if(typeof data160 === "string"){
-if(data160.length > 64 && func_0044e423799d(data160) > 64){
+if(data166.name !== undefined){
+let data167 = data166.name;
+const _errs360 = errors;
+if(errors === _errs360){
+if(typeof data167 === "string"){
+if(data167.length > 64 && func_0044e423799d(data167) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data160.length < 1){
+if(data167.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data160)){
+if(!pattern_4557c6f7301c.test(data167)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -12831,39 +12959,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.cha
 return false;
 }
 }
-var valid0 = _errs350 === errors;
+var valid0 = _errs357 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.deleted"] !== undefined){
-let data161 = data["mcp_server.deleted"];
-const _errs355 = errors;
-if(errors === _errs355){
-if(data161 && typeof data161 == "object" && !Array.isArray(data161)){
+let data168 = data["mcp_server.deleted"];
+const _errs362 = errors;
+if(errors === _errs362){
+if(data168 && typeof data168 == "object" && !Array.isArray(data168)){
 let missing42;
-if((data161.name === undefined) && (missing42 = "name")){
+if((data168.name === undefined) && (missing42 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing42},message:"must have required property '"+missing42+"'"}];
 return false;
 }
 else {
-if(data161.name !== undefined){
-let data162 = data161.name;
-const _errs358 = errors;
-if(errors === _errs358){
-if(typeof data162 === "string"){
-if(data162.length > 64 && func_0044e423799d(data162) > 64){
+if(data168.name !== undefined){
+let data169 = data168.name;
+const _errs365 = errors;
+if(errors === _errs365){
+if(typeof data169 === "string"){
+if(data169.length > 64 && func_0044e423799d(data169) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data162.length < 1){
+if(data169.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_4557c6f7301c.test(data162)){
+if(!pattern_4557c6f7301c.test(data169)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -12883,104 +13011,44 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/mcp_server.del
 return false;
 }
 }
-var valid0 = _errs355 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.erased"] !== undefined){
-let data163 = data["member.erased"];
-const _errs360 = errors;
-if(errors === _errs360){
-if(!(data163 && typeof data163 == "object" && !Array.isArray(data163))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.erased",schemaPath:"#/properties/member.erased/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs360 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["room.changed"] !== undefined){
-const _errs362 = errors;
-if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs362 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["room.deleted"] !== undefined){
-const _errs363 = errors;
-if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+if(data["member.erased"] !== undefined){
+let data170 = data["member.erased"];
+const _errs367 = errors;
+if(errors === _errs367){
+if(!(data170 && typeof data170 == "object" && !Array.isArray(data170))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/member.erased",schemaPath:"#/properties/member.erased/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs367 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["room.changed"] !== undefined){
+const _errs369 = errors;
+if(!(validate_type_ConfigurationData(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
 vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs363 === errors;
+var valid0 = _errs369 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.created"] !== undefined){
-let data166 = data["api_key.created"];
-const _errs364 = errors;
-if(errors === _errs364){
-if(!(data166 && typeof data166 == "object" && !Array.isArray(data166))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs364 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.changed"] !== undefined){
-let data167 = data["api_key.changed"];
-const _errs366 = errors;
-if(errors === _errs366){
-if(!(data167 && typeof data167 == "object" && !Array.isArray(data167))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs366 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.rotated"] !== undefined){
-let data168 = data["api_key.rotated"];
-const _errs368 = errors;
-if(errors === _errs368){
-if(!(data168 && typeof data168 == "object" && !Array.isArray(data168))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs368 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.deleted"] !== undefined){
-let data169 = data["api_key.deleted"];
+if(data["room.deleted"] !== undefined){
 const _errs370 = errors;
-if(errors === _errs370){
-if(!(data169 && typeof data169 == "object" && !Array.isArray(data169))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_ConfigurationData(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs370 === errors;
 }
@@ -12988,68 +13056,74 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["api_key.created"] !== undefined){
+let data173 = data["api_key.created"];
+const _errs371 = errors;
+if(errors === _errs371){
+if(!(data173 && typeof data173 == "object" && !Array.isArray(data173))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs371 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.changed"] !== undefined){
+let data174 = data["api_key.changed"];
+const _errs373 = errors;
+if(errors === _errs373){
+if(!(data174 && typeof data174 == "object" && !Array.isArray(data174))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs373 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.rotated"] !== undefined){
+let data175 = data["api_key.rotated"];
+const _errs375 = errors;
+if(errors === _errs375){
+if(!(data175 && typeof data175 == "object" && !Array.isArray(data175))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs375 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.deleted"] !== undefined){
+let data176 = data["api_key.deleted"];
+const _errs377 = errors;
+if(errors === _errs377){
+if(!(data176 && typeof data176 == "object" && !Array.isArray(data176))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs377 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["role.created"] !== undefined){
-let data170 = data["role.created"];
-const _errs372 = errors;
-if(errors === _errs372){
-if(!(data170 && typeof data170 == "object" && !Array.isArray(data170))){
+let data177 = data["role.created"];
+const _errs379 = errors;
+if(errors === _errs379){
+if(!(data177 && typeof data177 == "object" && !Array.isArray(data177))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs372 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["role.changed"] !== undefined){
-let data171 = data["role.changed"];
-const _errs374 = errors;
-if(errors === _errs374){
-if(!(data171 && typeof data171 == "object" && !Array.isArray(data171))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs374 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["role.deleted"] !== undefined){
-let data172 = data["role.deleted"];
-const _errs376 = errors;
-if(errors === _errs376){
-if(!(data172 && typeof data172 == "object" && !Array.isArray(data172))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs376 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.dead"] !== undefined){
-const _errs378 = errors;
-if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs378 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.cancelled"] !== undefined){
-const _errs379 = errors;
-if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs379 === errors;
 }
@@ -13057,24 +13131,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.retried"] !== undefined){
-const _errs380 = errors;
-if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
-vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs380 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["sign_in_provider.created"] !== undefined){
-let data176 = data["sign_in_provider.created"];
+if(data["role.changed"] !== undefined){
+let data178 = data["role.changed"];
 const _errs381 = errors;
 if(errors === _errs381){
-if(!(data176 && typeof data176 == "object" && !Array.isArray(data176))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data178 && typeof data178 == "object" && !Array.isArray(data178))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13084,12 +13146,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.changed"] !== undefined){
-let data177 = data["sign_in_provider.changed"];
+if(data["role.deleted"] !== undefined){
+let data179 = data["role.deleted"];
 const _errs383 = errors;
 if(errors === _errs383){
-if(!(data177 && typeof data177 == "object" && !Array.isArray(data177))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data179 && typeof data179 == "object" && !Array.isArray(data179))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13099,14 +13161,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.deleted"] !== undefined){
-let data178 = data["sign_in_provider.deleted"];
+if(data["job.dead"] !== undefined){
 const _errs385 = errors;
-if(errors === _errs385){
-if(!(data178 && typeof data178 == "object" && !Array.isArray(data178))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_JobEntryData(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs385 === errors;
 }
@@ -13114,14 +13173,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["directory_user.created"] !== undefined){
-let data179 = data["directory_user.created"];
-const _errs387 = errors;
-if(errors === _errs387){
-if(!(data179 && typeof data179 == "object" && !Array.isArray(data179))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["job.cancelled"] !== undefined){
+const _errs386 = errors;
+if(!(validate_type_JobEntryData(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
+var valid0 = _errs386 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["job.retried"] !== undefined){
+const _errs387 = errors;
+if(!(validate_type_JobEntryData(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+vErrors = vErrors === null ? validate_type_JobEntryData.errors : vErrors.concat(validate_type_JobEntryData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs387 === errors;
 }
@@ -13129,98 +13197,104 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["sign_in_provider.created"] !== undefined){
+let data183 = data["sign_in_provider.created"];
+const _errs388 = errors;
+if(errors === _errs388){
+if(!(data183 && typeof data183 == "object" && !Array.isArray(data183))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs388 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.changed"] !== undefined){
+let data184 = data["sign_in_provider.changed"];
+const _errs390 = errors;
+if(errors === _errs390){
+if(!(data184 && typeof data184 == "object" && !Array.isArray(data184))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs390 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.deleted"] !== undefined){
+let data185 = data["sign_in_provider.deleted"];
+const _errs392 = errors;
+if(errors === _errs392){
+if(!(data185 && typeof data185 == "object" && !Array.isArray(data185))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs392 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["directory_user.created"] !== undefined){
+let data186 = data["directory_user.created"];
+const _errs394 = errors;
+if(errors === _errs394){
+if(!(data186 && typeof data186 == "object" && !Array.isArray(data186))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.created",schemaPath:"#/properties/directory_user.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs394 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["directory_user.changed"] !== undefined){
-let data180 = data["directory_user.changed"];
-const _errs389 = errors;
-if(errors === _errs389){
-if(!(data180 && typeof data180 == "object" && !Array.isArray(data180))){
+let data187 = data["directory_user.changed"];
+const _errs396 = errors;
+if(errors === _errs396){
+if(!(data187 && typeof data187 == "object" && !Array.isArray(data187))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.changed",schemaPath:"#/properties/directory_user.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs389 === errors;
+var valid0 = _errs396 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_user.deleted"] !== undefined){
-let data181 = data["directory_user.deleted"];
-const _errs391 = errors;
-if(errors === _errs391){
-if(!(data181 && typeof data181 == "object" && !Array.isArray(data181))){
+let data188 = data["directory_user.deleted"];
+const _errs398 = errors;
+if(errors === _errs398){
+if(!(data188 && typeof data188 == "object" && !Array.isArray(data188))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_user.deleted",schemaPath:"#/properties/directory_user.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs391 === errors;
+var valid0 = _errs398 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["directory_group.created"] !== undefined){
-let data182 = data["directory_group.created"];
-const _errs393 = errors;
-if(errors === _errs393){
-if(!(data182 && typeof data182 == "object" && !Array.isArray(data182))){
+let data189 = data["directory_group.created"];
+const _errs400 = errors;
+if(errors === _errs400){
+if(!(data189 && typeof data189 == "object" && !Array.isArray(data189))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.created",schemaPath:"#/properties/directory_group.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs393 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["directory_group.changed"] !== undefined){
-let data183 = data["directory_group.changed"];
-const _errs395 = errors;
-if(errors === _errs395){
-if(!(data183 && typeof data183 == "object" && !Array.isArray(data183))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs395 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["directory_group.deleted"] !== undefined){
-let data184 = data["directory_group.deleted"];
-const _errs397 = errors;
-if(errors === _errs397){
-if(!(data184 && typeof data184 == "object" && !Array.isArray(data184))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs397 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["credential.changed"] !== undefined){
-const _errs399 = errors;
-if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs399 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["credential.deleted"] !== undefined){
-const _errs400 = errors;
-if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
-vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs400 === errors;
 }
@@ -13228,29 +13302,83 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["directory_group.changed"] !== undefined){
+let data190 = data["directory_group.changed"];
+const _errs402 = errors;
+if(errors === _errs402){
+if(!(data190 && typeof data190 == "object" && !Array.isArray(data190))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.changed",schemaPath:"#/properties/directory_group.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs402 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["directory_group.deleted"] !== undefined){
+let data191 = data["directory_group.deleted"];
+const _errs404 = errors;
+if(errors === _errs404){
+if(!(data191 && typeof data191 == "object" && !Array.isArray(data191))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/directory_group.deleted",schemaPath:"#/properties/directory_group.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs404 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.changed"] !== undefined){
+const _errs406 = errors;
+if(!(validate_type_ConfigurationData(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs406 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.deleted"] !== undefined){
+const _errs407 = errors;
+if(!(validate_type_ConfigurationData(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
+vErrors = vErrors === null ? validate_type_ConfigurationData.errors : vErrors.concat(validate_type_ConfigurationData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs407 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["credential.key_rotated"] !== undefined){
-let data187 = data["credential.key_rotated"];
-const _errs401 = errors;
-if(errors === _errs401){
-if(data187 && typeof data187 == "object" && !Array.isArray(data187)){
+let data194 = data["credential.key_rotated"];
+const _errs408 = errors;
+if(errors === _errs408){
+if(data194 && typeof data194 == "object" && !Array.isArray(data194)){
 let missing43;
-if(((data187.keyId === undefined) && (missing43 = "keyId")) || ((data187.count === undefined) && (missing43 = "count"))){
+if(((data194.keyId === undefined) && (missing43 = "keyId")) || ((data194.count === undefined) && (missing43 = "count"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing43},message:"must have required property '"+missing43+"'"}];
 return false;
 }
 else {
-if(data187.keyId !== undefined){
-let data188 = data187.keyId;
-const _errs403 = errors;
-const _errs404 = errors;
-if(errors === _errs404){
-if(typeof data188 === "string"){
-if(data188.length > 64 && func_0044e423799d(data188) > 64){
+if(data194.keyId !== undefined){
+let data195 = data194.keyId;
+const _errs410 = errors;
+const _errs411 = errors;
+if(errors === _errs411){
+if(typeof data195 === "string"){
+if(data195.length > 64 && func_0044e423799d(data195) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data188.length < 1){
+if(data195.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -13261,29 +13389,29 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid103 = _errs403 === errors;
+var valid103 = _errs410 === errors;
 }
 else {
 var valid103 = true;
 }
 if(valid103){
-if(data187.count !== undefined){
-let data189 = data187.count;
-const _errs406 = errors;
-const _errs407 = errors;
-if(!(((typeof data189 == "number") && (!(data189 % 1) && !isNaN(data189))) && (isFinite(data189)))){
+if(data194.count !== undefined){
+let data196 = data194.count;
+const _errs413 = errors;
+const _errs414 = errors;
+if(!(((typeof data196 == "number") && (!(data196 % 1) && !isNaN(data196))) && (isFinite(data196)))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs407){
-if((typeof data189 == "number") && (isFinite(data189))){
-if(data189 < 0 || isNaN(data189)){
+if(errors === _errs414){
+if((typeof data196 == "number") && (isFinite(data196))){
+if(data196 < 0 || isNaN(data196)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid103 = _errs406 === errors;
+var valid103 = _errs413 === errors;
 }
 else {
 var valid103 = true;
@@ -13296,39 +13424,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credential.key
 return false;
 }
 }
-var valid0 = _errs401 === errors;
+var valid0 = _errs408 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.changed"] !== undefined){
-let data190 = data["personal_credential.changed"];
-const _errs409 = errors;
-if(errors === _errs409){
-if(data190 && typeof data190 == "object" && !Array.isArray(data190)){
+let data197 = data["personal_credential.changed"];
+const _errs416 = errors;
+if(errors === _errs416){
+if(data197 && typeof data197 == "object" && !Array.isArray(data197)){
 let missing44;
-if((data190.name === undefined) && (missing44 = "name")){
+if((data197.name === undefined) && (missing44 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing44},message:"must have required property '"+missing44+"'"}];
 return false;
 }
 else {
-if(data190.name !== undefined){
-let data191 = data190.name;
-const _errs412 = errors;
-if(errors === _errs412){
-if(typeof data191 === "string"){
-if(data191.length > 100 && func_0044e423799d(data191) > 100){
+if(data197.name !== undefined){
+let data198 = data197.name;
+const _errs419 = errors;
+if(errors === _errs419){
+if(typeof data198 === "string"){
+if(data198.length > 100 && func_0044e423799d(data198) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data191.length < 1){
+if(data198.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data191)){
+if(!pattern_f950d5ebe423.test(data198)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -13348,39 +13476,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs409 === errors;
+var valid0 = _errs416 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.deleted"] !== undefined){
-let data192 = data["personal_credential.deleted"];
-const _errs414 = errors;
-if(errors === _errs414){
-if(data192 && typeof data192 == "object" && !Array.isArray(data192)){
+let data199 = data["personal_credential.deleted"];
+const _errs421 = errors;
+if(errors === _errs421){
+if(data199 && typeof data199 == "object" && !Array.isArray(data199)){
 let missing45;
-if((data192.name === undefined) && (missing45 = "name")){
+if((data199.name === undefined) && (missing45 = "name")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing45},message:"must have required property '"+missing45+"'"}];
 return false;
 }
 else {
-if(data192.name !== undefined){
-let data193 = data192.name;
-const _errs417 = errors;
-if(errors === _errs417){
-if(typeof data193 === "string"){
-if(data193.length > 100 && func_0044e423799d(data193) > 100){
+if(data199.name !== undefined){
+let data200 = data199.name;
+const _errs424 = errors;
+if(errors === _errs424){
+if(typeof data200 === "string"){
+if(data200.length > 100 && func_0044e423799d(data200) > 100){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data193.length < 1){
+if(data200.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_f950d5ebe423.test(data193)){
+if(!pattern_f950d5ebe423.test(data200)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -13400,39 +13528,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_crede
 return false;
 }
 }
-var valid0 = _errs414 === errors;
+var valid0 = _errs421 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.started"] !== undefined){
-let data194 = data["personal_sign_in.started"];
-const _errs419 = errors;
-if(errors === _errs419){
-if(data194 && typeof data194 == "object" && !Array.isArray(data194)){
+let data201 = data["personal_sign_in.started"];
+const _errs426 = errors;
+if(errors === _errs426){
+if(data201 && typeof data201 == "object" && !Array.isArray(data201)){
 let missing46;
-if((data194.agentType === undefined) && (missing46 = "agentType")){
+if((data201.agentType === undefined) && (missing46 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing46},message:"must have required property '"+missing46+"'"}];
 return false;
 }
 else {
-if(data194.agentType !== undefined){
-let data195 = data194.agentType;
-const _errs422 = errors;
-if(errors === _errs422){
-if(typeof data195 === "string"){
-if(data195.length > 64 && func_0044e423799d(data195) > 64){
+if(data201.agentType !== undefined){
+let data202 = data201.agentType;
+const _errs429 = errors;
+if(errors === _errs429){
+if(typeof data202 === "string"){
+if(data202.length > 64 && func_0044e423799d(data202) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data195.length < 1){
+if(data202.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data195)){
+if(!pattern_2cc762e757a6.test(data202)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13452,39 +13580,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs419 === errors;
+var valid0 = _errs426 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.created"] !== undefined){
-let data196 = data["personal_sign_in.created"];
-const _errs424 = errors;
-if(errors === _errs424){
-if(data196 && typeof data196 == "object" && !Array.isArray(data196)){
+let data203 = data["personal_sign_in.created"];
+const _errs431 = errors;
+if(errors === _errs431){
+if(data203 && typeof data203 == "object" && !Array.isArray(data203)){
 let missing47;
-if((data196.agentType === undefined) && (missing47 = "agentType")){
+if((data203.agentType === undefined) && (missing47 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing47},message:"must have required property '"+missing47+"'"}];
 return false;
 }
 else {
-if(data196.agentType !== undefined){
-let data197 = data196.agentType;
-const _errs427 = errors;
-if(errors === _errs427){
-if(typeof data197 === "string"){
-if(data197.length > 64 && func_0044e423799d(data197) > 64){
+if(data203.agentType !== undefined){
+let data204 = data203.agentType;
+const _errs434 = errors;
+if(errors === _errs434){
+if(typeof data204 === "string"){
+if(data204.length > 64 && func_0044e423799d(data204) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data197.length < 1){
+if(data204.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data197)){
+if(!pattern_2cc762e757a6.test(data204)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13504,39 +13632,39 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs424 === errors;
+var valid0 = _errs431 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.deleted"] !== undefined){
-let data198 = data["personal_sign_in.deleted"];
-const _errs429 = errors;
-if(errors === _errs429){
-if(data198 && typeof data198 == "object" && !Array.isArray(data198)){
+let data205 = data["personal_sign_in.deleted"];
+const _errs436 = errors;
+if(errors === _errs436){
+if(data205 && typeof data205 == "object" && !Array.isArray(data205)){
 let missing48;
-if((data198.agentType === undefined) && (missing48 = "agentType")){
+if((data205.agentType === undefined) && (missing48 = "agentType")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing48},message:"must have required property '"+missing48+"'"}];
 return false;
 }
 else {
-if(data198.agentType !== undefined){
-let data199 = data198.agentType;
-const _errs432 = errors;
-if(errors === _errs432){
-if(typeof data199 === "string"){
-if(data199.length > 64 && func_0044e423799d(data199) > 64){
+if(data205.agentType !== undefined){
+let data206 = data205.agentType;
+const _errs439 = errors;
+if(errors === _errs439){
+if(typeof data206 === "string"){
+if(data206.length > 64 && func_0044e423799d(data206) > 64){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data199.length < 1){
+if(data206.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern_2cc762e757a6.test(data199)){
+if(!pattern_2cc762e757a6.test(data206)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -13556,74 +13684,20 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/personal_sign_
 return false;
 }
 }
-var valid0 = _errs429 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.connected"] !== undefined){
-let data200 = data["integration.connected"];
-const _errs434 = errors;
-if(errors === _errs434){
-if(!(data200 && typeof data200 == "object" && !Array.isArray(data200))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs434 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.changed"] !== undefined){
-let data201 = data["integration.changed"];
-const _errs436 = errors;
-if(errors === _errs436){
-if(!(data201 && typeof data201 == "object" && !Array.isArray(data201))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs436 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["integration.disconnected"] !== undefined){
-let data202 = data["integration.disconnected"];
-const _errs438 = errors;
-if(errors === _errs438){
-if(!(data202 && typeof data202 == "object" && !Array.isArray(data202))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(data["integration.connected"] !== undefined){
+let data207 = data["integration.connected"];
+const _errs441 = errors;
+if(errors === _errs441){
+if(!(data207 && typeof data207 == "object" && !Array.isArray(data207))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs438 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["issue.created"] !== undefined){
-const _errs440 = errors;
-if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs440 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comment.created"] !== undefined){
-const _errs441 = errors;
-if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs441 === errors;
 }
@@ -13631,24 +13705,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["pull_request.created"] !== undefined){
-const _errs442 = errors;
-if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
-vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs442 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["webhook.created"] !== undefined){
-let data206 = data["webhook.created"];
+if(data["integration.changed"] !== undefined){
+let data208 = data["integration.changed"];
 const _errs443 = errors;
 if(errors === _errs443){
-if(!(data206 && typeof data206 == "object" && !Array.isArray(data206))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data208 && typeof data208 == "object" && !Array.isArray(data208))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13658,12 +13720,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.changed"] !== undefined){
-let data207 = data["webhook.changed"];
+if(data["integration.disconnected"] !== undefined){
+let data209 = data["integration.disconnected"];
 const _errs445 = errors;
 if(errors === _errs445){
-if(!(data207 && typeof data207 == "object" && !Array.isArray(data207))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data209 && typeof data209 == "object" && !Array.isArray(data209))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -13673,14 +13735,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.rotated"] !== undefined){
-let data208 = data["webhook.rotated"];
+if(data["issue.created"] !== undefined){
 const _errs447 = errors;
-if(errors === _errs447){
-if(!(data208 && typeof data208 == "object" && !Array.isArray(data208))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate_type_GithubItemData(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs447 === errors;
 }
@@ -13688,46 +13747,115 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.disabled"] !== undefined){
-let data209 = data["webhook.disabled"];
+if(data["comment.created"] !== undefined){
+const _errs448 = errors;
+if(!(validate_type_GithubItemData(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs448 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["pull_request.created"] !== undefined){
 const _errs449 = errors;
-if(errors === _errs449){
-if(data209 && typeof data209 == "object" && !Array.isArray(data209)){
+if(!(validate_type_GithubItemData(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+vErrors = vErrors === null ? validate_type_GithubItemData.errors : vErrors.concat(validate_type_GithubItemData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs449 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.created"] !== undefined){
+let data213 = data["webhook.created"];
+const _errs450 = errors;
+if(errors === _errs450){
+if(!(data213 && typeof data213 == "object" && !Array.isArray(data213))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs450 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.changed"] !== undefined){
+let data214 = data["webhook.changed"];
+const _errs452 = errors;
+if(errors === _errs452){
+if(!(data214 && typeof data214 == "object" && !Array.isArray(data214))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs452 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.rotated"] !== undefined){
+let data215 = data["webhook.rotated"];
+const _errs454 = errors;
+if(errors === _errs454){
+if(!(data215 && typeof data215 == "object" && !Array.isArray(data215))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs454 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.disabled"] !== undefined){
+let data216 = data["webhook.disabled"];
+const _errs456 = errors;
+if(errors === _errs456){
+if(data216 && typeof data216 == "object" && !Array.isArray(data216)){
 let missing49;
-if(((data209.reason === undefined) && (missing49 = "reason")) || ((data209.owner === undefined) && (missing49 = "owner"))){
+if(((data216.reason === undefined) && (missing49 = "reason")) || ((data216.owner === undefined) && (missing49 = "owner"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing49},message:"must have required property '"+missing49+"'"}];
 return false;
 }
 else {
-if(data209.reason !== undefined){
-let data210 = data209.reason;
-const _errs451 = errors;
-if(typeof data210 !== "string"){
+if(data216.reason !== undefined){
+let data217 = data216.reason;
+const _errs458 = errors;
+if(typeof data217 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data210 === "gone") || (data210 === "failing"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_da00a7e36c29.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
+if(!((data217 === "gone") || (data217 === "failing"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema_4964c8308e18.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid116 = _errs451 === errors;
+var valid116 = _errs458 === errors;
 }
 else {
 var valid116 = true;
 }
 if(valid116){
-if(data209.owner !== undefined){
-let data211 = data209.owner;
-const _errs453 = errors;
-const _errs454 = errors;
-if(errors === _errs454){
-if(typeof data211 === "string"){
-if(data211.length > 255 && func_0044e423799d(data211) > 255){
+if(data216.owner !== undefined){
+let data218 = data216.owner;
+const _errs460 = errors;
+const _errs461 = errors;
+if(errors === _errs461){
+if(typeof data218 === "string"){
+if(data218.length > 255 && func_0044e423799d(data218) > 255){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data211.length < 1){
+if(data218.length < 1){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -13738,7 +13866,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid116 = _errs453 === errors;
+var valid116 = _errs460 === errors;
 }
 else {
 var valid116 = true;
@@ -13751,59 +13879,59 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.disabl
 return false;
 }
 }
-var valid0 = _errs449 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["webhook.tested"] !== undefined){
-let data212 = data["webhook.tested"];
-const _errs456 = errors;
-if(errors === _errs456){
-if(!(data212 && typeof data212 == "object" && !Array.isArray(data212))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs456 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["webhook.tested"] !== undefined){
+let data219 = data["webhook.tested"];
+const _errs463 = errors;
+if(errors === _errs463){
+if(!(data219 && typeof data219 == "object" && !Array.isArray(data219))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs463 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["webhook.deleted"] !== undefined){
-let data213 = data["webhook.deleted"];
-const _errs458 = errors;
-if(errors === _errs458){
-if(!(data213 && typeof data213 == "object" && !Array.isArray(data213))){
+let data220 = data["webhook.deleted"];
+const _errs465 = errors;
+if(errors === _errs465){
+if(!(data220 && typeof data220 == "object" && !Array.isArray(data220))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs458 === errors;
+var valid0 = _errs465 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.granted"] !== undefined){
-let data214 = data["credits.granted"];
-const _errs460 = errors;
-if(errors === _errs460){
-if(data214 && typeof data214 == "object" && !Array.isArray(data214)){
+let data221 = data["credits.granted"];
+const _errs467 = errors;
+if(errors === _errs467){
+if(data221 && typeof data221 == "object" && !Array.isArray(data221)){
 let missing50;
-if((data214.amount === undefined) && (missing50 = "amount")){
+if((data221.amount === undefined) && (missing50 = "amount")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing50},message:"must have required property '"+missing50+"'"}];
 return false;
 }
 else {
-if(data214.amount !== undefined){
-let data215 = data214.amount;
-const _errs463 = errors;
-if(errors === _errs463){
-if(typeof data215 === "string"){
-if(!pattern_be135fba95f1.test(data215)){
+if(data221.amount !== undefined){
+let data222 = data221.amount;
+const _errs470 = errors;
+if(errors === _errs470){
+if(typeof data222 === "string"){
+if(!pattern_be135fba95f1.test(data222)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -13821,46 +13949,46 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/credits.grante
 return false;
 }
 }
-var valid0 = _errs460 === errors;
+var valid0 = _errs467 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.changed"] !== undefined){
-let data216 = data["budget.changed"];
-const _errs465 = errors;
-if(errors === _errs465){
-if(!(data216 && typeof data216 == "object" && !Array.isArray(data216))){
+let data223 = data["budget.changed"];
+const _errs472 = errors;
+if(errors === _errs472){
+if(!(data223 && typeof data223 == "object" && !Array.isArray(data223))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs465 === errors;
+var valid0 = _errs472 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.exceeded"] !== undefined){
-let data217 = data["budget.exceeded"];
-const _errs467 = errors;
-if(errors === _errs467){
-if(data217 && typeof data217 == "object" && !Array.isArray(data217)){
+let data224 = data["budget.exceeded"];
+const _errs474 = errors;
+if(errors === _errs474){
+if(data224 && typeof data224 == "object" && !Array.isArray(data224)){
 let missing51;
-if((data217.period === undefined) && (missing51 = "period")){
+if((data224.period === undefined) && (missing51 = "period")){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing51},message:"must have required property '"+missing51+"'"}];
 return false;
 }
 else {
-if(data217.period !== undefined){
-let data218 = data217.period;
-if(typeof data218 !== "string"){
+if(data224.period !== undefined){
+let data225 = data224.period;
+if(typeof data225 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data218 === "day") || (data218 === "month"))){
-validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_da00a7e36c29.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
+if(!((data225 === "day") || (data225 === "month"))){
+validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema_4964c8308e18.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 }
@@ -13871,108 +13999,108 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/budget.exceede
 return false;
 }
 }
-var valid0 = _errs467 === errors;
+var valid0 = _errs474 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.created"] !== undefined){
-let data219 = data["automation.created"];
-const _errs471 = errors;
-if(errors === _errs471){
-if(!(data219 && typeof data219 == "object" && !Array.isArray(data219))){
+let data226 = data["automation.created"];
+const _errs478 = errors;
+if(errors === _errs478){
+if(!(data226 && typeof data226 == "object" && !Array.isArray(data226))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs471 === errors;
+var valid0 = _errs478 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.changed"] !== undefined){
-let data220 = data["automation.changed"];
-const _errs473 = errors;
-if(errors === _errs473){
-if(!(data220 && typeof data220 == "object" && !Array.isArray(data220))){
+let data227 = data["automation.changed"];
+const _errs480 = errors;
+if(errors === _errs480){
+if(!(data227 && typeof data227 == "object" && !Array.isArray(data227))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs473 === errors;
+var valid0 = _errs480 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.paused"] !== undefined){
-let data221 = data["automation.paused"];
-const _errs475 = errors;
-if(errors === _errs475){
-if(!(data221 && typeof data221 == "object" && !Array.isArray(data221))){
+let data228 = data["automation.paused"];
+const _errs482 = errors;
+if(errors === _errs482){
+if(!(data228 && typeof data228 == "object" && !Array.isArray(data228))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs475 === errors;
+var valid0 = _errs482 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.resumed"] !== undefined){
-let data222 = data["automation.resumed"];
-const _errs477 = errors;
-if(errors === _errs477){
-if(!(data222 && typeof data222 == "object" && !Array.isArray(data222))){
+let data229 = data["automation.resumed"];
+const _errs484 = errors;
+if(errors === _errs484){
+if(!(data229 && typeof data229 == "object" && !Array.isArray(data229))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs477 === errors;
+var valid0 = _errs484 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.deleted"] !== undefined){
-let data223 = data["automation.deleted"];
-const _errs479 = errors;
-if(errors === _errs479){
-if(!(data223 && typeof data223 == "object" && !Array.isArray(data223))){
+let data230 = data["automation.deleted"];
+const _errs486 = errors;
+if(errors === _errs486){
+if(!(data230 && typeof data230 == "object" && !Array.isArray(data230))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs479 === errors;
+var valid0 = _errs486 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.created"] !== undefined){
-let data224 = data["automation_run.created"];
-const _errs481 = errors;
-if(errors === _errs481){
-if(data224 && typeof data224 == "object" && !Array.isArray(data224)){
+let data231 = data["automation_run.created"];
+const _errs488 = errors;
+if(errors === _errs488){
+if(data231 && typeof data231 == "object" && !Array.isArray(data231)){
 let missing52;
-if(((data224.runId === undefined) && (missing52 = "runId")) || ((data224.cause === undefined) && (missing52 = "cause"))){
+if(((data231.runId === undefined) && (missing52 = "runId")) || ((data231.cause === undefined) && (missing52 = "cause"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing52},message:"must have required property '"+missing52+"'"}];
 return false;
 }
 else {
-if(data224.runId !== undefined){
-let data225 = data224.runId;
-const _errs483 = errors;
-const _errs484 = errors;
-if(typeof data225 === "string"){
-func_223810ecdb56(data225, data224, "runId");
+if(data231.runId !== undefined){
+let data232 = data231.runId;
+const _errs490 = errors;
+const _errs491 = errors;
+if(typeof data232 === "string"){
+func_223810ecdb56(data232, data231, "runId");
 }
-if(errors === _errs484){
-if(typeof data225 === "string"){
-if(!pattern_7048d6116204.test(data225)){
+if(errors === _errs491){
+if(typeof data232 === "string"){
+if(!pattern_7048d6116204.test(data232)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -13982,24 +14110,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid121 = _errs483 === errors;
+var valid121 = _errs490 === errors;
 }
 else {
 var valid121 = true;
 }
 if(valid121){
-if(data224.cause !== undefined){
-let data226 = data224.cause;
-const _errs486 = errors;
-if(typeof data226 !== "string"){
+if(data231.cause !== undefined){
+let data233 = data231.cause;
+const _errs493 = errors;
+if(typeof data233 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((data226 === "schedule") || (data226 === "interval")) || (data226 === "event")) || (data226 === "webhook")) || (data226 === "user"))){
+if(!(((((data233 === "schedule") || (data233 === "interval")) || (data233 === "event")) || (data233 === "webhook")) || (data233 === "user"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema_1cc7928049bb.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid121 = _errs486 === errors;
+var valid121 = _errs493 === errors;
 }
 else {
 var valid121 = true;
@@ -14012,33 +14140,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs481 === errors;
+var valid0 = _errs488 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.held"] !== undefined){
-let data227 = data["automation_run.held"];
-const _errs489 = errors;
-if(errors === _errs489){
-if(data227 && typeof data227 == "object" && !Array.isArray(data227)){
+let data234 = data["automation_run.held"];
+const _errs496 = errors;
+if(errors === _errs496){
+if(data234 && typeof data234 == "object" && !Array.isArray(data234)){
 let missing53;
-if(((data227.runId === undefined) && (missing53 = "runId")) || ((data227.heldBy === undefined) && (missing53 = "heldBy"))){
+if(((data234.runId === undefined) && (missing53 = "runId")) || ((data234.heldBy === undefined) && (missing53 = "heldBy"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held",schemaPath:"#/properties/automation_run.held/required",keyword:"required",params:{missingProperty: missing53},message:"must have required property '"+missing53+"'"}];
 return false;
 }
 else {
-if(data227.runId !== undefined){
-let data228 = data227.runId;
-const _errs491 = errors;
-const _errs492 = errors;
-if(typeof data228 === "string"){
-func_223810ecdb56(data228, data227, "runId");
+if(data234.runId !== undefined){
+let data235 = data234.runId;
+const _errs498 = errors;
+const _errs499 = errors;
+if(typeof data235 === "string"){
+func_223810ecdb56(data235, data234, "runId");
 }
-if(errors === _errs492){
-if(typeof data228 === "string"){
-if(!pattern_7048d6116204.test(data228)){
+if(errors === _errs499){
+if(typeof data235 === "string"){
+if(!pattern_7048d6116204.test(data235)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14048,24 +14176,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid124 = _errs491 === errors;
+var valid124 = _errs498 === errors;
 }
 else {
 var valid124 = true;
 }
 if(valid124){
-if(data227.heldBy !== undefined){
-let data229 = data227.heldBy;
-const _errs494 = errors;
-if(typeof data229 !== "string"){
+if(data234.heldBy !== undefined){
+let data236 = data234.heldBy;
+const _errs501 = errors;
+if(typeof data236 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data229 === "pause") || (data229 === "dailyLimit")) || (data229 === "overload"))){
+if(!(((data236 === "pause") || (data236 === "dailyLimit")) || (data236 === "overload"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.held/heldBy",schemaPath:"spec://protocol/#/$defs/RunHold/enum",keyword:"enum",params:{allowedValues: schema_d557c4e0fc15.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid124 = _errs494 === errors;
+var valid124 = _errs501 === errors;
 }
 else {
 var valid124 = true;
@@ -14078,69 +14206,69 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs489 === errors;
+var valid0 = _errs496 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.released"] !== undefined){
-const _errs497 = errors;
+const _errs504 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.released"], {instancePath:instancePath+"/automation_run.released",parentData:data,parentDataProperty:"automation_run.released",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs497 === errors;
+var valid0 = _errs504 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.started"] !== undefined){
-const _errs498 = errors;
+const _errs505 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs498 === errors;
+var valid0 = _errs505 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.waiting"] !== undefined){
-const _errs499 = errors;
+const _errs506 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs499 === errors;
+var valid0 = _errs506 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.decided"] !== undefined){
-let data233 = data["automation_run.decided"];
-const _errs500 = errors;
-if(errors === _errs500){
-if(data233 && typeof data233 == "object" && !Array.isArray(data233)){
+let data240 = data["automation_run.decided"];
+const _errs507 = errors;
+if(errors === _errs507){
+if(data240 && typeof data240 == "object" && !Array.isArray(data240)){
 let missing54;
-if(((data233.runId === undefined) && (missing54 = "runId")) || ((data233.approved === undefined) && (missing54 = "approved"))){
+if(((data240.runId === undefined) && (missing54 = "runId")) || ((data240.approved === undefined) && (missing54 = "approved"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing54},message:"must have required property '"+missing54+"'"}];
 return false;
 }
 else {
-if(data233.runId !== undefined){
-let data234 = data233.runId;
-const _errs502 = errors;
-const _errs503 = errors;
-if(typeof data234 === "string"){
-func_223810ecdb56(data234, data233, "runId");
+if(data240.runId !== undefined){
+let data241 = data240.runId;
+const _errs509 = errors;
+const _errs510 = errors;
+if(typeof data241 === "string"){
+func_223810ecdb56(data241, data240, "runId");
 }
-if(errors === _errs503){
-if(typeof data234 === "string"){
-if(!pattern_7048d6116204.test(data234)){
+if(errors === _errs510){
+if(typeof data241 === "string"){
+if(!pattern_7048d6116204.test(data241)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14150,19 +14278,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid127 = _errs502 === errors;
+var valid127 = _errs509 === errors;
 }
 else {
 var valid127 = true;
 }
 if(valid127){
-if(data233.approved !== undefined){
-const _errs505 = errors;
-if(typeof data233.approved !== "boolean"){
+if(data240.approved !== undefined){
+const _errs512 = errors;
+if(typeof data240.approved !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid127 = _errs505 === errors;
+var valid127 = _errs512 === errors;
 }
 else {
 var valid127 = true;
@@ -14175,45 +14303,45 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs500 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation_run.succeeded"] !== undefined){
-const _errs507 = errors;
-if(!(validate_type_AutomationRunData(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
-vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs507 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["automation_run.succeeded"] !== undefined){
+const _errs514 = errors;
+if(!(validate_type_AutomationRunData(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
+vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs514 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["automation_run.posted"] !== undefined){
-let data237 = data["automation_run.posted"];
-const _errs508 = errors;
-if(errors === _errs508){
-if(data237 && typeof data237 == "object" && !Array.isArray(data237)){
+let data244 = data["automation_run.posted"];
+const _errs515 = errors;
+if(errors === _errs515){
+if(data244 && typeof data244 == "object" && !Array.isArray(data244)){
 let missing55;
-if(((data237.runId === undefined) && (missing55 = "runId")) || ((data237.url === undefined) && (missing55 = "url"))){
+if(((data244.runId === undefined) && (missing55 = "runId")) || ((data244.url === undefined) && (missing55 = "url"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted",schemaPath:"#/properties/automation_run.posted/required",keyword:"required",params:{missingProperty: missing55},message:"must have required property '"+missing55+"'"}];
 return false;
 }
 else {
-if(data237.runId !== undefined){
-let data238 = data237.runId;
-const _errs510 = errors;
-const _errs511 = errors;
-if(typeof data238 === "string"){
-func_223810ecdb56(data238, data237, "runId");
+if(data244.runId !== undefined){
+let data245 = data244.runId;
+const _errs517 = errors;
+const _errs518 = errors;
+if(typeof data245 === "string"){
+func_223810ecdb56(data245, data244, "runId");
 }
-if(errors === _errs511){
-if(typeof data238 === "string"){
-if(!pattern_7048d6116204.test(data238)){
+if(errors === _errs518){
+if(typeof data245 === "string"){
+if(!pattern_7048d6116204.test(data245)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14223,18 +14351,18 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid129 = _errs510 === errors;
+var valid129 = _errs517 === errors;
 }
 else {
 var valid129 = true;
 }
 if(valid129){
-if(data237.url !== undefined){
-let data239 = data237.url;
-const _errs513 = errors;
-if(errors === _errs513){
-if(typeof data239 === "string"){
-if(data239.length > 2000 && func_0044e423799d(data239) > 2000){
+if(data244.url !== undefined){
+let data246 = data244.url;
+const _errs520 = errors;
+if(errors === _errs520){
+if(typeof data246 === "string"){
+if(data246.length > 2000 && func_0044e423799d(data246) > 2000){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.posted/url",schemaPath:"#/properties/automation_run.posted/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
@@ -14244,7 +14372,7 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid129 = _errs513 === errors;
+var valid129 = _errs520 === errors;
 }
 else {
 var valid129 = true;
@@ -14257,33 +14385,33 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs508 === errors;
+var valid0 = _errs515 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.failed"] !== undefined){
-let data240 = data["automation_run.failed"];
-const _errs515 = errors;
-if(errors === _errs515){
-if(data240 && typeof data240 == "object" && !Array.isArray(data240)){
+let data247 = data["automation_run.failed"];
+const _errs522 = errors;
+if(errors === _errs522){
+if(data247 && typeof data247 == "object" && !Array.isArray(data247)){
 let missing56;
-if(((data240.runId === undefined) && (missing56 = "runId")) || ((data240.code === undefined) && (missing56 = "code"))){
+if(((data247.runId === undefined) && (missing56 = "runId")) || ((data247.code === undefined) && (missing56 = "code"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing56},message:"must have required property '"+missing56+"'"}];
 return false;
 }
 else {
-if(data240.runId !== undefined){
-let data241 = data240.runId;
-const _errs517 = errors;
-const _errs518 = errors;
-if(typeof data241 === "string"){
-func_223810ecdb56(data241, data240, "runId");
+if(data247.runId !== undefined){
+let data248 = data247.runId;
+const _errs524 = errors;
+const _errs525 = errors;
+if(typeof data248 === "string"){
+func_223810ecdb56(data248, data247, "runId");
 }
-if(errors === _errs518){
-if(typeof data241 === "string"){
-if(!pattern_7048d6116204.test(data241)){
+if(errors === _errs525){
+if(typeof data248 === "string"){
+if(!pattern_7048d6116204.test(data248)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14293,24 +14421,24 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid131 = _errs517 === errors;
+var valid131 = _errs524 === errors;
 }
 else {
 var valid131 = true;
 }
 if(valid131){
-if(data240.code !== undefined){
-let data242 = data240.code;
-const _errs520 = errors;
-if(typeof data242 !== "string"){
+if(data247.code !== undefined){
+let data249 = data247.code;
+const _errs527 = errors;
+if(typeof data249 !== "string"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data242 === "INVALID_JSON") || (data242 === "INVALID_MESSAGE")) || (data242 === "INVALID_REQUEST")) || (data242 === "METHOD_NOT_FOUND")) || (data242 === "REQUEST_CANCELLED")) || (data242 === "MESSAGE_TOO_LARGE")) || (data242 === "UNAUTHENTICATED")) || (data242 === "AUTH_FAILED")) || (data242 === "AUTH_TIMEOUT")) || (data242 === "AUTH_RATE_LIMITED")) || (data242 === "FORBIDDEN")) || (data242 === "STEP_UP_REQUIRED")) || (data242 === "RATE_LIMITED")) || (data242 === "PROTOCOL_VERSION_MISMATCH")) || (data242 === "SESSION_NOT_FOUND")) || (data242 === "SESSION_ARCHIVED")) || (data242 === "INVALID_STATE")) || (data242 === "TURN_IN_PROGRESS")) || (data242 === "NO_ACTIVE_TURN")) || (data242 === "QUESTION_NOT_FOUND")) || (data242 === "FILE_NOT_FOUND")) || (data242 === "ITERATION_NOT_FOUND")) || (data242 === "PATH_OUTSIDE_WORKSPACE")) || (data242 === "FILE_TOO_LARGE")) || (data242 === "RANGE_NOT_SATISFIABLE")) || (data242 === "QUOTA_EXCEEDED")) || (data242 === "UNSUPPORTED_MEDIA_TYPE")) || (data242 === "OBJECTS_UNAVAILABLE")) || (data242 === "QUEUE_FULL")) || (data242 === "TURN_NOT_QUEUED")) || (data242 === "TURN_STOPPED")) || (data242 === "TURN_TIMED_OUT")) || (data242 === "OUTPUT_INVALID")) || (data242 === "AGENT_NOT_FOUND")) || (data242 === "AGENT_UNAVAILABLE")) || (data242 === "AGENT_FAILED")) || (data242 === "UPSTREAM_TIMEOUT")) || (data242 === "GATEWAY_RESTARTED")) || (data242 === "INSUFFICIENT_CREDITS")) || (data242 === "BUDGET_EXCEEDED")) || (data242 === "ROOM_NOT_FOUND")) || (data242 === "ROOM_EXISTS")) || (data242 === "ROOM_FULL")) || (data242 === "JOIN_DENIED")) || (data242 === "EVENT_NOT_ALLOWED")) || (data242 === "VALIDATION_FAILED")) || (data242 === "MEMBER_NOT_FOUND")) || (data242 === "LAST_OWNER")) || (data242 === "TENANT_SUSPENDED")) || (data242 === "TENANT_ARCHIVED")) || (data242 === "NOT_FOUND")) || (data242 === "CONFLICT")) || (data242 === "VERSION_CONFLICT")) || (data242 === "PRECONDITION_FAILED")) || (data242 === "INTEGRATION_NOT_CONNECTED")) || (data242 === "INTEGRATION_REFUSED")) || (data242 === "INTEGRATION_UNAVAILABLE")) || (data242 === "CONFIG_UNAVAILABLE")) || (data242 === "COMPACTED")) || (data242 === "SLOW_CONSUMER")) || (data242 === "SHUTTING_DOWN")) || (data242 === "OWNER_UNAVAILABLE")) || (data242 === "OUTCOME_UNKNOWN")) || (data242 === "INTERNAL"))){
+if(!((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data249 === "INVALID_JSON") || (data249 === "INVALID_MESSAGE")) || (data249 === "INVALID_REQUEST")) || (data249 === "METHOD_NOT_FOUND")) || (data249 === "REQUEST_CANCELLED")) || (data249 === "MESSAGE_TOO_LARGE")) || (data249 === "UNAUTHENTICATED")) || (data249 === "AUTH_FAILED")) || (data249 === "AUTH_TIMEOUT")) || (data249 === "AUTH_RATE_LIMITED")) || (data249 === "FORBIDDEN")) || (data249 === "STEP_UP_REQUIRED")) || (data249 === "RATE_LIMITED")) || (data249 === "PROTOCOL_VERSION_MISMATCH")) || (data249 === "SESSION_NOT_FOUND")) || (data249 === "SESSION_ARCHIVED")) || (data249 === "INVALID_STATE")) || (data249 === "TURN_IN_PROGRESS")) || (data249 === "NO_ACTIVE_TURN")) || (data249 === "QUESTION_NOT_FOUND")) || (data249 === "FILE_NOT_FOUND")) || (data249 === "ITERATION_NOT_FOUND")) || (data249 === "PATH_OUTSIDE_WORKSPACE")) || (data249 === "FILE_TOO_LARGE")) || (data249 === "RANGE_NOT_SATISFIABLE")) || (data249 === "QUOTA_EXCEEDED")) || (data249 === "UNSUPPORTED_MEDIA_TYPE")) || (data249 === "OBJECTS_UNAVAILABLE")) || (data249 === "QUEUE_FULL")) || (data249 === "TURN_NOT_QUEUED")) || (data249 === "TURN_STOPPED")) || (data249 === "TURN_TIMED_OUT")) || (data249 === "OUTPUT_INVALID")) || (data249 === "AGENT_NOT_FOUND")) || (data249 === "AGENT_UNAVAILABLE")) || (data249 === "AGENT_FAILED")) || (data249 === "UPSTREAM_TIMEOUT")) || (data249 === "GATEWAY_RESTARTED")) || (data249 === "INSUFFICIENT_CREDITS")) || (data249 === "BUDGET_EXCEEDED")) || (data249 === "ROOM_NOT_FOUND")) || (data249 === "ROOM_EXISTS")) || (data249 === "ROOM_FULL")) || (data249 === "JOIN_DENIED")) || (data249 === "EVENT_NOT_ALLOWED")) || (data249 === "VALIDATION_FAILED")) || (data249 === "MEMBER_NOT_FOUND")) || (data249 === "LAST_OWNER")) || (data249 === "TENANT_SUSPENDED")) || (data249 === "TENANT_ARCHIVED")) || (data249 === "NOT_FOUND")) || (data249 === "CONFLICT")) || (data249 === "VERSION_CONFLICT")) || (data249 === "PRECONDITION_FAILED")) || (data249 === "INTEGRATION_NOT_CONNECTED")) || (data249 === "INTEGRATION_REFUSED")) || (data249 === "INTEGRATION_UNAVAILABLE")) || (data249 === "CONFIG_UNAVAILABLE")) || (data249 === "COMPACTED")) || (data249 === "SLOW_CONSUMER")) || (data249 === "SHUTTING_DOWN")) || (data249 === "OWNER_UNAVAILABLE")) || (data249 === "OUTCOME_UNKNOWN")) || (data249 === "INTERNAL"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema_5696378187a1.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid131 = _errs520 === errors;
+var valid131 = _errs527 === errors;
 }
 else {
 var valid131 = true;
@@ -14323,84 +14451,84 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/automation_run
 return false;
 }
 }
-var valid0 = _errs515 === errors;
+var valid0 = _errs522 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.cancelled"] !== undefined){
-const _errs523 = errors;
+const _errs530 = errors;
 if(!(validate_type_AutomationRunData(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
 vErrors = vErrors === null ? validate_type_AutomationRunData.errors : vErrors.concat(validate_type_AutomationRunData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs523 === errors;
+var valid0 = _errs530 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.created"] !== undefined){
-const _errs524 = errors;
+const _errs531 = errors;
 if(!(validate_type_NewExport(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
 vErrors = vErrors === null ? validate_type_NewExport.errors : vErrors.concat(validate_type_NewExport.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs524 === errors;
+var valid0 = _errs531 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.completed"] !== undefined){
-const _errs525 = errors;
+const _errs532 = errors;
 if(!(validate_type_TransferEntryData(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
 vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs525 === errors;
+var valid0 = _errs532 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.failed"] !== undefined){
-let data246 = data["export.failed"];
-const _errs526 = errors;
-if(errors === _errs526){
-if(!(data246 && typeof data246 == "object" && !Array.isArray(data246))){
+let data253 = data["export.failed"];
+const _errs533 = errors;
+if(errors === _errs533){
+if(!(data253 && typeof data253 == "object" && !Array.isArray(data253))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs526 === errors;
+var valid0 = _errs533 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.created"] !== undefined){
-let data247 = data["import.created"];
-const _errs528 = errors;
-if(errors === _errs528){
-if(data247 && typeof data247 == "object" && !Array.isArray(data247)){
+let data254 = data["import.created"];
+const _errs535 = errors;
+if(errors === _errs535){
+if(data254 && typeof data254 == "object" && !Array.isArray(data254)){
 let missing57;
-if(((data247.fileId === undefined) && (missing57 = "fileId")) || ((data247.dryRun === undefined) && (missing57 = "dryRun"))){
+if(((data254.fileId === undefined) && (missing57 = "fileId")) || ((data254.dryRun === undefined) && (missing57 = "dryRun"))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing57},message:"must have required property '"+missing57+"'"}];
 return false;
 }
 else {
-if(data247.fileId !== undefined){
-let data248 = data247.fileId;
-const _errs530 = errors;
-const _errs531 = errors;
-if(typeof data248 === "string"){
-func_223810ecdb56(data248, data247, "fileId");
+if(data254.fileId !== undefined){
+let data255 = data254.fileId;
+const _errs537 = errors;
+const _errs538 = errors;
+if(typeof data255 === "string"){
+func_223810ecdb56(data255, data254, "fileId");
 }
-if(errors === _errs531){
-if(typeof data248 === "string"){
-if(!pattern_7048d6116204.test(data248)){
+if(errors === _errs538){
+if(typeof data255 === "string"){
+if(!pattern_7048d6116204.test(data255)){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -14410,19 +14538,19 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid134 = _errs530 === errors;
+var valid134 = _errs537 === errors;
 }
 else {
 var valid134 = true;
 }
 if(valid134){
-if(data247.dryRun !== undefined){
-const _errs533 = errors;
-if(typeof data247.dryRun !== "boolean"){
+if(data254.dryRun !== undefined){
+const _errs540 = errors;
+if(typeof data254.dryRun !== "boolean"){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid134 = _errs533 === errors;
+var valid134 = _errs540 === errors;
 }
 else {
 var valid134 = true;
@@ -14435,37 +14563,44 @@ validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.created
 return false;
 }
 }
-var valid0 = _errs528 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["import.completed"] !== undefined){
-const _errs535 = errors;
-if(!(validate_type_TransferEntryData(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
-vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs535 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["import.completed"] !== undefined){
+const _errs542 = errors;
+if(!(validate_type_TransferEntryData(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
+vErrors = vErrors === null ? validate_type_TransferEntryData.errors : vErrors.concat(validate_type_TransferEntryData.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs542 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["import.failed"] !== undefined){
-let data251 = data["import.failed"];
-const _errs536 = errors;
-if(errors === _errs536){
-if(!(data251 && typeof data251 == "object" && !Array.isArray(data251))){
+let data258 = data["import.failed"];
+const _errs543 = errors;
+if(errors === _errs543){
+if(!(data258 && typeof data258 == "object" && !Array.isArray(data258))){
 validate_whole_JournalData.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs536 === errors;
+var valid0 = _errs543 === errors;
 }
 else {
 var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
 }
 }
 }
@@ -15050,6 +15185,199 @@ return false;
 }
 }
 validate_whole_RepositoryFile.errors = vErrors;
+return errors === 0;
+}
+
+function validate_whole_ReviewerAnswer(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.findings === undefined) && (missing0 = "findings")){
+validate_whole_ReviewerAnswer.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.findings !== undefined){
+let data0 = data.findings;
+const _errs1 = errors;
+if(errors === _errs1){
+if(Array.isArray(data0)){
+if(data0.length > 20){
+validate_whole_ReviewerAnswer.errors = [{instancePath:instancePath+"/findings",schemaPath:"#/properties/findings/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+return false;
+}
+else {
+var valid1 = true;
+const len0 = data0.length;
+for(let i0=0; i0<len0; i0++){
+let data1 = data0[i0];
+const _errs3 = errors;
+if(errors === _errs3){
+if(data1 && typeof data1 == "object" && !Array.isArray(data1)){
+let missing1;
+if((((data1.path === undefined) && (missing1 = "path")) || ((data1.severity === undefined) && (missing1 = "severity"))) || ((data1.claim === undefined) && (missing1 = "claim"))){
+validate_whole_ReviewerAnswer.errors = [{instancePath:instancePath+"/findings/" + i0,schemaPath:"#/properties/findings/items/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
+return false;
+}
+else {
+if(data1.path !== undefined){
+let data2 = data1.path;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data2 === "string"){
+if(data2.length > 1000 && func_0044e423799d(data2) > 1000){
+validate_whole_ReviewerAnswer.errors = [{instancePath:instancePath+"/findings/" + i0+"/path",schemaPath:"#/properties/findings/items/properties/path/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 1000 characters"}];
+return false;
+}
+else {
+if(data2.length < 1){
+validate_whole_ReviewerAnswer.errors = [{instancePath:instancePath+"/findings/" + i0+"/path",schemaPath:"#/properties/findings/items/properties/path/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_ReviewerAnswer.errors = [{instancePath:instancePath+"/findings/" + i0+"/path",schemaPath:"#/properties/findings/items/properties/path/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid2 = _errs5 === errors;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+if(data1.line !== undefined){
+let data3 = data1.line;
+const _errs7 = errors;
+if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+validate_whole_ReviewerAnswer.errors = [{instancePath:instancePath+"/findings/" + i0+"/line",schemaPath:"#/properties/findings/items/properties/line/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs7){
+if((typeof data3 == "number") && (isFinite(data3))){
+if(data3 > 2147483647 || isNaN(data3)){
+validate_whole_ReviewerAnswer.errors = [{instancePath:instancePath+"/findings/" + i0+"/line",schemaPath:"#/properties/findings/items/properties/line/maximum",keyword:"maximum",params:{comparison: "<=", limit: 2147483647},message:"must be <= 2147483647"}];
+return false;
+}
+else {
+if(data3 < 1 || isNaN(data3)){
+validate_whole_ReviewerAnswer.errors = [{instancePath:instancePath+"/findings/" + i0+"/line",schemaPath:"#/properties/findings/items/properties/line/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid2 = _errs7 === errors;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+if(data1.severity !== undefined){
+let data4 = data1.severity;
+const _errs9 = errors;
+if(typeof data4 !== "string"){
+validate_whole_ReviewerAnswer.errors = [{instancePath:instancePath+"/findings/" + i0+"/severity",schemaPath:"#/properties/findings/items/properties/severity/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data4 === "high") || (data4 === "medium")) || (data4 === "low"))){
+validate_whole_ReviewerAnswer.errors = [{instancePath:instancePath+"/findings/" + i0+"/severity",schemaPath:"#/properties/findings/items/properties/severity/enum",keyword:"enum",params:{allowedValues: schema_7fd352cde3b9.properties.findings.items.properties.severity.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid2 = _errs9 === errors;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+if(data1.claim !== undefined){
+let data5 = data1.claim;
+const _errs11 = errors;
+if(errors === _errs11){
+if(typeof data5 === "string"){
+if(data5.length > 2000 && func_0044e423799d(data5) > 2000){
+validate_whole_ReviewerAnswer.errors = [{instancePath:instancePath+"/findings/" + i0+"/claim",schemaPath:"#/properties/findings/items/properties/claim/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+return false;
+}
+else {
+if(data5.length < 1){
+validate_whole_ReviewerAnswer.errors = [{instancePath:instancePath+"/findings/" + i0+"/claim",schemaPath:"#/properties/findings/items/properties/claim/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_ReviewerAnswer.errors = [{instancePath:instancePath+"/findings/" + i0+"/claim",schemaPath:"#/properties/findings/items/properties/claim/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid2 = _errs11 === errors;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+if(data1.testPath !== undefined){
+let data6 = data1.testPath;
+const _errs13 = errors;
+if(errors === _errs13){
+if(typeof data6 === "string"){
+if(data6.length > 1000 && func_0044e423799d(data6) > 1000){
+validate_whole_ReviewerAnswer.errors = [{instancePath:instancePath+"/findings/" + i0+"/testPath",schemaPath:"#/properties/findings/items/properties/testPath/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 1000 characters"}];
+return false;
+}
+else {
+if(data6.length < 1){
+validate_whole_ReviewerAnswer.errors = [{instancePath:instancePath+"/findings/" + i0+"/testPath",schemaPath:"#/properties/findings/items/properties/testPath/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_ReviewerAnswer.errors = [{instancePath:instancePath+"/findings/" + i0+"/testPath",schemaPath:"#/properties/findings/items/properties/testPath/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid2 = _errs13 === errors;
+}
+else {
+var valid2 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+validate_whole_ReviewerAnswer.errors = [{instancePath:instancePath+"/findings/" + i0,schemaPath:"#/properties/findings/items/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid1 = _errs3 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+else {
+validate_whole_ReviewerAnswer.errors = [{instancePath:instancePath+"/findings",schemaPath:"#/properties/findings/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate_whole_ReviewerAnswer.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_ReviewerAnswer.errors = vErrors;
 return errors === 0;
 }
 

@@ -74,6 +74,7 @@ import type {
   RenameSession,
   ResizeProcess,
   RestoreFile,
+  ReviewUpdated,
   RewindSession,
   RoomDeleted,
   RoomEvent,
@@ -267,6 +268,7 @@ export type AnyServerEvent =
   | RoomPresence
   | RoomDeleted
   | ComparisonUpdated
+  | ReviewUpdated
   | FlagsChanged;
 
 /** The `type` of an event. */
@@ -328,4 +330,5 @@ export const DURABLE_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   "sandbox.limit_exceeded",
   "mcp_server.failed",
   "comparison.updated",
+  "review.updated",
 ]);

@@ -356,6 +356,8 @@ export const LIMITS = {
   minComparisonAttempts: 2,
   /** Maximum number of attempts in a comparison. In attempts. */
   comparisonAttempts: 4,
+  /** Maximum length of the test file of a finding. In characters. */
+  findingTest: 16000,
   /** Maximum time limit that a repository can set for a test run. In ms. */
   testTimeLimit: 3600000,
   /** Time without a request or an open stream after which an `/acp` connection over HTTP is closed. In ms. */

@@ -81,6 +81,8 @@ import type {
   FilePage,
   FileUsage,
   FileVersion,
+  FindingsToDismiss,
+  FindingsToSend,
   FlagSet,
   FolderPage,
   Fork,
@@ -167,6 +169,7 @@ import type {
   NewProject,
   NewPush,
   NewRepository,
+  NewReview,
   NewRole,
   NewRoom,
   NewRoomEvent,
@@ -217,6 +220,10 @@ import type {
   ResumableUpload,
   ResumableUploadPage,
   RetriedJobs,
+  Review,
+  ReviewEstimate,
+  ReviewId,
+  ReviewPage,
   Rewind,
   RewindPreview,
   RoleDefinition,
@@ -1379,6 +1386,103 @@ export interface ComparisonsStopInput {
 }
 
 export type ComparisonsStopResult = { status: 200; body: Comparison };
+
+export interface ReviewsCreateInput {
+  sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
+  body: NewReview;
+}
+
+export type ReviewsCreateResult = { status: 201; body: Review; headers: { location: string; etag: string } };
+
+export interface ReviewsEstimateInput {
+  sessionId: SessionId;
+  /** Agent that would review, with the default of `NewReview`. */
+  agentType?: AgentType;
+}
+
+export type ReviewsEstimateResult = { status: 200; body: ReviewEstimate };
+
+export interface ReviewsListInput {
+  sessionId: SessionId;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type ReviewsListResult = { status: 200; body: ReviewPage };
+
+export interface ReviewsReadInput {
+  sessionId: SessionId;
+  reviewId: ReviewId;
+}
+
+export type ReviewsReadResult = { status: 200; body: Review; headers: { etag: string } } | { status: 304; headers: { etag: string } };
+
+export interface ReviewsSendInput {
+  sessionId: SessionId;
+  reviewId: ReviewId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  body: FindingsToSend;
+}
+
+export type ReviewsSendResult = { status: 200; body: Review };
+
+export interface ReviewsDismissInput {
+  sessionId: SessionId;
+  reviewId: ReviewId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  body: WithDefaults<FindingsToDismiss, "dismissed">;
+}
+
+export type ReviewsDismissResult = { status: 200; body: Review };
+
+export interface ReviewsRetestInput {
+  sessionId: SessionId;
+  reviewId: ReviewId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+}
+
+export type ReviewsRetestResult = { status: 200; body: Review };
+
+export interface ReviewsStopInput {
+  sessionId: SessionId;
+  reviewId: ReviewId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+}
+
+export type ReviewsStopResult = { status: 200; body: Review };
 
 export interface FilesListInput {
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
@@ -3935,6 +4039,42 @@ export interface ComparisonsOperations<Call> {
   readonly stop: (input: ComparisonsStopInput, call: Call) => Promise<ComparisonsStopResult>;
 }
 
+export interface ReviewsOperations<Call> {
+  /**
+   * Starts a review. The reviewer gets a copy of the present files, the user's prompts and the diff, but nothing that the author has said.
+   * Fails with `INVALID_STATE` if another review is running, if the session has no changes in a git repository, or if it began
+   * from a pull request and the reviewer has no sandbox.
+   */
+  readonly create: (input: ReviewsCreateInput, call: Call) => Promise<ReviewsCreateResult>;
+
+  /** Estimates a review. Fails with `INVALID_STATE` if the workspace is no git repository, or if the review needs a sandbox and has none. */
+  readonly estimate: (input: ReviewsEstimateInput, call: Call) => Promise<ReviewsEstimateResult>;
+
+  /** Lists the reviews of a session. The newest comes first. */
+  readonly list: (input: ReviewsListInput, call: Call) => Promise<ReviewsListResult>;
+
+  /** Returns a review. */
+  readonly read: (input: ReviewsReadInput, call: Call) => Promise<ReviewsReadResult>;
+
+  /**
+   * Sends findings to the author. They become its next prompt, with their tests. After that turn, the reviewer's versions of the tests run
+   * again. Fails with `INVALID_STATE` while a review of the session is running, or if there is nothing to send.
+   */
+  readonly send: (input: ReviewsSendInput, call: Call) => Promise<ReviewsSendResult>;
+
+  /** Dismisses findings. Later reviewers of the session are asked not to repeat them. */
+  readonly dismiss: (input: ReviewsDismissInput, call: Call) => Promise<ReviewsDismissResult>;
+
+  /**
+   * Tests the findings again. Runs the tests of the reproduced findings on the present files, for example after a fix by hand. Fails with
+   * `INVALID_STATE` while a review of the session is running, or if there are no such findings.
+   */
+  readonly retest: (input: ReviewsRetestInput, call: Call) => Promise<ReviewsRetestResult>;
+
+  /** Stops a review. Ends the reviewer's turn, the test runs, the author's turn with its findings, and further rounds. Changes nothing if it has ended. */
+  readonly stop: (input: ReviewsStopInput, call: Call) => Promise<ReviewsStopResult>;
+}
+
 export interface FilesOperations<Call> {
   /** Lists the tenant's uploaded files, newest first. */
   readonly list: (input: FilesListInput, call: Call) => Promise<FilesListResult>;
@@ -4932,6 +5072,7 @@ export interface Operations<Call> {
   readonly sessionPullRequests: SessionPullRequestsOperations<Call>;
   readonly sessionBranchNames: SessionBranchNamesOperations<Call>;
   readonly comparisons: ComparisonsOperations<Call>;
+  readonly reviews: ReviewsOperations<Call>;
   readonly files: FilesOperations<Call>;
   readonly fileLinks: FileLinksOperations<Call>;
   readonly uploads: UploadsOperations<Call>;

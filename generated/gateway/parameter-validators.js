@@ -143,6 +143,21 @@ export const ComparisonsKeep_path = validate_2b03ef27fa63;
 export const ComparisonsKeep_header = validate_2764cfe11555;
 export const ComparisonsStop_path = validate_2b03ef27fa63;
 export const ComparisonsStop_header = validate_8308e4d4dcc9;
+export const ReviewsCreate_path = validate_cf5f523dbbaa;
+export const ReviewsCreate_header = validate_2764cfe11555;
+export const ReviewsEstimate_path = validate_cf5f523dbbaa;
+export const ReviewsEstimate_query = validate_fa53ef5599e1;
+export const ReviewsList_path = validate_cf5f523dbbaa;
+export const ReviewsList_query = validate_5e24f24b2cd1;
+export const ReviewsRead_path = validate_9918c105144e;
+export const ReviewsSend_path = validate_9918c105144e;
+export const ReviewsSend_header = validate_8308e4d4dcc9;
+export const ReviewsDismiss_path = validate_9918c105144e;
+export const ReviewsDismiss_header = validate_8308e4d4dcc9;
+export const ReviewsRetest_path = validate_9918c105144e;
+export const ReviewsRetest_header = validate_8308e4d4dcc9;
+export const ReviewsStop_path = validate_9918c105144e;
+export const ReviewsStop_header = validate_8308e4d4dcc9;
 export const FilesList_query = validate_8610c8170cfe;
 export const FilesCreate_query = validate_dfcded470edf;
 export const FilesCreate_header = validate_8308e4d4dcc9;
@@ -7818,6 +7833,114 @@ validate_9756b5f64e88.errors = vErrors;
 return errors === 0;
 }
 
+function validate_9918c105144e(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.reviewId === undefined) && (missing0 = "reviewId"))){
+validate_9918c105144e.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.sessionId !== undefined){
+let data0 = data.sessionId;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate_9918c105144e.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["sessionId"] = coerced0;
+}
+}
+}
+if(typeof data0 === "string"){
+func_223810ecdb56(data0, data, "sessionId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_64183f370c71.test(data0)){
+validate_9918c105144e.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.reviewId !== undefined){
+let data1 = data.reviewId;
+const _errs4 = errors;
+const _errs5 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate_9918c105144e.errors = [{instancePath:instancePath+"/reviewId",schemaPath:"spec://protocol/#/$defs/ReviewId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["reviewId"] = coerced1;
+}
+}
+}
+if(typeof data1 === "string"){
+func_223810ecdb56(data1, data, "reviewId");
+}
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(!pattern_64183f370c71.test(data1)){
+validate_9918c105144e.errors = [{instancePath:instancePath+"/reviewId",schemaPath:"spec://protocol/#/$defs/ReviewId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+else {
+validate_9918c105144e.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_9918c105144e.errors = vErrors;
+return errors === 0;
+}
+
 function validate_99d5cb61ebae(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -12998,6 +13121,67 @@ return false;
 }
 }
 validate_f97509d57667.errors = vErrors;
+return errors === 0;
+}
+
+function validate_fa53ef5599e1(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.agentType !== undefined){
+let data0 = data.agentType;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate_fa53ef5599e1.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["agentType"] = coerced0;
+}
+}
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_55c966bf99d2.test(data0)){
+validate_fa53ef5599e1.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 64 && func_0044e423799d(data0) > 64){
+validate_fa53ef5599e1.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_fa53ef5599e1.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+}
+}
+}
+else {
+validate_fa53ef5599e1.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_fa53ef5599e1.errors = vErrors;
 return errors === 0;
 }
 

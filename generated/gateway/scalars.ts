@@ -174,6 +174,10 @@ export const SCALARS = {
   RepositoryTitle: { minLength: 1, maxLength: 200 },
   /** ID of a question or permission request from an agent. Unique within the session. */
   RequestId: { minLength: 1, maxLength: 128 },
+  /** ID of a review, assigned by the gateway. */
+  ReviewId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
+  /** Text of a user that accompanies a review or its findings. */
+  ReviewNote: { minLength: 1, maxLength: 10000 },
   /** Name of a role: a predefined one, such as `member`, or a custom one. */
   RoleName: { pattern: "^[a-z][a-z0-9_-]*$", minLength: 1, maxLength: 64 },
   /**

@@ -43,9 +43,11 @@ import type {
   AuditEntry,
   AuditPage,
   Authenticated,
+  AutoReview,
   Automation,
   AutomationPage,
   AutomationPolicy,
+  AutomationReview,
   AutomationRun,
   AutomationStep,
   AutomationTrigger,
@@ -132,6 +134,9 @@ import type {
   FileUsage,
   FileVersion,
   FilesSkipped,
+  Finding,
+  FindingRun,
+  FindingTest,
   Flag,
   FlagSet,
   FlagsChanged,
@@ -263,6 +268,10 @@ import type {
   ResumableUpload,
   ResumableUploadPage,
   RetriedJobs,
+  Review,
+  ReviewEstimate,
+  ReviewPage,
+  ReviewUpdated,
   RewindPreview,
   RoleDefinition,
   RoleDefinitionPage,
@@ -813,6 +822,7 @@ export function serializeRepository(value: Repository): string {
   if (value.testCommand !== undefined) json += ",\"testCommand\":" + JSON.stringify(value.testCommand);
   if (value.testPaths !== undefined) json += ",\"testPaths\":" + (JSON.stringify(value.testPaths) ?? "null");
   if (value.testTimeLimitMs !== undefined) json += ",\"testTimeLimitMs\":" + jsonNumber(value.testTimeLimitMs);
+  if (value.autoReview !== undefined) json += ",\"autoReview\":" + serializeAutoReview(value.autoReview);
   if (value.progress !== undefined) json += ",\"progress\":" + jsonNumber(value.progress);
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
   if (value.defaultBranch !== undefined) json += ",\"defaultBranch\":" + JSON.stringify(value.defaultBranch);
@@ -966,6 +976,26 @@ export function serializeTestRun(value: TestRun): string {
 
 export function serializeComparedFilePage(value: ComparedFilePage): string {
   return "{\"items\":" + `[${value.items.map(serializeChangedFile).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + ",\"totals\":" + serializeChangeTotals(value.totals) + "}";
+}
+
+export function serializeReview(value: Review): string {
+  let json = "{\"id\":\"" + value.id + "\",\"sessionId\":\"" + value.sessionId + "\",\"state\":\"" + value.state + "\",\"agentType\":" + JSON.stringify(value.agentType) + ",\"checkpoint\":" + JSON.stringify(value.checkpoint) + ",\"isOutdated\":" + value.isOutdated + ",\"isAutomatic\":" + value.isAutomatic + ",\"findings\":" + `[${value.findings.map(serializeFinding).join(",")}]` + ",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"createdAt\":\"" + value.createdAt + "\",\"updatedAt\":\"" + value.updatedAt + "\"";
+  if (value.reviewerSessionId !== undefined) json += ",\"reviewerSessionId\":\"" + value.reviewerSessionId + "\"";
+  if (value.testCommand !== undefined) json += ",\"testCommand\":" + JSON.stringify(value.testCommand);
+  if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
+  if (value.usage !== undefined) json += ",\"usage\":" + serializeTurnUsage(value.usage);
+  return json + "}";
+}
+
+export function serializeReviewEstimate(value: ReviewEstimate): string {
+  let json = "{\"agentType\":" + JSON.stringify(value.agentType) + ",\"changes\":" + serializeChangeTotals(value.changes) + ",\"promptTokens\":" + jsonNumber(value.promptTokens) + ",\"permissions\":\"" + value.permissions + "\",\"isSandboxed\":" + value.isSandboxed;
+  if (value.reservedCredits !== undefined) json += ",\"reservedCredits\":" + JSON.stringify(value.reservedCredits);
+  if (value.testCommand !== undefined) json += ",\"testCommand\":" + JSON.stringify(value.testCommand);
+  return json + "}";
+}
+
+export function serializeReviewPage(value: ReviewPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeReview).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
 }
 
 export function serializeUploadedFilePage(value: UploadedFilePage): string {
@@ -1483,6 +1513,7 @@ export function serializeAutomation(value: Automation): string {
   if (value.maxRunsPerDay !== undefined) json += ",\"maxRunsPerDay\":" + jsonNumber(value.maxRunsPerDay);
   if (value.maxCostPerDay !== undefined) json += ",\"maxCostPerDay\":" + JSON.stringify(value.maxCostPerDay);
   if (value.github !== undefined) json += ",\"github\":" + serializeGithubResults(value.github);
+  if (value.review !== undefined) json += ",\"review\":" + serializeAutomationReview(value.review);
   if (value.maxCost !== undefined) json += ",\"maxCost\":" + JSON.stringify(value.maxCost);
   if (value.problem !== undefined) json += ",\"problem\":" + JSON.stringify(value.problem);
   if (value.webhookUrl !== undefined) json += ",\"webhookUrl\":" + JSON.stringify(value.webhookUrl);
@@ -1861,6 +1892,7 @@ export function serializeSessionRestrictions(value: SessionRestrictions): string
   let json = "";
   if (value.git !== undefined) json += ",\"git\":\"read\"";
   if (value.hosts !== undefined) json += ",\"hosts\":" + (JSON.stringify(value.hosts) ?? "null");
+  if (value.credentials !== undefined) json += ",\"credentials\":\"none\"";
   return `{${json.slice(1)}}`;
 }
 
@@ -1911,6 +1943,12 @@ export function serializeProcessNotice(value: ProcessNotice): string {
   if (value.description !== undefined) json += ",\"description\":" + JSON.stringify(value.description);
   if (value.code !== undefined) json += ",\"code\":" + JSON.stringify(value.code);
   if (value.host !== undefined) json += ",\"host\":" + JSON.stringify(value.host);
+  return json + "}";
+}
+
+export function serializeAutoReview(value: AutoReview): string {
+  let json = "{\"agentType\":" + JSON.stringify(value.agentType) + ",\"maxRounds\":" + jsonNumber(value.maxRounds);
+  if (value.maxCost !== undefined) json += ",\"maxCost\":" + JSON.stringify(value.maxCost);
   return json + "}";
 }
 
@@ -2035,6 +2073,14 @@ export function serializeAttemptEstimate(value: AttemptEstimate): string {
   let json = "{\"agentType\":" + JSON.stringify(value.agentType);
   if (value.name !== undefined) json += ",\"name\":" + JSON.stringify(value.name);
   if (value.reservedCredits !== undefined) json += ",\"reservedCredits\":" + JSON.stringify(value.reservedCredits);
+  return json + "}";
+}
+
+export function serializeFinding(value: Finding): string {
+  let json = "{\"number\":" + jsonNumber(value.number) + ",\"path\":" + JSON.stringify(value.path) + ",\"severity\":\"" + value.severity + "\",\"claim\":" + JSON.stringify(value.claim) + ",\"proof\":\"" + value.proof + "\",\"status\":\"" + value.status + "\"";
+  if (value.line !== undefined) json += ",\"line\":" + jsonNumber(value.line);
+  if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
+  if (value.test !== undefined) json += ",\"test\":" + serializeFindingTest(value.test);
   return json + "}";
 }
 
@@ -2329,6 +2375,10 @@ export function serializeGithubResults(value: GithubResults): string {
   return `{${json.slice(1)}}`;
 }
 
+export function serializeAutomationReview(value: AutomationReview): string {
+  return "{\"repositoryId\":\"" + value.repositoryId + "\"}";
+}
+
 export function serializeRecordedStep(value: RecordedStep): string {
   let json = "{\"name\":" + JSON.stringify(value.name) + ",\"type\":\"" + value.type + "\",\"after\":" + (JSON.stringify(value.after) ?? "null") + ",\"status\":\"" + value.status + "\"";
   if (value.sessionId !== undefined) json += ",\"sessionId\":\"" + value.sessionId + "\"";
@@ -2451,6 +2501,14 @@ export function serializeAttemptVerdict(value: AttemptVerdict): string {
   return "{\"existingTests\":\"" + value.existingTests + "\",\"ownTests\":\"" + value.ownTests + "\",\"othersTests\":" + writeAttemptVerdictOthersTests(value.othersTests) + "}";
 }
 
+export function serializeFindingTest(value: FindingTest): string {
+  let json = "{\"path\":" + JSON.stringify(value.path) + ",\"source\":" + JSON.stringify(value.source);
+  if (value.onWork !== undefined) json += ",\"onWork\":" + serializeFindingRun(value.onWork);
+  if (value.onBase !== undefined) json += ",\"onBase\":" + serializeFindingRun(value.onBase);
+  if (value.onFix !== undefined) json += ",\"onFix\":" + serializeFindingRun(value.onFix);
+  return json + "}";
+}
+
 export function serializeTokenPricing(value: TokenPricing): string {
   let json = "";
   if (value.inputTokens !== undefined) json += ",\"inputTokens\":" + JSON.stringify(value.inputTokens);
@@ -2553,6 +2611,12 @@ export function serializeArchivedMember(value: ArchivedMember): string {
 
 export function serializeOmittedParts(value: OmittedParts): string {
   return "{\"reason\":" + JSON.stringify(value.reason) + ",\"count\":" + jsonNumber(value.count) + "}";
+}
+
+export function serializeFindingRun(value: FindingRun): string {
+  let json = "{\"outcome\":\"" + value.outcome + "\",\"output\":" + JSON.stringify(value.output);
+  if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
+  return json + "}";
 }
 
 export function serializeActiveHours(value: ActiveHours): string {
@@ -2924,6 +2988,10 @@ function logComparisonUpdated(value: LogBody<ComparisonUpdated>, head: string): 
   return "{\"type\":\"comparison.updated\"" + head + ",\"comparisonId\":\"" + value.comparisonId + "\",\"state\":\"" + value.state + "\"}";
 }
 
+function logReviewUpdated(value: LogBody<ReviewUpdated>, head: string): string {
+  return "{\"type\":\"review.updated\"" + head + ",\"reviewId\":\"" + value.reviewId + "\",\"state\":\"" + value.state + "\"}";
+}
+
 /** A durable event without the fields added by the log. */
 export type DurableEventBody = LogBody<DurableEvent>;
 
@@ -3042,6 +3110,8 @@ export function serializeDurable(event: DurableEventBody, head: string): string 
       return logMcpServerFailed(event, head);
     case "comparison.updated":
       return logComparisonUpdated(event, head);
+    case "review.updated":
+      return logReviewUpdated(event, head);
   }
 }
 

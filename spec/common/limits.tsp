@@ -521,6 +521,9 @@ enum Limit {
   /** Maximum number of attempts in a comparison. */
   @unit("attempts") comparisonAttempts: 4,
 
+  /** Maximum length of the test file of a finding. */
+  @unit("characters") findingTest: 16000,
+
   /** Maximum time limit that a repository can set for a test run. */
   @unit("ms") testTimeLimit: 3600000,
 

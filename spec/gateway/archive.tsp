@@ -209,6 +209,7 @@ model ArchivedBaselineFile {
 model ArchivedRepository {
   id: RepositoryId;
   ...OmitProperties<NewRepository, "credential">;
+  autoReview?: AutoReview;
 
   /** User who registered the repository. */
   createdBy: UserId;

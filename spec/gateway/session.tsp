@@ -240,7 +240,7 @@ model Session {
   members?: SessionMembers;
 
   /**
-   * Session whose comparison has created this one as an attempt; absent for other sessions. As long as that session exists, an attempt has
+   * Session whose comparison or review has created this one; absent for other sessions. As long as that session exists, an attempt has
    * its audience, or a part of it if the attempt was restricted separately.
    */
   attemptOf?: SessionId;

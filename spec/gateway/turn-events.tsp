@@ -670,6 +670,7 @@ union DurableEvent {
   BranchUpdated,
   PullRequestUpdated,
   ComparisonUpdated,
+  ReviewUpdated,
   ProcessStarted,
   ProcessOutput,
   ProcessExited,

@@ -247,6 +247,9 @@ model Automation {
   /** Results that the gateway posts at GitHub. Absent if there are none. */
   github?: GithubResults;
 
+  /** Present if the runs review pull requests. */
+  review?: AutomationReview;
+
   /** Maximum cost of a run in credits. A run that exceeds it is stopped and fails. Absent if there is no limit. */
   maxCost?: CreditAmount;
 
@@ -322,6 +325,9 @@ model NewAutomation {
   /** Results that the gateway posts at GitHub. By default none. */
   github?: GithubResults;
 
+  /** Makes the runs review pull requests. */
+  review?: AutomationReview;
+
   /**
    * Maximum cost of a run in credits, whether or not they are charged. By default there is no limit. Fails with `INVALID_MESSAGE` if
    * an agent of the automation has no price.
@@ -368,6 +374,9 @@ model AutomationPatch {
 
   /** Results that the gateway posts at GitHub, with all fields; null for none. */
   github?: GithubResults | null;
+
+  /** Makes the runs review pull requests; null for ordinary turns. */
+  review?: AutomationReview | null;
 
   /** Maximum cost of a run in credits; null for no limit. A new amount is checked as in `NewAutomation`. */
   maxCost?: CreditAmount | null;

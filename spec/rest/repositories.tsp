@@ -38,7 +38,7 @@ model TestPaths is CopyFilePattern[];
 @maxValue(3600000)
 scalar TestTimeLimit extends safeint;
 
-/** The tests of a repository, which comparisons run. */
+/** The tests of a repository, which comparisons and reviews run. */
 model RepositoryTests {
   /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
   testCommand?: SetupCommand;
@@ -66,6 +66,9 @@ model Repository {
   ownLogin?: RemoteAddress;
 
   ...RepositorySetup;
+
+  /** Present if finished work is reviewed automatically. */
+  autoReview?: AutoReview;
 
   /** `mirroring` until the mirror is complete. Sessions can be created before. If it has `failed`, the next session tries again. */
   state: "mirroring" | "ready" | "failed";
@@ -163,6 +166,9 @@ model RepositoryPatch {
   /** New time limit of a test run, in milliseconds. */
   testTimeLimitMs?: TestTimeLimit | null;
 
+  /** New settings for automatic reviews, with all fields. */
+  autoReview?: AutoReview | null;
+
   /** The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too. */
   reviewedSetup?: ContentHash;
 }
@@ -239,7 +245,7 @@ interface Repositories {
   @permission(Permission.integrationManage)
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED,
-    ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE
+    ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.AGENT_NOT_FOUND
   )
   update(@path repositoryId: RepositoryId, ...VersionedRequest, @body body: RepositoryPatch): Versioned<Repository> | Problem;
 

@@ -29,7 +29,7 @@ model Draft {
   /** Title for a pull request with all changes of the session. */
   title: GithubTitle;
 
-  /** Its description in Markdown, which follows the repository's template. */
+  /** Its description in Markdown, which follows the repository's template. It ends with the findings that reviews have reproduced. */
   body: GithubText;
 
   /** `agent` if a model has written the texts; `plain` if the gateway has derived them from names, commits and files. */

@@ -50,6 +50,7 @@ import type {
   QuestionAnswered,
   QuestionRequested,
   QueueUpdated,
+  ReviewUpdated,
   RoomDeleted,
   RoomEvent,
   RoomJoined,
@@ -190,6 +191,7 @@ export interface EventMap {
   room_presence: RoomPresence;
   room_deleted: RoomDeleted;
   "comparison.updated": ComparisonUpdated;
+  "review.updated": ReviewUpdated;
   flags_changed: FlagsChanged;
 }
 
@@ -256,4 +258,5 @@ export type DurableEventMap = Pick<
   | "sandbox.limit_exceeded"
   | "mcp_server.failed"
   | "comparison.updated"
+  | "review.updated"
 >;

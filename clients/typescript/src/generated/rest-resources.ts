@@ -86,6 +86,8 @@ import type {
   FilePage,
   FileUsage,
   FileVersion,
+  FindingsToDismiss,
+  FindingsToSend,
   FlagSet,
   Folder,
   FolderPage,
@@ -181,6 +183,7 @@ import type {
   NewProject,
   NewPush,
   NewRepository,
+  NewReview,
   NewRole,
   NewRoom,
   NewRoomEvent,
@@ -234,6 +237,10 @@ import type {
   ResumableUpload,
   ResumableUploadPage,
   RetriedJobs,
+  Review,
+  ReviewEstimate,
+  ReviewId,
+  ReviewPage,
   Rewind,
   RewindPreview,
   RoleDefinition,
@@ -1142,6 +1149,82 @@ export interface ComparisonsKeepParams {
 
 export interface ComparisonsStopParams {
   readonly comparisonId: ComparisonId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+}
+
+export interface ReviewsCreateParams {
+  readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: NewReview;
+}
+
+export interface ReviewsEstimateParams {
+  readonly sessionId: SessionId;
+  /** Agent that would review, with the default of `NewReview`. */
+  readonly agentType?: AgentType;
+}
+
+export interface ReviewsListParams {
+  readonly sessionId: SessionId;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface ReviewsReadParams {
+  readonly sessionId: SessionId;
+  readonly reviewId: ReviewId;
+}
+
+export interface ReviewsSendParams {
+  readonly sessionId: SessionId;
+  readonly reviewId: ReviewId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: FindingsToSend;
+}
+
+export interface ReviewsDismissParams {
+  readonly sessionId: SessionId;
+  readonly reviewId: ReviewId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: FindingsToDismiss;
+}
+
+export interface ReviewsRetestParams {
+  readonly sessionId: SessionId;
+  readonly reviewId: ReviewId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+}
+
+export interface ReviewsStopParams {
+  readonly sessionId: SessionId;
+  readonly reviewId: ReviewId;
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
@@ -3908,6 +3991,90 @@ export class ComparisonsRest {
   }
 }
 
+export class ReviewsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Starts a review. The reviewer gets a copy of the present files, the user's prompts and the diff, but nothing that the author has said.
+   * Fails with `INVALID_STATE` if another review is running, if the session has no changes in a git repository, or if it began
+   * from a pull request and the reviewer has no sandbox.
+   *
+   * Requires `session:create` and `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/reviews`.
+   */
+  create(input: ReviewsCreateParams, options?: RequestOptions): Promise<Answer<Review>> {
+    return this.#rest.request<Review>({"method":"POST","path":"/api/v1/sessions/{sessionId}/reviews","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"},"statuses":[201]}, input, options);
+  }
+
+  /**
+   * Estimates a review. Fails with `INVALID_STATE` if the workspace is no git repository, or if the review needs a sandbox and has none.
+   *
+   * Requires `session:create` and `session:read`. `GET /api/v1/sessions/{sessionId}/review-estimate`.
+   */
+  estimate(input: ReviewsEstimateParams, options?: RequestOptions): Promise<Answer<ReviewEstimate>> {
+    return this.#rest.request<ReviewEstimate>({"method":"GET","path":"/api/v1/sessions/{sessionId}/review-estimate","body":"json","query":["agentType"]}, input, options);
+  }
+
+  /**
+   * Lists the reviews of a session. The newest comes first.
+   *
+   * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/reviews`.
+   */
+  list(input: ReviewsListParams, options?: RequestOptions): RestPages<ReviewPage, Review> {
+    return this.#rest.pages<ReviewPage, Review>({"method":"GET","path":"/api/v1/sessions/{sessionId}/reviews","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Returns a review.
+   *
+   * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/reviews/{reviewId}`.
+   */
+  read(input: ReviewsReadParams, options?: RequestOptions): Promise<Answer<Review>> {
+    return this.#rest.request<Review>({"method":"GET","path":"/api/v1/sessions/{sessionId}/reviews/{reviewId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Sends findings to the author. They become its next prompt, with their tests. After that turn, the reviewer's versions of the tests run
+   * again. Fails with `INVALID_STATE` while a review of the session is running, or if there is nothing to send.
+   *
+   * Requires `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/reviews/{reviewId}/send`.
+   */
+  send(input: ReviewsSendParams, options?: RequestOptions): Promise<Answer<Review>> {
+    return this.#rest.request<Review>({"method":"POST","path":"/api/v1/sessions/{sessionId}/reviews/{reviewId}/send","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+
+  /**
+   * Dismisses findings. Later reviewers of the session are asked not to repeat them.
+   *
+   * Requires `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/reviews/{reviewId}/dismiss`.
+   */
+  dismiss(input: ReviewsDismissParams, options?: RequestOptions): Promise<Answer<Review>> {
+    return this.#rest.request<Review>({"method":"POST","path":"/api/v1/sessions/{sessionId}/reviews/{reviewId}/dismiss","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+
+  /**
+   * Tests the findings again. Runs the tests of the reproduced findings on the present files, for example after a fix by hand. Fails with
+   * `INVALID_STATE` while a review of the session is running, or if there are no such findings.
+   *
+   * Requires `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/reviews/{reviewId}/retest`.
+   */
+  retest(input: ReviewsRetestParams, options?: RequestOptions): Promise<Answer<Review>> {
+    return this.#rest.request<Review>({"method":"POST","path":"/api/v1/sessions/{sessionId}/reviews/{reviewId}/retest","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+
+  /**
+   * Stops a review. Ends the reviewer's turn, the test runs, the author's turn with its findings, and further rounds. Changes nothing if it has ended.
+   *
+   * Requires `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/reviews/{reviewId}/stop`.
+   */
+  stop(input: ReviewsStopParams, options?: RequestOptions): Promise<Answer<Review>> {
+    return this.#rest.request<Review>({"method":"POST","path":"/api/v1/sessions/{sessionId}/reviews/{reviewId}/stop","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+}
+
 export class FilesRest {
   readonly #rest: RestCaller;
 
@@ -6316,6 +6483,7 @@ export class RestResources {
   readonly sessionPullRequests: SessionPullRequestsRest;
   readonly sessionBranchNames: SessionBranchNamesRest;
   readonly comparisons: ComparisonsRest;
+  readonly reviews: ReviewsRest;
   readonly files: FilesRest;
   readonly fileLinks: FileLinksRest;
   readonly uploads: UploadsRest;
@@ -6393,6 +6561,7 @@ export class RestResources {
     this.sessionPullRequests = new SessionPullRequestsRest(rest);
     this.sessionBranchNames = new SessionBranchNamesRest(rest);
     this.comparisons = new ComparisonsRest(rest);
+    this.reviews = new ReviewsRest(rest);
     this.files = new FilesRest(rest);
     this.fileLinks = new FileLinksRest(rest);
     this.uploads = new UploadsRest(rest);

@@ -857,6 +857,19 @@ export interface Authenticated {
   identity: Identity;
 }
 
+/** Settings by which a session is reviewed whenever a turn completes with new changes, and no other turn follows. */
+export interface AutoReview {
+  /** Agent that reviews. */
+  agentType: AgentType;
+  /**
+   * Number of times that reproduced findings go to the author without a person. If all are fixed while rounds remain, the work is reviewed
+   * again. With 0, findings only wait for a person.
+   */
+  maxRounds: number;
+  /** Credits that the reviews and fixes of one piece of work may cost together. Fails with `INVALID_MESSAGE` if the reviewer has no price. */
+  maxCost?: CreditAmount;
+}
+
 /** Work that an agent does by a schedule, at an event, or on request. */
 export interface Automation {
   id: AutomationId;
@@ -892,6 +905,8 @@ export interface Automation {
   report: AutomationReport;
   /** Results that the gateway posts at GitHub. Absent if there are none. */
   github?: GithubResults;
+  /** Present if the runs review pull requests. */
+  review?: AutomationReview;
   /** Maximum cost of a run in credits. A run that exceeds it is stopped and fails. Absent if there is no limit. */
   maxCost?: CreditAmount;
   state: AutomationState;
@@ -960,6 +975,8 @@ export interface AutomationPatch {
   report?: AutomationReport;
   /** Results that the gateway posts at GitHub, with all fields; null for none. */
   github?: GithubResults | null;
+  /** Makes the runs review pull requests; null for ordinary turns. */
+  review?: AutomationReview | null;
   /** Maximum cost of a run in credits; null for no limit. A new amount is checked as in `NewAutomation`. */
   maxCost?: CreditAmount | null;
 }
@@ -993,6 +1010,16 @@ export interface AutomationPolicy {
  * somebody has to know.
  */
 export type AutomationReport = "never" | "always" | "findings";
+
+/**
+ * Makes each run review the pull request of its webhook from GitHub, GitLab or Gitea. The prompt describes the task of the pull request,
+ * the automation's agent reviews it in a sandbox, and the findings are the result. Excludes `steps`, the session `own`, labels and the post
+ * `pullRequest`.
+ */
+export interface AutomationReview {
+  /** Registered repository of the pull requests. A run for any other fails. */
+  repositoryId: RepositoryId;
+}
 
 /** The status of an automation run changed, or what it waits for. Sent to the members of the tenant who have `automation:read`. */
 export interface AutomationRun {
@@ -2165,7 +2192,7 @@ export interface Draft {
   message: string;
   /** Title for a pull request with all changes of the session. */
   title: GithubTitle;
-  /** Its description in Markdown, which follows the repository's template. */
+  /** Its description in Markdown, which follows the repository's template. It ends with the findings that reviews have reproduced. */
   body: GithubText;
   /** `agent` if a model has written the texts; `plain` if the gateway has derived them from names, commits and files. */
   source: "agent" | "plain";
@@ -2180,7 +2207,7 @@ export interface DraftProblem {
 }
 
 /** Any event of a session's log. */
-export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | CheckpointCreated | CheckpointFailed | ChangesDiscarded | ChangesRestored | CommitCreated | CommitDelivered | BranchUpdated | PullRequestUpdated | ComparisonUpdated | ProcessStarted | ProcessOutput | ProcessExited;
+export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | CheckpointCreated | CheckpointFailed | ChangesDiscarded | ChangesRestored | CommitCreated | CommitDelivered | BranchUpdated | PullRequestUpdated | ComparisonUpdated | ReviewUpdated | ProcessStarted | ProcessOutput | ProcessExited;
 
 /**
  * Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in
@@ -2673,6 +2700,89 @@ export interface FilesSkipped {
   /** Number of files, as far as they were counted. */
   count: number;
   reason: SkippedReason;
+}
+
+/** A claim, with the gateway's evidence for it. */
+export interface Finding {
+  number: FindingNumber;
+  /** File that the claim is about, relative to the repository. */
+  path: string;
+  /** Line in the reviewed version of the file. Absent for the whole file. */
+  line?: number;
+  /** `high`: wrong results, lost data or a vulnerability in ordinary use. `medium`: a fault in rare cases. `low`: style and clarity. */
+  severity: "high" | "medium" | "low";
+  /** The fault and the case in which it occurs, in one to three sentences. */
+  claim: string;
+  /**
+   * - `pending`: its test has not run yet.
+   * - `reproduced`: its test fails twice on the reviewed work. The test can still expect the wrong thing.
+   * - `not_reproduced`: its test passes.
+   * - `unchecked`: it has no test with a result, and `message` has the reason.
+   */
+  proof: "pending" | "reproduced" | "not_reproduced" | "unchecked";
+  /** Reason why the finding is unchecked. */
+  message?: ErrorMessage;
+  /**
+   * - `open`: nobody has decided on it.
+   * - `dismissed`: a user has dismissed it.
+   * - `sent`: the author has received it. It stays so unless it was reproduced and its test has a new result.
+   * - `fixed`: the reviewer's test now passes.
+   * - `still_failing`: the reviewer's test still fails.
+   */
+  status: "open" | "dismissed" | "sent" | "fixed" | "still_failing";
+  test?: FindingTest;
+}
+
+/** Number of a finding within its review. */
+export type FindingNumber = number;
+
+/** Findings of one review. */
+export type FindingNumbers = FindingNumber[];
+
+/** Result of a finding's test on one version of the files. */
+export interface FindingRun {
+  /**
+   * - `failed`: it has run and failed, and the suite without it does not fail in that way.
+   * - `passed`: it has run and passed.
+   * - `incompatible`: it names something that these files do not have.
+   * - `inconclusive`: it does not load, is flaky, or has not run.
+   */
+  outcome: "failed" | "passed" | "incompatible" | "inconclusive";
+  /** Reason why the test has neither failed nor passed. */
+  message?: ErrorMessage;
+  /** Output of the test command. Of a long one, the part that the test has added; gaps are marked. */
+  output: string;
+}
+
+/** The reviewer's test of a finding, with its results. */
+export interface FindingTest {
+  path: WorkspacePath;
+  /** Content of the file, as the reviewer wrote it. */
+  source: string;
+  /** Result on the reviewed work, without the reviewer's other edits. Absent until it has run. */
+  onWork?: FindingRun;
+  /**
+   * Result on the files before the work: `passed` for a regression, `failed` if the base fails it too, `incompatible` for a fault in new
+   * code. Present only for a reproduced finding.
+   */
+  onBase?: FindingRun;
+  /** Result on the files after the author's turn, or at the last retest. */
+  onFix?: FindingRun;
+}
+
+/** Request body for dismissing findings. */
+export interface FindingsToDismiss {
+  numbers: FindingNumbers;
+  /** False undoes a dismissal. */
+  dismissed?: boolean;
+}
+
+/** Request body for sending findings to the author. */
+export interface FindingsToSend {
+  /** The findings. By default all reproduced ones that are neither dismissed nor fixed. */
+  numbers?: FindingNumbers;
+  /** Text that precedes them in the prompt. */
+  text?: ReviewNote;
 }
 
 /** A switch that is on for a share of the tenants. */
@@ -3905,6 +4015,20 @@ export interface JournalData {
   "comparison.kept": AttemptEntry;
   /** A comparison was stopped. */
   "comparison.stopped": ComparisonEntry;
+  /** A review was started. */
+  "review.created": ReviewEntry;
+  /** The results of a review are complete, or those of a fix. */
+  "review.ready": ReviewEntry;
+  /** A review has failed. */
+  "review.failed": ReviewEntry;
+  /** Findings were dismissed or opened again. */
+  "review.changed": ReviewEntry;
+  /** A user has sent findings to the author. */
+  "review.sent": ReviewEntry;
+  /** The tests of a review were started again. */
+  "review.retested": ReviewEntry;
+  /** A review was stopped. */
+  "review.stopped": ReviewEntry;
   /** An agent was added or replaced. */
   "agent.changed": {
     agentType: AgentType;
@@ -4726,6 +4850,8 @@ export interface NewAutomation {
   report?: AutomationReport;
   /** Results that the gateway posts at GitHub. By default none. */
   github?: GithubResults;
+  /** Makes the runs review pull requests. */
+  review?: AutomationReview;
   /**
    * Maximum cost of a run in credits, whether or not they are charged. By default there is no limit. Fails with `INVALID_MESSAGE` if
    * an agent of the automation has no price.
@@ -5018,6 +5144,20 @@ export interface NewRepository {
   testPaths?: TestPaths;
   /** Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes. */
   testTimeLimitMs?: TestTimeLimit;
+}
+
+/** Request body for starting a review. */
+export interface NewReview {
+  /** Agent that reviews. By default that of the repository's `autoReview`, else another one than the author if one is set up. */
+  agentType?: AgentType;
+  /** Mode, model and other options of the reviewer, as in `NewSession`. */
+  settings?: SettingValues;
+  /** Further instructions for the reviewer, such as what to look at. */
+  text?: ReviewNote;
+  /** Policy for the reviewer's permission requests, as in `TurnRequest`. By default `allow` if the caller may approve requests, else `ask`. */
+  permissions?: "ask" | "allow" | "reject";
+  /** Credits beyond which the reviewer is stopped. Fails with `INVALID_MESSAGE` if it has no price. */
+  maxCost?: CreditAmount;
 }
 
 /** Request body for creating or replacing a role. */
@@ -6081,6 +6221,8 @@ export interface Repository {
   testPaths?: TestPaths;
   /** Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes. */
   testTimeLimitMs?: TestTimeLimit;
+  /** Present if finished work is reviewed automatically. */
+  autoReview?: AutoReview;
   /** `mirroring` until the mirror is complete. Sessions can be created before. If it has `failed`, the next session tries again. */
   state: "mirroring" | "ready" | "failed";
   /** Progress of mirroring in percent. */
@@ -6171,6 +6313,8 @@ export interface RepositoryPatch {
   testPaths?: TestPaths;
   /** New time limit of a test run, in milliseconds. */
   testTimeLimitMs?: TestTimeLimit | null;
+  /** New settings for automatic reviews, with all fields. */
+  autoReview?: AutoReview | null;
   /** The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too. */
   reviewedSetup?: ContentHash;
 }
@@ -6284,6 +6428,99 @@ export interface ResumableUploadPage {
 export interface RetriedJobs {
   /** Number of jobs. */
   count: Count;
+}
+
+/** A second agent's review of the changes of a session. */
+export interface Review {
+  id: ReviewId;
+  /** Session whose work is reviewed. Those who can see it can see the review. */
+  sessionId: SessionId;
+  state: ReviewState;
+  /** Agent that reviews. */
+  agentType: AgentType;
+  /** Session of the reviewer, which has `metadata.review` and is archived when the reviewer ends. Absent until it exists. */
+  reviewerSessionId?: SessionId;
+  /** Checkpoint with the reviewed files, to which the lines of the findings refer. */
+  checkpoint: GitObjectId;
+  /** Whether the files have changed since the review, or since its tests last ran. */
+  isOutdated: boolean;
+  /** Whether the repository's `autoReview` has started it. */
+  isAutomatic: boolean;
+  /** Command that runs the tests. Without one, all findings are unchecked. */
+  testCommand?: SetupCommand;
+  /** Reason why the review has failed, or why findings were not sent or confirmed. */
+  message?: ErrorMessage;
+  /** The findings: reproduced ones, then unchecked ones, then those that were not reproduced, each by severity. */
+  findings: Finding[];
+  /** Sum of the usage of the reviewer's turns. */
+  usage?: TurnUsage;
+  /** User who started the review, or the turn that it follows. */
+  createdBy: UserId;
+  /** Time of the start. */
+  createdAt: Instant;
+  /** Time of the last change. */
+  updatedAt: Instant;
+}
+
+/** Data of a journal entry about a review. */
+export interface ReviewEntry {
+  reviewId: ReviewId;
+}
+
+/** The reviewer, size and terms that a review would have. */
+export interface ReviewEstimate {
+  /** Agent that would review. */
+  agentType: AgentType;
+  /** Size of the changes. Without any, a review cannot start. */
+  changes: ChangeTotals;
+  /** Approximate size of the reviewer's prompt in tokens. The reviewer uses more as it reads files and writes tests. */
+  promptTokens: Count;
+  /** Credits that its turn reserves. Absent if it reserves none. */
+  reservedCredits?: Decimal;
+  /** Default policy for its permission requests. */
+  permissions: "ask" | "allow";
+  /** Whether it runs in a sandbox. */
+  isSandboxed: boolean;
+  /** Command that would run the tests. Without one, all findings are unchecked. */
+  testCommand?: SetupCommand;
+}
+
+/** ID of a review, assigned by the gateway. */
+export type ReviewId = string;
+
+/** Text of a user that accompanies a review or its findings. */
+export type ReviewNote = string;
+
+/** A page of reviews, newest first. */
+export interface ReviewPage {
+  /** Items of this page. */
+  items: Review[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
+/**
+ * State of a review.
+ * - `reviewing`: the reviewer works.
+ * - `waiting`: the reviewer needs a permission or an answer in its session.
+ * - `testing`: the gateway runs the tests of the findings.
+ * - `ready`: the results are complete.
+ * - `fixing`: the author has received findings, and its turn has not ended.
+ * - `confirming`: the gateway runs the reviewer's tests on the present files.
+ * - `stopped`: a user has stopped it before its findings were tested.
+ * - `failed`: it has no findings, and `message` has the reason.
+ */
+export type ReviewState = "reviewing" | "waiting" | "testing" | "ready" | "fixing" | "confirming" | "stopped" | "failed";
+
+/** A review of this session was started or has changed. Read the review for its findings. */
+export interface ReviewUpdated {
+  type: "review.updated";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  reviewId: ReviewId;
+  state: ReviewState;
 }
 
 /** Request body for rewinding turns. */
@@ -6995,7 +7232,7 @@ export interface Session {
   /** Users who are invited. Absent if there are none. */
   members?: SessionMembers;
   /**
-   * Session whose comparison has created this one as an attempt; absent for other sessions. As long as that session exists, an attempt has
+   * Session whose comparison or review has created this one; absent for other sessions. As long as that session exists, an attempt has
    * its audience, or a part of it if the attempt was restricted separately.
    */
   attemptOf?: SessionId;
@@ -7262,12 +7499,17 @@ export interface SessionRepository {
   message?: ErrorMessage;
 }
 
-/** Limits that an automation has set for a session. They cannot be changed, and forks inherit them. */
+/** Limits that an automation or a review has set for a session. They cannot be changed, and forks inherit them. */
 export interface SessionRestrictions {
   /** Present if the session's programs can fetch, but not push. */
   git?: "read";
   /** The only hosts that the session's programs can reach. Absent if they reach all that the operator permits. */
   hosts?: PermittedHosts;
+  /**
+   * Present if the session has other people's code. It then needs a sandbox, and gets no copied files, no access to the remote, no MCP
+   * servers, and no stored credential except the key of its agent's model.
+   */
+  credentials?: "none";
 }
 
 /**

@@ -53,6 +53,7 @@ from .types import (
     QuestionAnswered,
     QuestionRequested,
     QueueUpdated,
+    ReviewUpdated,
     RoomDeleted,
     RoomEvent,
     RoomJoined,
@@ -233,6 +234,7 @@ EventType: TypeAlias = Literal[
     "room_presence",
     "room_deleted",
     "comparison.updated",
+    "review.updated",
     "flags_changed",
 ]
 """The `type` of an event."""
@@ -292,6 +294,7 @@ DurableEventType: TypeAlias = Literal[
     "sandbox.limit_exceeded",
     "mcp_server.failed",
     "comparison.updated",
+    "review.updated",
 ]
 """The `type` of a durable event."""
 
@@ -388,6 +391,7 @@ ServerEvent: TypeAlias = Union[
     RoomPresence,
     RoomDeleted,
     ComparisonUpdated,
+    ReviewUpdated,
     FlagsChanged,
 ]
 """Any event sent by the gateway."""

@@ -509,6 +509,9 @@ MIN_COMPARISON_ATTEMPTS: Final = 2
 COMPARISON_ATTEMPTS: Final = 4
 """Maximum number of attempts in a comparison. In attempts."""
 
+FINDING_TEST: Final = 16000
+"""Maximum length of the test file of a finding. In characters."""
+
 TEST_TIME_LIMIT: Final = 3600000
 """Maximum time limit that a repository can set for a test run. In ms."""
 

@@ -60,12 +60,14 @@ from .types import (
     Attachment,
     AuditEntry,
     AuditPage,
+    AutoReview,
     Automation,
     AutomationId,
     AutomationName,
     AutomationPage,
     AutomationPolicy,
     AutomationReport,
+    AutomationReview,
     AutomationRunId,
     AutomationSession,
     AutomationSteps,
@@ -133,6 +135,7 @@ from .types import (
     FilePage,
     FileUsage,
     FileVersion,
+    FindingNumbers,
     Flag,
     FlagSet,
     Folder,
@@ -259,6 +262,11 @@ from .types import (
     ResumableUpload,
     ResumableUploadPage,
     RetriedJobs,
+    Review,
+    ReviewEstimate,
+    ReviewId,
+    ReviewNote,
+    ReviewPage,
     RewindPreview,
     RoleDefinition,
     RoleDefinitionPage,
@@ -3009,6 +3017,7 @@ class SyncRepositoriesOperations:
         test_command: Union[Optional[SetupCommand], Unset] = UNSET,
         test_paths: Optional[TestPaths] = None,
         test_time_limit_ms: Union[Optional[TestTimeLimit], Unset] = UNSET,
+        auto_review: Union[Optional[AutoReview], Unset] = UNSET,
         reviewed_setup: Optional[ContentHash] = None,
     ) -> Versioned[Repository]:
         """Updates a repository. Omitted fields stay unchanged. Fails with `CONFLICT` if another repository has the new location, and with
@@ -3034,6 +3043,7 @@ class SyncRepositoriesOperations:
         - test_command: New command that runs the tests.
         - test_paths: New patterns of test files. An empty list restores the default.
         - test_time_limit_ms: New time limit of a test run, in milliseconds.
+        - auto_review: New settings for automatic reviews, with all fields.
         - reviewed_setup: The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too.
         """
         request = Request(
@@ -3066,6 +3076,7 @@ class SyncRepositoriesOperations:
                     "branchPattern": branch_pattern,
                     "testCommand": test_command,
                     "testTimeLimitMs": test_time_limit_ms,
+                    "autoReview": auto_review,
                 },
             ),
         )
@@ -4760,6 +4771,344 @@ class SyncComparisonsOperations:
         )
         answer = self._requester.request(request)
         body: Comparison = answer.body
+        return body
+
+
+class SyncReviewsOperations:
+    def __init__(self, requester: SyncRequester) -> None:
+        self._requester = requester
+
+    def create(
+        self,
+        *,
+        session_id: SessionId,
+        idempotency_key: Optional[str] = None,
+        agent_type: Optional[AgentType] = None,
+        settings: Optional[SettingValues] = None,
+        text: Optional[ReviewNote] = None,
+        permissions: Optional[Literal["ask", "allow", "reject"]] = None,
+        max_cost: Optional[CreditAmount] = None,
+    ) -> Versioned[Review]:
+        """Starts a review. The reviewer gets a copy of the present files, the user's prompts and the diff, but nothing that the author has said.
+        Fails with `INVALID_STATE` if another review is running, if the session has no changes in a git repository, or if it began
+        from a pull request and the reviewer has no sandbox.
+
+        `POST /api/v1/sessions/{sessionId}/reviews`. Requires `session:create` and `session:write` and `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - agent_type: Agent that reviews. By default that of the repository's `autoReview`, else another one than the author if one is set up.
+        - settings: Mode, model and other options of the reviewer, as in `NewSession`.
+        - text: Further instructions for the reviewer, such as what to look at.
+        - permissions: Policy for the reviewer's permission requests, as in `TurnRequest`. By default `allow` if the caller may approve requests, else `ask`.
+        - max_cost: Credits beyond which the reviewer is stopped. Fails with `INVALID_MESSAGE` if it has no price.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/reviews",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            is_slow=True,
+            body=gathered(
+                {},
+                {
+                    "agentType": agent_type,
+                    "settings": settings,
+                    "text": text,
+                    "permissions": permissions,
+                    "maxCost": max_cost,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def estimate(
+        self,
+        *,
+        session_id: SessionId,
+        agent_type: Optional[AgentType] = None,
+    ) -> ReviewEstimate:
+        """Estimates a review. Fails with `INVALID_STATE` if the workspace is no git repository, or if the review needs a sandbox and has none.
+
+        `GET /api/v1/sessions/{sessionId}/review-estimate`. Requires `session:create` and `session:read`.
+
+        Arguments:
+
+        - agent_type: Agent that would review, with the default of `NewReview`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/review-estimate",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "agentType": agent_type,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: ReviewEstimate = answer.body
+        return body
+
+    def list(
+        self,
+        *,
+        session_id: SessionId,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> ReviewPage:
+        """Lists the reviews of a session. The newest comes first.
+
+        `GET /api/v1/sessions/{sessionId}/reviews`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/reviews",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: ReviewPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        session_id: SessionId,
+        limit: Optional[int] = None,
+    ) -> Generator[Review, None, None]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/reviews",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return self._requester.pages(request)
+
+    def read(
+        self,
+        *,
+        session_id: SessionId,
+        review_id: ReviewId,
+    ) -> Versioned[Review]:
+        """Returns a review.
+
+        `GET /api/v1/sessions/{sessionId}/reviews/{reviewId}`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/reviews/{reviewId}",
+            path_parameters={
+                "sessionId": session_id,
+                "reviewId": review_id,
+            },
+        )
+        answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def send(
+        self,
+        *,
+        session_id: SessionId,
+        review_id: ReviewId,
+        idempotency_key: Optional[str] = None,
+        numbers: Optional[FindingNumbers] = None,
+        text: Optional[ReviewNote] = None,
+    ) -> Review:
+        """Sends findings to the author. They become its next prompt, with their tests. After that turn, the reviewer's versions of the tests run
+        again. Fails with `INVALID_STATE` while a review of the session is running, or if there is nothing to send.
+
+        `POST /api/v1/sessions/{sessionId}/reviews/{reviewId}/send`. Requires `session:write` and `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - numbers: The findings. By default all reproduced ones that are neither dismissed nor fixed.
+        - text: Text that precedes them in the prompt.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/reviews/{reviewId}/send",
+            path_parameters={
+                "sessionId": session_id,
+                "reviewId": review_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body=gathered(
+                {},
+                {
+                    "numbers": numbers,
+                    "text": text,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: Review = answer.body
+        return body
+
+    def dismiss(
+        self,
+        *,
+        session_id: SessionId,
+        review_id: ReviewId,
+        numbers: FindingNumbers,
+        idempotency_key: Optional[str] = None,
+        dismissed: Optional[bool] = None,
+    ) -> Review:
+        """Dismisses findings. Later reviewers of the session are asked not to repeat them.
+
+        `POST /api/v1/sessions/{sessionId}/reviews/{reviewId}/dismiss`. Requires `session:write` and `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - dismissed: False undoes a dismissal.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/reviews/{reviewId}/dismiss",
+            path_parameters={
+                "sessionId": session_id,
+                "reviewId": review_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body=gathered(
+                {
+                    "numbers": numbers,
+                },
+                {
+                    "dismissed": dismissed,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: Review = answer.body
+        return body
+
+    def retest(
+        self,
+        *,
+        session_id: SessionId,
+        review_id: ReviewId,
+        idempotency_key: Optional[str] = None,
+    ) -> Review:
+        """Tests the findings again. Runs the tests of the reproduced findings on the present files, for example after a fix by hand. Fails with
+        `INVALID_STATE` while a review of the session is running, or if there are no such findings.
+
+        `POST /api/v1/sessions/{sessionId}/reviews/{reviewId}/retest`. Requires `session:write` and `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/reviews/{reviewId}/retest",
+            path_parameters={
+                "sessionId": session_id,
+                "reviewId": review_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        body: Review = answer.body
+        return body
+
+    def stop(
+        self,
+        *,
+        session_id: SessionId,
+        review_id: ReviewId,
+        idempotency_key: Optional[str] = None,
+    ) -> Review:
+        """Stops a review. Ends the reviewer's turn, the test runs, the author's turn with its findings, and further rounds. Changes nothing if it has ended.
+
+        `POST /api/v1/sessions/{sessionId}/reviews/{reviewId}/stop`. Requires `session:write` and `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/reviews/{reviewId}/stop",
+            path_parameters={
+                "sessionId": session_id,
+                "reviewId": review_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+        )
+        answer = self._requester.request(request)
+        body: Review = answer.body
         return body
 
 
@@ -11488,6 +11837,7 @@ class SyncAutomationsOperations:
         timeout_minutes: Optional[TimeoutMinutes] = None,
         report: Optional[AutomationReport] = None,
         github: Optional[GithubResults] = None,
+        review: Optional[AutomationReview] = None,
         max_cost: Optional[CreditAmount] = None,
     ) -> Versioned[Automation]:
         """Creates an automation. It acts for the caller, who therefore also needs `session:create` and `session:write`. Fails with `CONFLICT` if
@@ -11513,6 +11863,7 @@ class SyncAutomationsOperations:
         - max_cost_per_day: Maximum cost of the runs of a day in UTC, in credits. The run that exceeds it is stopped and fails; further runs stay `queued` until the
           next day. Like `maxCost`, it requires agents with a price. By default there is no limit.
         - github: Results that the gateway posts at GitHub. By default none.
+        - review: Makes the runs review pull requests.
         - max_cost: Maximum cost of a run in credits, whether or not they are charged. By default there is no limit. Fails with `INVALID_MESSAGE` if
           an agent of the automation has no price.
         """
@@ -11549,6 +11900,7 @@ class SyncAutomationsOperations:
                     "timeoutMinutes": timeout_minutes,
                     "report": report,
                     "github": github,
+                    "review": review,
                     "maxCost": max_cost,
                 },
             ),
@@ -11629,6 +11981,7 @@ class SyncAutomationsOperations:
         timeout_minutes: Optional[TimeoutMinutes] = None,
         report: Optional[AutomationReport] = None,
         github: Union[Optional[GithubResults], Unset] = UNSET,
+        review: Union[Optional[AutomationReview], Unset] = UNSET,
         max_cost: Union[Optional[CreditAmount], Unset] = UNSET,
     ) -> Versioned[Automation]:
         """Updates an automation of the caller. Nobody else can, because it acts for its creator. Runs that have started are not affected.
@@ -11651,6 +12004,7 @@ class SyncAutomationsOperations:
         - max_runs_per_day: Maximum number of runs that start on a day in UTC; null for no limit.
         - max_cost_per_day: Maximum cost of the runs of a day in UTC, in credits; null for no limit. A new amount is checked like `maxCost`.
         - github: Results that the gateway posts at GitHub, with all fields; null for none.
+        - review: Makes the runs review pull requests; null for ordinary turns.
         - max_cost: Maximum cost of a run in credits; null for no limit. A new amount is checked as in `NewAutomation`.
         """
         request = Request(
@@ -11689,6 +12043,7 @@ class SyncAutomationsOperations:
                     "maxRunsPerDay": max_runs_per_day,
                     "maxCostPerDay": max_cost_per_day,
                     "github": github,
+                    "review": review,
                     "maxCost": max_cost,
                 },
             ),
@@ -13104,6 +13459,7 @@ class SyncGatewayOperations:
         self.session_pull_requests = SyncSessionPullRequestsOperations(requester)
         self.session_branch_names = SyncSessionBranchNamesOperations(requester)
         self.comparisons = SyncComparisonsOperations(requester)
+        self.reviews = SyncReviewsOperations(requester)
         self.files = SyncFilesOperations(requester)
         self.file_links = SyncFileLinksOperations(requester)
         self.uploads = SyncUploadsOperations(requester)

@@ -258,12 +258,16 @@ PermittedHosts: TypeAlias = list[HostEntry]
 
 
 class SessionRestrictions(TypedDict):
-    """Limits that an automation has set for a session. They cannot be changed, and forks inherit them."""
+    """Limits that an automation or a review has set for a session. They cannot be changed, and forks inherit them."""
 
     git: NotRequired[Literal["read"]]
     """Present if the session's programs can fetch, but not push."""
     hosts: NotRequired[PermittedHosts]
     """The only hosts that the session's programs can reach. Absent if they reach all that the operator permits."""
+    credentials: NotRequired[Literal["none"]]
+    """Present if the session has other people's code. It then needs a sandbox, and gets no copied files, no access to the remote, no MCP
+    servers, and no stored credential except the key of its agent's model.
+    """
 
 
 Instant: TypeAlias = str
@@ -547,7 +551,7 @@ class Session(TypedDict):
     members: NotRequired[SessionMembers]
     """Users who are invited. Absent if there are none."""
     attemptOf: NotRequired[SessionId]
-    """Session whose comparison has created this one as an attempt; absent for other sessions. As long as that session exists, an attempt has
+    """Session whose comparison or review has created this one; absent for other sessions. As long as that session exists, an attempt has
     its audience, or a part of it if the attempt was restricted separately.
     """
     excludesCreator: NotRequired[bool]
@@ -2020,6 +2024,23 @@ class Authenticated(TypedDict):
     identity: Identity
 
 
+CreditAmount: TypeAlias = str
+"""Positive amount of credits, exact to a millionth."""
+
+
+class AutoReview(TypedDict):
+    """Settings by which a session is reviewed whenever a turn completes with new changes, and no other turn follows."""
+
+    agentType: AgentType
+    """Agent that reviews."""
+    maxRounds: int
+    """Number of times that reproduced findings go to the author without a person. If all are fixed while rounds remain, the work is reviewed
+    again. With 0, findings only wait for a person.
+    """
+    maxCost: NotRequired[CreditAmount]
+    """Credits that the reviews and fixes of one piece of work may cost together. Fails with `INVALID_MESSAGE` if the reviewer has no price."""
+
+
 AutomationId: TypeAlias = str
 """ID of an automation, assigned by the gateway."""
 
@@ -2167,9 +2188,6 @@ FailureCount: TypeAlias = int
 DailyRuns: TypeAlias = int
 """Number of runs that may start on a day in UTC, including repeated ones. Further runs stay `queued` until the next day."""
 
-CreditAmount: TypeAlias = str
-"""Positive amount of credits, exact to a millionth."""
-
 OverlapPolicy: TypeAlias = Literal[
     "skip",
     "queue",
@@ -2234,6 +2252,16 @@ class GithubResults(TypedDict):
     """The only repository that is posted to, as `owner/name`. By default that of each webhook."""
     number: NotRequired[GithubNumber]
     """Issue or pull request that gets the results of all runs. Requires `repository`."""
+
+
+class AutomationReview(TypedDict):
+    """Makes each run review the pull request of its webhook from GitHub, GitLab or Gitea. The prompt describes the task of the pull request,
+    the automation's agent reviews it in a sandbox, and the findings are the result. Excludes `steps`, the session `own`, labels and the post
+    `pullRequest`.
+    """
+
+    repositoryId: RepositoryId
+    """Registered repository of the pull requests. A run for any other fails."""
 
 
 AutomationState: TypeAlias = Literal[
@@ -2450,6 +2478,8 @@ class Automation(TypedDict):
     report: AutomationReport
     github: NotRequired[GithubResults]
     """Results that the gateway posts at GitHub. Absent if there are none."""
+    review: NotRequired[AutomationReview]
+    """Present if the runs review pull requests."""
     maxCost: NotRequired[CreditAmount]
     """Maximum cost of a run in credits. A run that exceeds it is stopped and fails. Absent if there is no limit."""
     state: AutomationState
@@ -2517,6 +2547,8 @@ class AutomationPatch(TypedDict):
     report: NotRequired[AutomationReport]
     github: NotRequired[Optional[GithubResults]]
     """Results that the gateway posts at GitHub, with all fields; null for none."""
+    review: NotRequired[Optional[AutomationReview]]
+    """Makes the runs review pull requests; null for ordinary turns."""
     maxCost: NotRequired[Optional[CreditAmount]]
     """Maximum cost of a run in credits; null for no limit. A new amount is checked as in `NewAutomation`."""
 
@@ -3807,7 +3839,7 @@ class Draft(TypedDict):
     title: GithubTitle
     """Title for a pull request with all changes of the session."""
     body: GithubText
-    """Its description in Markdown, which follows the repository's template."""
+    """Its description in Markdown, which follows the repository's template. It ends with the findings that reviews have reproduced."""
     source: Literal["agent", "plain"]
     """`agent` if a model has written the texts; `plain` if the gateway has derived them from names, commits and files."""
     problem: NotRequired[DraftProblem]
@@ -4553,6 +4585,43 @@ class PullRequestUpdated(TypedDict):
     pullRequest: SessionPullRequest
 
 
+ReviewId: TypeAlias = str
+"""ID of a review, assigned by the gateway."""
+
+ReviewState: TypeAlias = Literal[
+    "reviewing",
+    "waiting",
+    "testing",
+    "ready",
+    "fixing",
+    "confirming",
+    "stopped",
+    "failed",
+]
+"""State of a review.
+- `reviewing`: the reviewer works.
+- `waiting`: the reviewer needs a permission or an answer in its session.
+- `testing`: the gateway runs the tests of the findings.
+- `ready`: the results are complete.
+- `fixing`: the author has received findings, and its turn has not ended.
+- `confirming`: the gateway runs the reviewer's tests on the present files.
+- `stopped`: a user has stopped it before its findings were tested.
+- `failed`: it has no findings, and `message` has the reason.
+"""
+
+
+class ReviewUpdated(TypedDict):
+    """A review of this session was started or has changed. Read the review for its findings."""
+
+    type: Literal["review.updated"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    reviewId: ReviewId
+    state: ReviewState
+
+
 class ProcessStarted(TypedDict):
     """The gateway has started a command in the workspace."""
 
@@ -4648,6 +4717,7 @@ DurableEvent: TypeAlias = Union[
     BranchUpdated,
     PullRequestUpdated,
     ComparisonUpdated,
+    ReviewUpdated,
     ProcessStarted,
     ProcessOutput,
     ProcessExited,
@@ -5047,6 +5117,96 @@ class FileVersion(TypedDict):
     """Path of the file, relative to the workspace."""
     iteration: Iteration
     """Number of the version, as listed by `GET /api/v1/sessions/{sessionId}/files/history`."""
+
+
+FindingNumber: TypeAlias = int
+"""Number of a finding within its review."""
+
+
+class FindingRun(TypedDict):
+    """Result of a finding's test on one version of the files."""
+
+    outcome: Literal["failed", "passed", "incompatible", "inconclusive"]
+    """- `failed`: it has run and failed, and the suite without it does not fail in that way.
+    - `passed`: it has run and passed.
+    - `incompatible`: it names something that these files do not have.
+    - `inconclusive`: it does not load, is flaky, or has not run.
+    """
+    message: NotRequired[ErrorMessage]
+    """Reason why the test has neither failed nor passed."""
+    output: str
+    """Output of the test command. Of a long one, the part that the test has added; gaps are marked."""
+
+
+class FindingTest(TypedDict):
+    """The reviewer's test of a finding, with its results."""
+
+    path: WorkspacePath
+    source: str
+    """Content of the file, as the reviewer wrote it."""
+    onWork: NotRequired[FindingRun]
+    """Result on the reviewed work, without the reviewer's other edits. Absent until it has run."""
+    onBase: NotRequired[FindingRun]
+    """Result on the files before the work: `passed` for a regression, `failed` if the base fails it too, `incompatible` for a fault in new
+    code. Present only for a reproduced finding.
+    """
+    onFix: NotRequired[FindingRun]
+    """Result on the files after the author's turn, or at the last retest."""
+
+
+class Finding(TypedDict):
+    """A claim, with the gateway's evidence for it."""
+
+    number: FindingNumber
+    path: str
+    """File that the claim is about, relative to the repository."""
+    line: NotRequired[int]
+    """Line in the reviewed version of the file. Absent for the whole file."""
+    severity: Literal["high", "medium", "low"]
+    """`high`: wrong results, lost data or a vulnerability in ordinary use. `medium`: a fault in rare cases. `low`: style and clarity."""
+    claim: str
+    """The fault and the case in which it occurs, in one to three sentences."""
+    proof: Literal["pending", "reproduced", "not_reproduced", "unchecked"]
+    """- `pending`: its test has not run yet.
+    - `reproduced`: its test fails twice on the reviewed work. The test can still expect the wrong thing.
+    - `not_reproduced`: its test passes.
+    - `unchecked`: it has no test with a result, and `message` has the reason.
+    """
+    message: NotRequired[ErrorMessage]
+    """Reason why the finding is unchecked."""
+    status: Literal["open", "dismissed", "sent", "fixed", "still_failing"]
+    """- `open`: nobody has decided on it.
+    - `dismissed`: a user has dismissed it.
+    - `sent`: the author has received it. It stays so unless it was reproduced and its test has a new result.
+    - `fixed`: the reviewer's test now passes.
+    - `still_failing`: the reviewer's test still fails.
+    """
+    test: NotRequired[FindingTest]
+
+
+FindingNumbers: TypeAlias = list[FindingNumber]
+"""Findings of one review."""
+
+
+class FindingsToDismiss(TypedDict):
+    """Request body for dismissing findings."""
+
+    numbers: FindingNumbers
+    dismissed: NotRequired[bool]
+    """False undoes a dismissal."""
+
+
+ReviewNote: TypeAlias = str
+"""Text of a user that accompanies a review or its findings."""
+
+
+class FindingsToSend(TypedDict):
+    """Request body for sending findings to the author."""
+
+    numbers: NotRequired[FindingNumbers]
+    """The findings. By default all reproduced ones that are neither dismissed nor fixed."""
+    text: NotRequired[ReviewNote]
+    """Text that precedes them in the prompt."""
 
 
 class Flag(TypedDict):
@@ -6365,6 +6525,8 @@ class NewAutomation(TypedDict):
     report: NotRequired[AutomationReport]
     github: NotRequired[GithubResults]
     """Results that the gateway posts at GitHub. By default none."""
+    review: NotRequired[AutomationReview]
+    """Makes the runs review pull requests."""
     maxCost: NotRequired[CreditAmount]
     """Maximum cost of a run in credits, whether or not they are charged. By default there is no limit. Fails with `INVALID_MESSAGE` if
     an agent of the automation has no price.
@@ -6679,6 +6841,21 @@ class NewRepository(TypedDict):
     """Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`."""
     testTimeLimitMs: NotRequired[TestTimeLimit]
     """Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes."""
+
+
+class NewReview(TypedDict):
+    """Request body for starting a review."""
+
+    agentType: NotRequired[AgentType]
+    """Agent that reviews. By default that of the repository's `autoReview`, else another one than the author if one is set up."""
+    settings: NotRequired[SettingValues]
+    """Mode, model and other options of the reviewer, as in `NewSession`."""
+    text: NotRequired[ReviewNote]
+    """Further instructions for the reviewer, such as what to look at."""
+    permissions: NotRequired[Literal["ask", "allow", "reject"]]
+    """Policy for the reviewer's permission requests, as in `TurnRequest`. By default `allow` if the caller may approve requests, else `ask`."""
+    maxCost: NotRequired[CreditAmount]
+    """Credits beyond which the reviewer is stopped. Fails with `INVALID_MESSAGE` if it has no price."""
 
 
 class NewRole(TypedDict):
@@ -7585,6 +7762,8 @@ class Repository(TypedDict):
     """Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`."""
     testTimeLimitMs: NotRequired[TestTimeLimit]
     """Time after which a run of `testCommand` is stopped, in milliseconds. By default 10 minutes."""
+    autoReview: NotRequired[AutoReview]
+    """Present if finished work is reviewed automatically."""
     state: Literal["mirroring", "ready", "failed"]
     """`mirroring` until the mirror is complete. Sessions can be created before. If it has `failed`, the next session tries again."""
     progress: NotRequired[int]
@@ -7659,6 +7838,8 @@ class RepositoryPatch(TypedDict):
     """New patterns of test files. An empty list restores the default."""
     testTimeLimitMs: NotRequired[Optional[TestTimeLimit]]
     """New time limit of a test run, in milliseconds."""
+    autoReview: NotRequired[Optional[AutoReview]]
+    """New settings for automatic reviews, with all fields."""
     reviewedSetup: NotRequired[ContentHash]
     """The `hash` of a proposal that a person has accepted or dismissed. It changes no setting: to accept them, send them too."""
 
@@ -7757,6 +7938,67 @@ class RetriedJobs(TypedDict):
 
     count: Count
     """Number of jobs."""
+
+
+class Review(TypedDict):
+    """A second agent's review of the changes of a session."""
+
+    id: ReviewId
+    sessionId: SessionId
+    """Session whose work is reviewed. Those who can see it can see the review."""
+    state: ReviewState
+    agentType: AgentType
+    """Agent that reviews."""
+    reviewerSessionId: NotRequired[SessionId]
+    """Session of the reviewer, which has `metadata.review` and is archived when the reviewer ends. Absent until it exists."""
+    checkpoint: GitObjectId
+    """Checkpoint with the reviewed files, to which the lines of the findings refer."""
+    isOutdated: bool
+    """Whether the files have changed since the review, or since its tests last ran."""
+    isAutomatic: bool
+    """Whether the repository's `autoReview` has started it."""
+    testCommand: NotRequired[SetupCommand]
+    """Command that runs the tests. Without one, all findings are unchecked."""
+    message: NotRequired[ErrorMessage]
+    """Reason why the review has failed, or why findings were not sent or confirmed."""
+    findings: list[Finding]
+    """The findings: reproduced ones, then unchecked ones, then those that were not reproduced, each by severity."""
+    usage: NotRequired[TurnUsage]
+    """Sum of the usage of the reviewer's turns."""
+    createdBy: UserId
+    """User who started the review, or the turn that it follows."""
+    createdAt: Instant
+    """Time of the start."""
+    updatedAt: Instant
+    """Time of the last change."""
+
+
+class ReviewEstimate(TypedDict):
+    """The reviewer, size and terms that a review would have."""
+
+    agentType: AgentType
+    """Agent that would review."""
+    changes: ChangeTotals
+    """Size of the changes. Without any, a review cannot start."""
+    promptTokens: Count
+    """Approximate size of the reviewer's prompt in tokens. The reviewer uses more as it reads files and writes tests."""
+    reservedCredits: NotRequired[Decimal]
+    """Credits that its turn reserves. Absent if it reserves none."""
+    permissions: Literal["ask", "allow"]
+    """Default policy for its permission requests."""
+    isSandboxed: bool
+    """Whether it runs in a sandbox."""
+    testCommand: NotRequired[SetupCommand]
+    """Command that would run the tests. Without one, all findings are unchecked."""
+
+
+class ReviewPage(TypedDict):
+    """A page of reviews, newest first."""
+
+    items: list[Review]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
 
 
 class Rewind(TypedDict):
