@@ -1,5 +1,5 @@
 import type { Agent, AgentConfig, AgentPricing, McpServerConfig, McpTransport, SettingValues } from "../../generated/gateway/types.ts";
-import { GatewayError } from "../core/request/gateway-error.ts";
+import { GatewayError, invalidField } from "../core/request/gateway-error.ts";
 import { type AgentEnvironment, agentProblem } from "./agent-problems.ts";
 import { type DrivenAgent, drivenAgent } from "./driven-agent.ts";
 import { personalCredentialNames, secretNames, secretVariables } from "./entry-secrets.ts";
@@ -168,6 +168,11 @@ export class AgentCatalogue {
     if (!this.#entries.has(agentType)) throw new GatewayError("AGENT_NOT_FOUND", "The agent catalogue has no such agent type.");
   }
 
+  /** Checks that a cost limit can hold for an agent. @throws GatewayError INVALID_MESSAGE for the field with the limit */
+  checkPrice(agentType: string, field: string): void {
+    if (this.pricing(agentType) === undefined) throw missingPrice(agentType, field);
+  }
+
   /**
    * Returns the agent type of sessions created without one: the first entry marked as `default`, those of the tenant first, else the
    * operator's first model agent, else an agent of the tenant, else in production any agent that is no demonstration, else `coding-agent`.
@@ -264,6 +269,12 @@ export class AgentCatalogue {
   driven(agentType: string, entry = this.#entries.get(agentType)): DrivenAgent {
     return drivenAgent(entry, { models: this.#models, podium: this.#podium });
   }
+}
+
+/** Returns the error for a field with a cost limit that cannot hold. */
+export function missingPrice(agentType: string, field: string): GatewayError {
+  const summary = `The cost limit cannot hold, because the agent "${agentType}" has no price in credits. Set its price, or remove the limit.`;
+  return invalidField(field, "requires agents with a price", summary);
 }
 
 /** Calls to the modules that store the agents and prices of tenants. */

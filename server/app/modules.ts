@@ -19,7 +19,9 @@ import { transfersModule } from "../features/import-export/transfers-module.ts";
 import { conversationsModule } from "../features/integrations/conversations-module.ts";
 import { integrationsModule } from "../features/integrations/integrations-module.ts";
 import { notificationsModule } from "../features/notifications/notifications-module.ts";
+import type { DraftHooks } from "../features/repositories/drafts/drafts-operations.ts";
 import { repositoriesModule } from "../features/repositories/repositories-module.ts";
+import { reviewsModule } from "../features/reviews/reviews-module.ts";
 import { roomsModule } from "../features/rooms/rooms-module.ts";
 import { searchModule } from "../features/search/search-module.ts";
 import { settingsModule } from "../features/settings/settings-module.ts";
@@ -67,7 +69,7 @@ export async function createModules(core: Core, port: number, connections: () =>
   const contextOf = (name: string): ModuleContext => ({ ...core, modules: all, logger: logger.child({ module: name }) });
 
   // Calls to modules that are created after their callers. No module may call one while it is being created.
-  const hooks: CatalogueHooks & BillingHooks & UploadsHooks & SessionHooks = {
+  const hooks: CatalogueHooks & BillingHooks & UploadsHooks & SessionHooks & DraftHooks = {
     pricesOf: async (tenantId) => (await billing.budgets.read(tenantId)).budget.prices ?? {},
     outdateAgents: (outdated) => parts.outdateAgents(outdated),
     remoteSessions: () => clusterSessions,
@@ -83,6 +85,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     onTenantOpened: (tenantId) => sessions.attemptAccess.settle(tenantId),
     onLoaded: (tenantId, session) => sessions.rewinds.repositories.resume(tenantId, session),
     onTitle: (title, session, tenantId) => void sessions.sessions.takeTitle(title, session, tenantId),
+    describeReviews: (call) => reviews.service.describe(call),
     onCommitted: (committed) => rooms.onCommitted(committed),
     onProcesses: (message) => modules.processes.onProcesses(message),
     startInBackground: (session, processId, command) => modules.processes.startInBackground(session, processId, command),
@@ -109,7 +112,7 @@ export async function createModules(core: Core, port: number, connections: () =>
   const integrations = integrationsModule(contextOf("integrations"));
   const credentials = credentialsModule(contextOf("credentials"), { parts, people, settings });
   // Before skills and credentials, whose launch settings add to the files of the repository.
-  const repositories = repositoriesModule(contextOf("repositories"), { parts, integrations, credentials });
+  const repositories = repositoriesModule(contextOf("repositories"), { parts, integrations, credentials, hooks });
   const skills = skillsModule(contextOf("skills"), { parts, settings });
   parts.launchSettings.add(credentials.provide);
   const agents = agentsModule(contextOf("agents"), { parts, credentials, billing });
@@ -127,7 +130,10 @@ export async function createModules(core: Core, port: number, connections: () =>
   });
   const audit = auditModule(contextOf("audit"), { sessions, settings });
   const notifications = notificationsModule(contextOf("notifications"), { sessions, people, settings });
-  const automations = automationsModule(contextOf("automations"), { sessions, people, settings });
+  const comparisons = comparisonsModule(contextOf("comparisons"), { sessions, files, people, settings, repositories });
+  const turnCalls = turnCallsModule(contextOf("turnCalls"), { sessions, people });
+  const reviews = reviewsModule(contextOf("reviews"), { sessions, people, repositories, comparisons, turnCalls });
+  const automations = automationsModule(contextOf("automations"), { sessions, people, settings, repositories, reviews });
   const rooms = roomsModule(contextOf("rooms"), {
     sessions,
     files,
@@ -159,14 +165,15 @@ export async function createModules(core: Core, port: number, connections: () =>
     automations,
     previews,
     agUi: agUiModule(contextOf("agUi"), { sessions }),
-    comparisons: comparisonsModule(contextOf("comparisons"), { sessions, files, people, settings, repositories }),
+    comparisons,
     githubResults: githubResultsModule(contextOf("githubResults"), { people, integrations, automations, repositories }),
     leavers: leaversModule(contextOf("leavers"), { parts }),
     processes: processesModule(contextOf("processes"), { parts, people, previews }),
     search: searchModule(contextOf("search"), { files, settings, sharedIndexes: shared?.searchIndexes ?? null }),
     setup,
-    turnCalls: turnCallsModule(contextOf("turnCalls"), { sessions, people }),
+    turnCalls,
     webhooks: webhooksModule(contextOf("webhooks")),
+    reviews,
     rooms,
     // The last one that sweeps, because moving files to a bucket can take long.
     files,

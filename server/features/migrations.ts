@@ -23,6 +23,7 @@ import { NOTIFICATION_TABLES } from "./notifications/notifications-migration.ts"
 import { PERMISSION_RULE_TABLE } from "./repositories/permission-rules/permission-rules-migration.ts";
 import { SESSION_PUSHES_TABLE } from "./repositories/remotes/session-pushes-migration.ts";
 import { BRANCH_PATTERN_COLUMN, REPOSITORY_SETUP_COLUMNS, REPOSITORY_TABLES } from "./repositories/repositories-migration.ts";
+import { REVIEW_TABLE } from "./reviews/reviews-migration.ts";
 import { ROOM_AGENT_TABLES } from "./rooms/agents/room-agents-migration.ts";
 import { TENANT_TABLES } from "./tenants/tenants-migration.ts";
 import { WEBHOOK_TABLES } from "./webhooks/webhooks-migration.ts";
@@ -52,6 +53,7 @@ export const MIGRATIONS = orderMigrations([
   REPOSITORY_SETUP_COLUMNS,
   REPOSITORY_TABLES,
   RESTRICTIONS_COLUMN,
+  REVIEW_TABLE,
   ROOM_AGENT_TABLES,
   SESSION_PUSHES_TABLE,
   TENANT_TABLES,

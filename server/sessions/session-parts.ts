@@ -22,6 +22,7 @@ import { Broadcaster } from "./log/broadcaster.ts";
 import { McpServerStore } from "./mcp/mcp-server-store.ts";
 import { gitFieldSetter, type SessionGit } from "./session-git.ts";
 import type { SessionHooks } from "./session-hooks.ts";
+import { isUntrusted } from "./session-kinds.ts";
 import type { SessionOwners } from "./session-services.ts";
 
 const UNENFORCEABLE_HOSTS =
@@ -140,10 +141,16 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
   };
 }
 
-/** Gives a session the rules of its sandbox. Nothing starts in one whose hosts cannot be enforced. */
+/** Gives a session the rules of its sandbox. Nothing starts in one whose restrictions cannot be enforced. */
 function isolationSource(policy: Pick<SandboxPolicy, "isolationOf">): LaunchSettingsSource {
   return async ({ tenantId, session: { agentType, restrictions } }) => {
     const isolation = policy.isolationOf(agentType, restrictions?.hosts, tenantId);
+    if (isolation === undefined && isUntrusted({ restrictions })) {
+      throw new AgentError(
+        { code: "AGENT_UNAVAILABLE", message: "This session has other people's code, which needs a sandbox." },
+        { isSafe: true },
+      );
+    }
     if (isolation !== undefined || restrictions?.hosts === undefined) return { isolation };
     throw new AgentError({ code: "AGENT_UNAVAILABLE", message: UNENFORCEABLE_HOSTS }, { isSafe: true });
   };

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Database, Query } from "./database.ts";
 import { CHANGES_AS_NEWS, COMMIT_FUNCTIONS, COMMIT_TABLES } from "./tables/commits.ts";
-import { ATTEMPT_ACCESS_COLUMNS, COMPARISON_TABLES } from "./tables/comparisons.ts";
+import { ATTEMPT_ACCESS_COLUMNS, COMPARISON_TABLES, REVIEW_TABLE } from "./tables/comparisons.ts";
 import { CONFIGURATION_TABLES } from "./tables/configuration.ts";
 import { CORE_TABLES, LINEAGE_COLUMN } from "./tables/core.ts";
 import { COUNTER_TABLES } from "./tables/counters.ts";
@@ -41,6 +41,7 @@ export const MIGRATIONS: readonly string[] = [
   ATTEMPT_ACCESS_COLUMNS,
   [REPOSITORY_SETUP_COLUMNS, PERMISSION_RULE_TABLE].join("\n"),
   BRANCH_PATTERN_COLUMN,
+  REVIEW_TABLE,
 ];
 
 /** SQL for the key of the advisory lock that gateways take while they migrate. Each schema has its own. */

@@ -2,6 +2,7 @@ import type {
   AgentStep,
   AutomationPolicy,
   AutomationReport,
+  AutomationReview,
   AutomationSession,
   AutomationState,
   AutomationStep,
@@ -39,6 +40,7 @@ export interface Definition {
   readonly timeoutMinutes: number;
   readonly report: AutomationReport;
   readonly github?: GithubResults;
+  readonly review?: AutomationReview;
   /** In credits. */
   readonly maxCost?: string;
 }

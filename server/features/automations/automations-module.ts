@@ -1,6 +1,7 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
+import type { RepositoryRegistry } from "../repositories/registration.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import { AutomationRunsOperations } from "./automation-runs-operations.ts";
 import { AutomationStore } from "./automation-store.ts";
@@ -17,12 +18,14 @@ import { stopJob, withStops } from "./stop-job.ts";
 import { entryReader } from "./triggers/entry-reader.ts";
 import { fireJob } from "./triggers/fire-job.ts";
 import { SealedWebhooks } from "./triggers/webhook-secrets.ts";
-import { AgentTurns } from "./turns/agent-turns.ts";
+import { AgentTurns, type ReviewRun } from "./turns/agent-turns.ts";
 
 interface Needs {
   readonly sessions: Sessions;
   readonly people: People;
   readonly settings: Settings;
+  readonly repositories: { readonly registry: RepositoryRegistry };
+  readonly reviews: { readonly reviewRun: ReviewRun };
 }
 
 export function automationsModule(context: ModuleContext, needs: Needs) {
@@ -50,12 +53,24 @@ export function automationsModule(context: ModuleContext, needs: Needs) {
     automations,
     agentTurns: agents,
     operations: {
-      automations: new AutomationsOperations({ ...stores, checkAgent, catalogues, sandboxPolicy, defaultAgent, hasProject }),
+      automations: new AutomationsOperations({
+        ...stores,
+        checkAgent,
+        catalogues,
+        sandboxPolicy,
+        defaultAgent,
+        hasProject,
+        repositories: needs.repositories.registry.store,
+      }),
       automationRuns: new AutomationRunsOperations(stores),
       automationRunSteps: new AutomationRunStepsOperations(stores),
     },
     // A single gateway needs `stopJob` too, as its data may come from a cluster.
-    jobs: [fireJob(stores.automations, now), runJob({ ...stores, agents, background, members, logger }), stopJob(storage, background)],
+    jobs: [
+      fireJob(stores.automations, now),
+      runJob({ ...stores, agents, sessions: agents, reviewRun: needs.reviews.reviewRun, background, members, logger }),
+      stopJob(storage, background),
+    ],
     readers: [gateways.isCluster ? withStops(reader) : reader],
     encryptedColumns: [{ table: "automations", column: "secrets", path: "automations", names: "id" }],
     auditNames: [{ prefix: "automations/", table: "automations", id: "id", name: "name" }],

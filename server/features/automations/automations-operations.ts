@@ -32,7 +32,7 @@ import {
   updateAutomation,
 } from "./automation-store.ts";
 import { checkCostLimit } from "./check-cost-limit.ts";
-import { checkDefinition, checkHosts, checkTriggers, type DefinitionChecks, type HostChecks } from "./check-definition.ts";
+import { checkDefinition, checkHosts, checkReview, checkTriggers, type DefinitionChecks, type HostChecks } from "./check-definition.ts";
 import { endPause } from "./limits/limit-store.ts";
 import { fitsOwnSession, statedPolicy } from "./policy.ts";
 import { toAutomation, toRun } from "./present-automation.ts";
@@ -70,6 +70,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
     await checkDefinition(definition, definition, tenantId, this.#options);
     await checkCostLimit(definition, null, tenantId, this.#options);
     await checkHosts(definition, tenantId, this.#options);
+    await checkReview(definition, tenantId, this.#options);
     const id = uuidv7();
     const time = now();
     const automation: StoredAutomation = {
@@ -112,6 +113,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
       await checkDefinition(definition, given, tenantId, this.#options);
       await checkCostLimit(definition, automation.definition, tenantId, this.#options);
       await checkHosts(definition, tenantId, this.#options);
+      await checkReview(definition, tenantId, this.#options);
       const { triggers } = automation.definition;
       const keepsSession = fitsOwnSession({ definition: automation.definition, input: {} }, definition);
       const time = now();

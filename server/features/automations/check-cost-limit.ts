@@ -1,6 +1,5 @@
-import type { Catalogues } from "../../agents/catalogue.ts";
+import { type Catalogues, missingPrice } from "../../agents/catalogue.ts";
 import { costsCredits } from "../../billing/credits.ts";
-import { invalidField } from "../../core/request/gateway-error.ts";
 import type { Definition } from "./automation.ts";
 import { stepAgent } from "./automation.ts";
 
@@ -32,8 +31,7 @@ export async function checkCostLimit(
   const known = stored !== null && changed === undefined ? await unlimitedAgents(stored, tenantId, checks) : [];
   const agentType = unlimited.find((one) => !known.includes(one));
   if (agentType === undefined) return;
-  const summary = `The cost limit cannot hold, because the agent "${agentType}" has no price in credits. Set its price, or remove the limit.`;
-  throw invalidField(`/${changed ?? COST_LIMITS.find((name) => name in definition)}`, "requires agents with a price", summary);
+  throw missingPrice(agentType, `/${changed ?? COST_LIMITS.find((name) => name in definition)}`);
 }
 
 /**

@@ -3,8 +3,10 @@ import type { SandboxPolicy } from "../../agents/sandbox/policy/sandbox-policy.t
 import { hostRuleProblems } from "../../core/config/host-entries.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { checkFields, checkSettingFields } from "../../core/request/known-fields.ts";
+import { found } from "../../core/request/resource.ts";
 import { HostRules } from "../../core/security/host-rules.ts";
 import { checkEntryTypes } from "../audit/entry-types.ts";
+import type { RepositoryStore } from "../repositories/remotes/repository-store.ts";
 import type { Definition } from "./automation.ts";
 import { automationAgents, type CostLimitChecks } from "./check-cost-limit.ts";
 import { checkGithubResults } from "./github/check-github.ts";
@@ -42,6 +44,7 @@ export async function checkDefinition(definition: Definition, given: object, ten
   }
   checkGithubResults(definition);
   checkPolicy(definition);
+  checkReviewFields(definition);
   if ("triggers" in given) checkTriggers(triggers, now());
   if ("agentType" in given && agentType !== undefined) await checkAgent(agentType, tenantId);
   if ("projectId" in given && projectId !== undefined && !(await hasProject(tenantId, projectId)))
@@ -103,9 +106,29 @@ function checkSteps(steps: readonly AutomationStep[]): void {
   }
 }
 
-/** Knowledge of the gateway that the check of `policy.hosts` needs. */
+/** Knowledge of the gateway that the checks of `policy.hosts` and `review` need. */
 export interface HostChecks extends CostLimitChecks {
   readonly sandboxPolicy: Pick<SandboxPolicy, "isolationOf">;
+  readonly repositories: Pick<RepositoryStore, "read">;
+}
+
+/** Pure. @throws GatewayError INVALID_MESSAGE */
+function checkReviewFields({ review, steps, session, github, triggers }: Definition): void {
+  if (review === undefined) return;
+  if (!triggers.some(({ type }) => type === "webhook")) throw invalidField("/review", "requires a webhook trigger");
+  if (steps !== undefined || session === "own" || github?.labels !== undefined || github?.post === "pullRequest") {
+    throw invalidField("/review", "must be omitted with steps, the session own, labels, or the post pullRequest");
+  }
+}
+
+/** Checks that the pull requests of an automation can be reviewed. @throws GatewayError NOT_FOUND, INVALID_MESSAGE */
+export async function checkReview(definition: Definition, tenantId: string, checks: HostChecks): Promise<void> {
+  if (definition.review === undefined) return;
+  found(await checks.repositories.read(tenantId, definition.review.repositoryId), "repository");
+  const [agentType = ""] = await automationAgents(definition, tenantId, checks);
+  if (checks.sandboxPolicy.isolationOf(agentType) !== undefined) return;
+  const summary = `Pull requests have other people's code, but the agent "${agentType}" runs without a sandbox. Ask the operator for one.`;
+  throw invalidField("/review", "requires an agent with a sandbox", summary);
 }
 
 /** Checks the form of the policy and the settings of an automation. Pure. @throws GatewayError INVALID_MESSAGE */

@@ -1,4 +1,5 @@
 import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
+import type { AutomationReview } from "../../../generated/gateway/types.ts";
 import { type JobDefinition, LaterError } from "../../core/jobs/job.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Member } from "../../core/request/membership.ts";
@@ -9,6 +10,7 @@ import { EMPTY_PROMPT, reportedPrompt } from "./answer.ts";
 import type { StoredAutomation, StoredRun } from "./automation.ts";
 import { pauseAutomation, setOwnSession } from "./automation-store.ts";
 import { postResult } from "./github/post-result.ts";
+import { bodyField } from "./github/webhook-body.ts";
 import { type AdmissionOptions, admitRun } from "./limits/admit-run.ts";
 import { blameDailyLimit, dayOf } from "./limits/daily-limits.ts";
 import { type FinishOptions, finishRun } from "./limits/finish-run.ts";
@@ -19,12 +21,15 @@ import { giveUpRun, reportRun } from "./run-notices.ts";
 import { assignRunTurn, endRun, RUN_JOB, type RunEnd, type RunInput, setRunSession } from "./run-store.ts";
 import { templateData } from "./steps/stored-step.ts";
 import { type WorkflowOptions, WorkflowRun } from "./steps/workflow-run.ts";
+import type { AgentTurn, AgentTurns, ReviewRun } from "./turns/agent-turns.ts";
 
 export type RunJobOptions = WorkflowOptions &
   AdmissionOptions &
   FinishOptions &
   RunAgentsOptions & {
     readonly members: Pick<MemberDirectory, "current">;
+    readonly sessions: Pick<AgentTurns, "open">;
+    readonly reviewRun: ReviewRun;
   };
 
 /** Reason for pausing the automations of somebody who has left. */
@@ -73,23 +78,24 @@ export function runJob(options: RunJobOptions): JobDefinition<RunInput> {
 
 /** Runs the turn of a run without steps. @throws LaterError if the run has to be continued later */
 async function work(
-  { agents, now }: RunJobOptions,
+  options: RunJobOptions,
   run: StoredRun & { startedAt: number },
   automation: StoredAutomation,
   owner: Member,
   signal: AbortSignal,
 ): Promise<RunEnd> {
-  const { prompt = "", agentType, projectId, session, timeoutMinutes, maxCost, report } = run.definition;
+  const { agents, now } = options;
+  const { prompt = "", agentType, projectId, session, timeoutMinutes, maxCost, report, github, review } = run.definition;
   const deadline = run.startedAt + timeoutMinutes * MINUTE_MS;
   const timeout = new AbortController();
   const timer = setTimeout(() => timeout.abort(), Math.max(0, deadline - now()));
   const tooLong = { code: "UPSTREAM_TIMEOUT", message: `The run exceeded its time limit of ${timeoutMinutes} minutes.` } as const;
-  const text = await reportedPrompt(prompt, templateData(run), report, run.definition.github);
+  const text = await reportedPrompt(prompt, templateData(run), review ? "never" : report, review ? undefined : github);
   if (text === "") return { status: "failed", cost: null, answer: null, error: EMPTY_PROMPT };
   // The automation may have been changed since the run was added.
   const isOwn = session === "own" && fitsOwnSession(run, automation.definition);
   try {
-    const result = await agents.run({
+    const turn: AgentTurn = {
       owner,
       prompt: text,
       clientTurnId: run.id,
@@ -101,8 +107,8 @@ async function work(
       correlationId: run.id,
       maxCost: maxCost ?? null,
       signal: AbortSignal.any([signal, timeout.signal]),
-    });
-    const { outcome, text: answer, cost, error } = result;
+    };
+    const { outcome, text: answer, cost, error } = await (review ? reviewPullRequest(options, run, review, turn) : agents.run(turn));
     if (outcome === "completed") return { status: "succeeded", cost, answer };
     if (timeout.signal.aborted) return { status: "failed", cost, answer: null, error: tooLong };
     return error === null ? { status: "cancelled", cost, answer: null } : { status: "failed", cost, answer: answer || null, error };
@@ -115,6 +121,19 @@ async function work(
   } finally {
     clearTimeout(timer);
   }
+}
+
+/** Reviews the pull request of a run's webhook. It is named by its page, so that one of another repository fails. */
+async function reviewPullRequest(
+  { sessions, reviewRun }: RunJobOptions,
+  run: StoredRun,
+  { repositoryId }: AutomationReview,
+  turn: AgentTurn,
+): ReturnType<ReviewRun> {
+  const pullRequest = bodyField(run.input["body"], "pull_request.html_url") || bodyField(run.input["body"], "object_attributes.url");
+  if (pullRequest === "") throw new GatewayError("INVALID_MESSAGE", "No webhook about a pull request has started the run.");
+  const sessionId = await sessions.open({ ...turn, newSession: { ...turn.newSession, source: { repositoryId, pullRequest } } });
+  return reviewRun(sessionId, turn, run.definition.report);
 }
 
 /** Returns the statements that end a run whose automation belongs to nobody, and pause the automation. */

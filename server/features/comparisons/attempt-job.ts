@@ -5,28 +5,16 @@ import { omitUndefined } from "../../core/util/objects.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { shortened } from "../../core/util/text.ts";
 import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
-import { TurnFollower } from "../../sessions/api/background/turn-follower.ts";
 import type { SessionOperation } from "../../sessions/directory/owner-calls.ts";
-import { sessionNotFound } from "../../sessions/errors.ts";
 import { GitError } from "../../sessions/git/git.ts";
-import { readTurnDuration, readTurnId, type TurnEnd, upToDateQuery } from "../../sessions/history/history.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
-import { stopTurn } from "../../sessions/runtime/stop-turns.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
-import { turnOutcome } from "../automations/turns/turn-outcome.ts";
-import { answerByPolicy, answerRequests } from "../turn-calls/request-policy.ts";
-import { addUsage } from "../turn-calls/turn-result.ts";
 import { type ComparisonParts, callFor } from "./comparison-parts.ts";
 import { lastingFailure } from "./job-failure.ts";
-import { ATTEMPT_JOB, type AttemptInput } from "./job-types.ts";
+import { runJobTurn } from "./job-turn.ts";
+import { ATTEMPT_JOB, type AttemptInput, TURN_JOB } from "./job-types.ts";
 import { attemptAt, updateAttempt } from "./progress.ts";
 import type { AttemptStep, ComparisonKey, StoredAttempt, StoredComparison } from "./stored-comparison.ts";
-
-/** An agent can wait for a person for days. After this time in ms, the job begins to wait again. */
-const TIME_LIMIT_MS = 21 * 86_400_000;
-
-/** Number of times that a turn is started if its agent exits with the gateway. */
-const MAX_TURN_STARTS = 3;
 
 /** Returns the job that forks an attempt, runs its turn, and reads its files. It skips what it has done before an interruption. */
 export function attemptJob(parts: ComparisonParts, forkAttempt: ForkAttempt): JobDefinition<AttemptInput> {
@@ -41,11 +29,8 @@ export function attemptJob(parts: ComparisonParts, forkAttempt: ForkAttempt): Jo
     return attempt?.fork === "done" ? workOnOwner({ ...input, sessionId: attempt.sessionId }, signal) : {};
   };
   return {
+    ...TURN_JOB,
     type: ATTEMPT_JOB,
-    timeLimit: TIME_LIMIT_MS,
-    waitsFor: "agents",
-    isChain: true,
-    removeWhenDone: true,
     async run(given, context) {
       const input = { ...given, tenantId: context.tenantId };
       const fields = await doStep(input, context.signal).catch(
@@ -145,60 +130,24 @@ interface AttemptTurn {
 
 type TurnFields = Pick<StoredAttempt, "state" | "error" | "usage" | "durationMs">;
 
-/** Runs the turn of a step to its end, and returns the fields that it changes. A repeated call waits for the same turn. */
-async function runAttemptTurn(parts: ComparisonParts, turn: AttemptTurn): Promise<TurnFields> {
-  const { comparisonId, round } = turn.input;
-  let { usage, durationMs = 0 } = turn.attempt;
-  for (let start = 1; ; start++) {
-    const end = await runTurnOnce(parts, turn, `${comparisonId}.${round}.${start}`);
-    if (end !== null) {
-      durationMs += await readTurnDuration(await upToDateQuery(parts.storage, end.sessionId), end);
-      if (end.usage !== undefined) usage = usage === undefined ? end.usage : addUsage(usage, end.usage);
-    }
-    const { outcome: state, error } = end === null ? ({ outcome: "stopped", error: null } as const) : turnOutcome(end);
-    const isInterrupted = error?.code === "GATEWAY_RESTARTED" || error?.code === "SHUTTING_DOWN";
-    if (!isInterrupted || start === MAX_TURN_STARTS)
-      return { state, durationMs, ...(usage && { usage }), ...(error && { error: error.message }) };
-  }
-}
-
-/** Returns null if the step was stopped before the turn began. */
-async function runTurnOnce(parts: ComparisonParts, turn: AttemptTurn, clientTurnId: string): Promise<TurnEnd | null> {
-  const { store, storage, sessions, logger } = parts;
-  const { call, input, task, attempt, signal } = turn;
-  const { session } = call;
-  const sessionId = session.record.id;
-  const policy = { permissions: task.permissions, questions: task.permissions === "ask" ? "ask" : "dismiss" } as const;
-  const isStopped = async () => attemptAt((await store.read(input))?.progress, input)?.step.isStopped === true;
-  // A session without events has no database yet.
-  let turnId = session.log.lastSeq === 0 ? undefined : await readTurnId(await upToDateQuery(storage, sessionId), clientTurnId);
-  const onChange = () => {
-    if (turnId === undefined) return;
-    answerRequests(call, turnId, policy);
-    const isWaiting = [...session.state.requests.values()].some((request) => answerByPolicy(request, policy) === null);
-    store
-      .change(input, (progress) => updateAttempt(progress, input, { state: isWaiting ? "waiting" : "running" }))
-      .catch((error: unknown) => logger.warn({ sessionId, error }, "storing the state of an attempt failed"));
-  };
-  const follower = new TurnFollower({ session, broadcaster: sessions.broadcaster, storage, onChange });
-  try {
-    if (turnId === undefined) {
-      if (await isStopped()) return null;
-      signal.throwIfAborted();
+/** Runs the turn of a step to its end, and returns the fields that it changes. */
+async function runAttemptTurn(parts: ComparisonParts, { call, input, task, attempt, signal }: AttemptTurn): Promise<TurnFields> {
+  const { store } = parts;
+  const { end: _end, ...fields } = await runJobTurn(parts, {
+    call,
+    id: `${input.comparisonId}.${input.round}`,
+    async prompt() {
       const attachments = attempt.step.kind === "task" ? await store.attachments(input) : [];
-      const prompt = { text: attempt.step.text ?? task.text, ...(attachments.length > 0 && { attachments }) };
       // The member may have lost their access while the fork was cloned.
-      await callFor(parts, input, attempt.step.requester, session);
-      ({ turnId } = await sessions.turns.acceptTurn({ type: "run_turn", sessionId, clientTurnId, whenBusy: "queue", ...prompt }, call));
-      call.replied();
-    }
-    onChange();
-    // A stop during the acceptance has found no turn.
-    if (await isStopped()) await stopTurn(session, turnId, call.membership.userId);
-    const end = await follower.end(turnId, true, signal);
-    if (end === null) throw sessionNotFound(sessionId);
-    return end;
-  } finally {
-    follower.close();
-  }
+      await callFor(parts, input, attempt.step.requester, call.session);
+      return { text: attempt.step.text ?? task.text, ...(attachments.length > 0 && { attachments }) };
+    },
+    permissions: task.permissions,
+    usage: attempt.usage,
+    isStopped: async () => attemptAt((await store.read(input))?.progress, input)?.step.isStopped === true,
+    onWaiting: (isWaiting) =>
+      store.change(input, (progress) => updateAttempt(progress, input, { state: isWaiting ? "waiting" : "running" })),
+    signal,
+  });
+  return { ...fields, durationMs: fields.durationMs + (attempt.durationMs ?? 0) };
 }

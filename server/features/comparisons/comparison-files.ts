@@ -7,7 +7,6 @@ import { changeTotals, type TreeChange } from "../../sessions/changes/tree-diff.
 import type { SessionOperation } from "../../sessions/directory/owner-calls.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
-import type { SessionRecord } from "../../sessions/session-record.ts";
 import { CheckpointDiff } from "./checkpoint-diff.ts";
 import type { ComparisonStore } from "./comparison-store.ts";
 import { attemptOf } from "./decisions.ts";
@@ -23,15 +22,13 @@ import { describeTestChanges, judgeFailure, writeFeedback } from "./verdicts/ver
 export interface ComparisonFilesOptions {
   readonly layout: Layout;
   readonly store: Pick<ComparisonStore, "output">;
-  readonly sessions: Pick<SessionParts, "git" | "records" | "catalogues" | "sandboxPolicy">;
+  readonly sessions: Pick<SessionParts, "git" | "records">;
   readonly runner: TestRunner;
   /** Calls `Checkpoints.copyFromFork` on the owner of a session. */
   readonly copyFromFork: SessionOperation<{ readonly forkId: string; readonly id: string; readonly head: string | null }, null>;
 }
 
 export type RunResult = Omit<StoredRun, "id" | "key"> & { readonly output: string };
-
-const DEFAULT_TIME_LIMIT_MS = 600_000;
 
 /** Reads, compares and tests the files of attempts. All methods can throw a GitError. */
 export class ComparisonFiles {
@@ -102,11 +99,11 @@ export class ComparisonFiles {
     { code, tests }: Cell,
     signal: AbortSignal,
   ): Promise<RunResult> {
-    const { runner } = this.#options;
+    const { runner, sessions } = this.#options;
     const { command, paths: testPaths, setupCommand, timeLimitMs } = progress.settings;
     if (command === null) throw new Error("A comparison without a test command has a cell.");
-    const session = await this.#rulesForRuns(tenantId, sessionId, progress);
-    const settings = { command, testPaths, setupCommand, timeLimitMs: timeLimitMs ?? DEFAULT_TIME_LIMIT_MS };
+    const session = await runner.rulesFor(tenantId, (await sessions.records.find(tenantId, sessionId)).record, progress.attempts);
+    const settings = { command, testPaths, setupCommand, timeLimitMs };
     const ended = await runner.run({ ...settings, tenantId, group: id, session, code, tests, signal });
     if (ended.status === "cancelled") throw new GatewayError("SHUTTING_DOWN", "The test run was interrupted.");
     const result = { ...ended, ...(ended.message !== undefined && { message: safeMessage(ended.message) }) };
@@ -144,25 +141,6 @@ export class ComparisonFiles {
   /** Removes the set-ups that the runs of a comparison have shared. */
   release(comparisonId: string): Promise<void> {
     return this.#options.runner.release(comparisonId);
-  }
-
-  /** Ends all test runs. */
-  close(): Promise<void> {
-    return this.#options.runner.close();
-  }
-
-  /** Returns the session whose rules apply to all runs. Without a sandbox, any of the agents must be able to run commands. */
-  async #rulesForRuns(tenantId: string, sessionId: string, { attempts }: Progress): Promise<SessionRecord> {
-    const { records, catalogues, sandboxPolicy } = this.#options.sessions;
-    const { record } = await records.find(tenantId, sessionId);
-    // Code that an agent has written in a sandbox must not run outside of one.
-    const isolated = [record, ...attempts].find(
-      (one) => sandboxPolicy.isolationOf(one.agentType, record.restrictions?.hosts) !== undefined,
-    );
-    if (isolated !== undefined) return { ...record, agentType: isolated.agentType };
-    const agents = await catalogues.of(tenantId);
-    const { agentType } = [record, ...attempts].find((one) => agents.runsCommands(one.agentType)) ?? record;
-    return { ...record, agentType };
   }
 
   async #changes(progress: Progress, from: string, to: string, part: "code" | "tests"): Promise<FileChange[]> {

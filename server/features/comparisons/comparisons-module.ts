@@ -4,11 +4,12 @@ import type { People } from "../../identity/people/people-module.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
 import type { repositoriesModule } from "../repositories/repositories-module.ts";
 import { attemptForks, attemptJob } from "./attempt-job.ts";
-import type { ComparisonFiles, ComparisonFilesOptions } from "./comparison-files.ts";
+import type { ComparisonFilesOptions } from "./comparison-files.ts";
 import { outdatedResults } from "./comparison-reader.ts";
 import { ComparisonStore } from "./comparison-store.ts";
 import { ComparisonTerms, type ComparisonTermsOptions } from "./comparison-terms.ts";
 import { ComparisonsOperations } from "./comparisons-operations.ts";
+import type { TestRunner } from "./runs/test-runner.ts";
 import { announceJob, attemptEnds, endJob } from "./session-jobs.ts";
 import { testJob } from "./test-job.ts";
 
@@ -29,24 +30,25 @@ export function comparisonsModule(context: ModuleContext, { sessions, files: { u
     await sessions.git.checkpoints.copyFromFork(request.tenantId, record, fork.record, request);
     return null;
   });
-  let loaded: Promise<ComparisonFiles> | undefined;
-  const files = () => {
-    loaded ??= Promise.all([import("./comparison-files.ts"), import("./runs/test-runner.ts")]).then(
-      ([{ ComparisonFiles }, { TestRunner }]) => {
-        const runner = new TestRunner(context, sessions, repositories);
-        return new ComparisonFiles({ layout: storage.layout, store, sessions, runner, copyFromFork });
-      },
-    );
+  let loaded: Promise<TestRunner> | undefined;
+  const runner = () => {
+    loaded ??= import("./runs/test-runner.ts").then(({ TestRunner }) => new TestRunner(context, sessions, repositories));
     return loaded;
+  };
+  const files = async () => {
+    const { ComparisonFiles } = await import("./comparison-files.ts");
+    return new ComparisonFiles({ layout: storage.layout, store, sessions, runner: await runner(), copyFromFork });
   };
   const parts = { store, storage, sessions, uploads, files, members: people.members, logger, now };
   const terms = new ComparisonTerms({ sessions, repositories: repositories.registry.store, settings });
   const [forkAttempt, endAttempts] = [attemptForks(parts), attemptEnds(parts)];
   return {
+    runner,
+    terms,
     operations: {
       comparisons: new ComparisonsOperations({ ...parts, terms, outdatedHint: outdatedResults(parts), forkAttempt, endAttempts }),
     },
     jobs: [attemptJob(parts, forkAttempt), testJob(parts), endJob(endAttempts), announceJob(parts)],
     stop: async () => (await loaded)?.close(),
-  } satisfies Module;
+  } satisfies Module & { runner: () => Promise<TestRunner>; terms: ComparisonTerms };
 }

@@ -3,17 +3,17 @@ import { type JobContext, LaterError } from "../../core/jobs/job.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { GitError } from "../../sessions/git/git.ts";
-import type { ComparisonParts } from "./comparison-parts.ts";
+import type { JobParts } from "./comparison-parts.ts";
 
 /** Fewer than other jobs get, because a person waits for the result. */
 const MAX_JOB_ATTEMPTS = 3;
 const RESTART_MS = 1000;
 
-/** Returns the failure to show in a comparison. @throws the error instead, if the job should run again */
+/** Returns the failure to show in a comparison or review. @throws the error instead, if the job should run again */
 export function lastingFailure(
   error: unknown,
   { job, tenantId, signal }: JobContext,
-  { logger, now }: Pick<ComparisonParts, "logger" | "now">,
+  { logger, now }: Pick<JobParts, "logger" | "now">,
 ): string {
   signal.throwIfAborted();
   const known = error instanceof GitError ? new GatewayError("CONFLICT", error.message) : error instanceof GatewayError ? error : null;

@@ -5,10 +5,8 @@ import { SerialQueue } from "../../core/util/queues.ts";
 import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
 import { openTurnsOf, stopTurn } from "../../sessions/runtime/stop-turns.ts";
 import { type ComparisonParts, callFor } from "./comparison-parts.ts";
-import { ANNOUNCE_JOB, type ComparisonInput, END_JOB, type EndInput } from "./job-types.ts";
+import { ANNOUNCE_JOB, type ComparisonInput, END_JOB, type EndInput, SHORT_JOB } from "./job-types.ts";
 import type { ComparisonKey } from "./stored-comparison.ts";
-
-const SHORT_JOB = { timeLimit: 120_000, waitsFor: "agents", removeWhenDone: true } as const;
 
 /** Applies a stop or a choice to the sessions of the attempts. */
 export type EndAttempts = (input: ComparisonKey & EndInput, signal?: AbortSignal) => Promise<void>;

@@ -9,6 +9,7 @@ import { parsedRecord } from "../../core/util/json.ts";
 import { isRecord } from "../../core/util/objects.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { LaunchSettingsSource, StartingSession } from "../../sessions/agent/launch-settings.ts";
+import { isUntrusted } from "../../sessions/session-kinds.ts";
 import { listFiles } from "../../sessions/sign-ins/sign-in-home.ts";
 import type { Credentials } from "./credentials.ts";
 import type { PersonalCredentials, PersonalSecrets } from "./personal-credentials.ts";
@@ -45,7 +46,7 @@ export function agentCredentials({ credentials, personal, signIns, claim, ...opt
     // An empty value replaces that of the entry.
     const environment: Record<string, string> = Object.fromEntries((own?.withheld ?? []).map((name) => [name, ""]));
     for (const name of [...catalogue.credentials(agentType), ...(own?.modelKeys ?? [])]) {
-      if (Object.hasOwn(environment, name)) continue;
+      if (Object.hasOwn(environment, name) || (isUntrusted(session) && !hasModelKey({ [name]: "" }))) continue;
       const value = await find(name);
       // The session whose conversations the agent deletes may have had a personal one.
       if (value === null && typeof starting.deletesIn === "object") continue;

@@ -50,7 +50,7 @@ export function defaultName(location: string): string {
 }
 
 /** Rejects settings that a kind of repository cannot use. @throws GatewayError INVALID_MESSAGE */
-export function checkSettings(kind: NewRepository["kind"], settings: Partial<Omit<RepositorySettings, "ownLogin">>): void {
+export function checkSettings(kind: NewRepository["kind"], settings: Partial<Omit<RepositorySettings, "ownLogin" | "autoReview">>): void {
   const { credential, copyFiles } = settings;
   const violation = textViolationOf(settings);
   if (violation !== undefined) throw invalidField(violation.path, violation.message);

@@ -12,7 +12,7 @@ import { baseRemotes } from "./deliveries/base-remotes.ts";
 import { CommitsOperations } from "./deliveries/commits-operations.ts";
 import { GitConventions } from "./deliveries/git-conventions.ts";
 import { DiscardsOperations } from "./discards/discards-operations.ts";
-import { DraftsOperations } from "./drafts/drafts-operations.ts";
+import { type DraftHooks, DraftsOperations } from "./drafts/drafts-operations.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { FoldersOperations } from "./folders/folders-operations.ts";
 import { deleteRulesOf, PermissionRules } from "./permission-rules/permission-rules.ts";
@@ -30,6 +30,7 @@ interface Needs {
   readonly parts: SessionParts;
   readonly integrations: Integrations;
   readonly credentials: { readonly store: Credentials };
+  readonly hooks: DraftHooks;
 }
 
 /** Serves the repositories of tenants, the clones of sessions, and the way back of their work. */
@@ -85,6 +86,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
         mirrors,
         removal,
         credentials,
+        catalogues: parts.catalogues,
         now,
         devMode: config.devMode,
       }),
@@ -94,7 +96,7 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
       sessionChanges: changes.operations,
       sessionCommits: commits,
       sessionDiscards: new DiscardsOperations(context.storage, parts.git),
-      sessionDrafts: new DraftsOperations({ ...context, diffs: changes.diffs, questions }),
+      sessionDrafts: new DraftsOperations({ ...context, diffs: changes.diffs, questions, hooks: needs.hooks }),
       sessionBranch: new BranchOperations({ ...context, ...parts, remotes, mirrors, branches, conventions, diffs: changes.diffs }),
       sessionBranchNames: names,
       ...pullRequests.operations,

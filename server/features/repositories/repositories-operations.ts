@@ -2,13 +2,15 @@ import { randomUUID } from "node:crypto";
 import { lstat } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type * as rest from "../../../generated/gateway/operations.ts";
-import type { Repository, RepositoryPatch } from "../../../generated/gateway/types.ts";
+import type { AutoReview, Repository, RepositoryPatch } from "../../../generated/gateway/types.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
+import type { Catalogues } from "../../agents/catalogue.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import type { Call } from "../../core/request/call.ts";
 import { hashVersion } from "../../core/request/etag.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { checkFields } from "../../core/request/known-fields.ts";
 import { listed, pageByKey, pageNewestFirst } from "../../core/request/paging.ts";
 import { checkPreconditions, created, found, rejectFixedFields, retryOnConflict, versioned } from "../../core/request/resource.ts";
 import { isoTime } from "../../core/util/text.ts";
@@ -37,6 +39,7 @@ export interface RepositoriesOptions extends Pick<ModuleContext, "now"> {
   readonly mirrors: Mirrors;
   readonly removal: Pick<MirrorRemoval, "removeUnused">;
   readonly credentials: Pick<Credentials, "find">;
+  readonly catalogues: Catalogues;
   readonly devMode: boolean;
 }
 
@@ -70,6 +73,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
       name: body.name ?? defaultName(location),
       credential,
       ownLogin: null,
+      autoReview: null,
       ...storedCloneSettings(body),
       reviewedSetups: null,
     };
@@ -99,15 +103,16 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
       const old = await this.#find(repositoryId, call);
       checkPreconditions(preconditions, old.version, "repository");
       rejectFixedFields(body, old, { kind: "Remove the repository, and register it again." });
-      const { name = old.name, location: given = old.location, credential = old.credential } = body;
+      const { name = old.name, location: given = old.location, credential = old.credential, autoReview = old.autoReview } = body;
       const location = given === old.location ? given : await registration.locationOf(tenantId, { kind: old.kind, location: given });
       const isMoved = location !== old.location;
       // A credential that the repository keeps counts as named, because the new location receives it.
       await this.#check(old.kind, isMoved ? { ...body, credential } : body, call);
+      if (body.autoReview) await this.#checkAutoReview(tenantId, body.autoReview);
       const kept = isMoved ? null : old.ownLogin;
       const ownLogin = body.ownLogin === undefined ? kept : await this.#ownLogin(old.kind, location, body.ownLogin, call);
       const reviewedSetups = withReview(old, body.reviewedSetup);
-      const settings = { name, location, credential, ownLogin, ...storedCloneSettings({ ...old, ...body }), reviewedSetups };
+      const settings = { name, location, credential, ownLogin, autoReview, ...storedCloneSettings({ ...old, ...body }), reviewedSetups };
       const repository = { ...old, ...settings, version: old.version + 1 };
       if (isMoved) expectUnregistered(repository, await store.all(tenantId));
       await store.update(tenantId, old, settings, call.actor);
@@ -182,6 +187,14 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
     if ((await this.#options.credentials.find(membership.tenantId, credential)) !== null) return;
     const details = [{ path: "/credential", message: "must be a credential of the tenant" }];
     throw new GatewayError("NOT_FOUND", `The credential ${credential} does not exist. Store it first.`, { details });
+  }
+
+  /** @throws GatewayError AGENT_NOT_FOUND, INVALID_MESSAGE */
+  async #checkAutoReview(tenantId: string, autoReview: AutoReview): Promise<void> {
+    checkFields(autoReview, { agentType: true, maxRounds: true, maxCost: true }, "/autoReview");
+    const agents = await this.#options.catalogues.of(tenantId);
+    agents.check(autoReview.agentType);
+    if (autoReview.maxCost !== undefined) agents.checkPrice(autoReview.agentType, "/autoReview/maxCost");
   }
 
   /** @throws GatewayError FORBIDDEN, INVALID_MESSAGE */
@@ -265,6 +278,7 @@ function toView(repository: RepositoryFields, status: MirrorStatus): Repository 
     ...(credential !== null && { credential }),
     ...(ownLogin && { ownLogin: ownLogin.location }),
     ...presentCloneSettings(repository),
+    ...(repository.autoReview && { autoReview: repository.autoReview }),
     ...status,
     createdBy,
     createdAt: isoTime(createdAt),

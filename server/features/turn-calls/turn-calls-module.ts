@@ -17,9 +17,10 @@ export function turnCallsModule({ storage, now }: ModuleContext, needs: Needs) {
   const calls = new RunningCalls(owners, needs.people.access);
   broadcaster.onRestriction((restriction) => calls.restrict(restriction));
   return {
+    checker,
     operations: { turns: new TurnsOperations({ sessions, turns, directory, broadcaster, storage, checker, calls, now }) },
     stopTenant: (tenantId) => calls.stopTenant(tenantId),
     stop: () => calls.stop(),
     close: () => checker.close(),
-  } satisfies Module;
+  } satisfies Module & { checker: OutputChecker };
 }

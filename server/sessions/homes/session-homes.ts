@@ -34,6 +34,7 @@ import { isWithin } from "../../files/workspace/workspace-path.ts";
 import type { LaunchSettingsSource, StartingSession } from "../agent/launch-settings.ts";
 import { removeScratchSessions } from "../agent/scratch-sessions.ts";
 import type { SessionDirectory } from "../directory/session-directory.ts";
+import { isUntrusted } from "../session-kinds.ts";
 import { prepareHome, prepareHomeForTerminal } from "./prepare-home.ts";
 
 export interface SessionHomesOptions extends Pick<ModuleContext, "logger" | "now"> {
@@ -202,12 +203,13 @@ export class SessionHomes {
     if (earlier.isolation === undefined || !this.#isDeveloper(starting, earlier)) return NO_MIRRORS;
     const { env } = this.#options;
     const ofEntry = entry.runtime === "acp" ? entry.env : {};
-    return findPackageMirrors(
+    const mirrors = await findPackageMirrors(
       this.#gatewayHome,
       env,
       { ...minimalEnvironment(env), ...ofEntry, ...earlier.environment },
       earlier.isolation,
     );
+    return mirrors.secrets.length > 0 && isUntrusted(starting.session) ? NO_MIRRORS : mirrors;
   }
 
   #inherits(entry: AgentConfig, isRequired: boolean): boolean {
@@ -264,7 +266,8 @@ export class SessionHomes {
     if (entry.runtime !== "acp" || deletesIn !== undefined || tenantLimits !== undefined) return NO_SETUP;
     const { env } = this.#options;
     const [named, inherits] = [{ ...this.#own(entry), ...namedFolders(entry, env) }, this.#inherits(entry, isolation?.isRequired === true)];
-    const personal = this.#isDeveloper(starting, earlier) ? { folder: projectFolder(starting, earlier) } : undefined;
+    const personal =
+      this.#isDeveloper(starting, earlier) && !isUntrusted(starting.session) ? { folder: projectFolder(starting, earlier) } : undefined;
     return findUserSetup({ ...places, personal, entry, workspace, named, inherits, gatewayHome: this.#gatewayHome, isolation, env });
   }
 

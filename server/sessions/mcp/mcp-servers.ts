@@ -22,6 +22,7 @@ import { checkServerFields } from "../../core/request/known-fields.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { LaunchSettingsSource } from "../agent/launch-settings.ts";
+import { isUntrusted } from "../session-kinds.ts";
 import { deleteServer, type McpOwner, type McpServerStore, putServer, type SealedServer, TENANT } from "./mcp-server-store.ts";
 import type { TenantMcpServers } from "./tenant-mcp-servers.ts";
 
@@ -59,8 +60,9 @@ export class McpServers {
     this.#options = options;
   }
 
-  readonly provide: LaunchSettingsSource = async ({ tenantId, session: { id: sessionId, agentType }, isTerminal }) => {
-    if (isTerminal) return {};
+  readonly provide: LaunchSettingsSource = async ({ tenantId, session, isTerminal }) => {
+    if (isTerminal || isUntrusted(session)) return {};
+    const { id: sessionId, agentType } = session;
     const found = await this.#find(tenantId, { agentType, sessionId });
     const opened = await Promise.all(found.map(async ({ view, open }) => ({ name: view.name, ...(await open()) })));
     const mcpServers = opened.map(({ name, config }) => toAcpServer(name, config));

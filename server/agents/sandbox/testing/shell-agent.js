@@ -6,6 +6,8 @@ import { createInterface } from "node:readline";
 /** With `LOADS_SESSION`, the first prompt after a restart does not begin with the earlier conversation. */
 const abilities = process.env.LOADS_SESSION ? { agentCapabilities: { loadSession: true } } : {};
 const RESULTS = { initialize: { protocolVersion: 1, ...abilities }, "session/new": { sessionId: "only" }, "session/load": {} };
+/** Runs instead of each prompt, which it gets as `PROMPT`. */
+const { SCRIPT } = process.env;
 const waiting = new Map();
 let isCancelled = false;
 let cancel = () => undefined;
@@ -20,8 +22,9 @@ function ask(method, params) {
 
 async function run(text) {
   if (!text.startsWith("terminal ")) {
+    const env = { ...process.env, ...(SCRIPT && { PROMPT: text }) };
     // A prompt in prose can happen to start a program that reads its input.
-    return new Promise((resolve) => exec(text, (_, stdout, stderr) => resolve(stdout + stderr)).stdin.end());
+    return new Promise((resolve) => exec(SCRIPT ?? text, { env }, (_, stdout, stderr) => resolve(stdout + stderr)).stdin.end());
   }
   const terminal = await ask("terminal/create", { command: text.slice("terminal ".length) });
   await ask("terminal/wait_for_exit", terminal);

@@ -47,3 +47,18 @@ export const ATTEMPT_ACCESS_COLUMNS = inByteOrder(`
     ON CONFLICT (tenant_id, id) DO UPDATE SET created_by = excluded.created_by;
     RETURN NULL;
   END $$;`);
+
+/** Reviews, as in version 30 of a registry. */
+export const REVIEW_TABLE = `${inByteOrder(`
+  CREATE TABLE registry_reviews (
+    number bigint, id text NOT NULL, session_id text NOT NULL, reviewer_session_id text, state text NOT NULL, step bigint NOT NULL,
+    version bigint NOT NULL, document text NOT NULL, ${TENANT},
+    PRIMARY KEY (tenant_id, number), UNIQUE (tenant_id, id)
+  );
+  CREATE INDEX reviews_by_session ON registry_reviews (tenant_id, session_id, number);
+  ${scopedToTenant("reviews", "number")}
+
+  ALTER TABLE registry_repositories ADD auto_review text;
+  ${tenantView("repositories")}`)}
+  ${firstStatistics("relname = 'registry_reviews'")}
+  ALTER TABLE registry_reviews ADD FOREIGN KEY (tenant_id, session_id) REFERENCES registry_sessions (tenant_id, id) ON DELETE CASCADE;`;

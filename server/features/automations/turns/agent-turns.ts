@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import type { AutomationReport, SourceReference } from "../../../../generated/gateway/types.ts";
 import { LaterError } from "../../../core/jobs/job.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { requirePermission } from "../../../core/request/authorize.ts";
@@ -33,11 +34,20 @@ export interface AgentTurn extends LocalTurn {
     readonly name: string;
     readonly agentType: string | undefined;
     readonly projectId: string | undefined;
+    /** Replaces the repository of the project. */
+    readonly source?: SourceReference;
     readonly metadata: Readonly<Record<string, unknown>>;
   };
   /** Returns the statements that store the ID of a new session. They are committed together with it, so that a repeated call can continue it. */
   readonly onCreated: (session: SessionRecord) => Statement[];
 }
+
+/** Has the changes of a session reviewed, with the prompt of a turn as their task. Returns the findings as text. Throws like `AgentTurns.run`. */
+export type ReviewRun = (
+  sessionId: string,
+  turn: LocalTurn,
+  report: AutomationReport,
+) => Promise<Omit<AgentTurnResult, "sessionId" | "turnId">>;
 
 /** Number of times that a turn is started if the gateway is restarted while it runs. */
 const MAX_TURN_STARTS = 3;
@@ -73,6 +83,11 @@ export class AgentTurns {
     }
   }
 
+  /** Returns the session in which `run` would run a turn, and creates it if necessary. */
+  async open(turn: AgentTurn): Promise<string> {
+    return (await this.#known(turn)) ?? this.#create(turn);
+  }
+
   #runOnce(sessionId: string, turn: AgentTurn): Promise<AgentTurnResult> {
     return this.#options.owners.reach(
       { tenantId: turn.owner.tenantId, sessionId },
@@ -92,7 +107,7 @@ export class AgentTurns {
   async #create({ owner, newSession, terms, onCreated, correlationId }: AgentTurn): Promise<string> {
     const { sessions, logger } = this.#options;
     requirePermission(owner, "session:create");
-    const { name, projectId, metadata } = newSession;
+    const { name, projectId, metadata, source } = newSession;
     const agentType = newSession.agentType ?? (await sessions.defaultAgent(owner.tenantId, projectId));
     const message = {
       type: "create_session",
@@ -102,6 +117,7 @@ export class AgentTurns {
       // Runs and rooms show the answers to the tenant.
       visibility: "tenant",
       ...(terms && { settings: terms.settings }),
+      ...(source && { source }),
       ...(projectId === undefined ? {} : { projectId }),
     } as const;
     const call = Call.forMember<SessionRuntime, Subscriber>({ membership: owner, session: null, correlationId, logger: () => logger });

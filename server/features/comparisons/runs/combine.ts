@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { yieldIfBusy } from "../../../core/util/time-slice.ts";
 import { changedPaths, type TreeChange, type TreeFile } from "../../../sessions/changes/tree-diff.ts";
-import { overlayTree } from "../../../sessions/changes/trees.ts";
+import { type IndexEntry, overlayTree } from "../../../sessions/changes/trees.ts";
 import { absentPaths, type Checkpoint, encodeCheckpoint, encodeCommit } from "../../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import type { Git } from "../../../sessions/git/git.ts";
@@ -22,7 +22,7 @@ export async function combine(
   { git, path: folder }: CheckpointStore,
   code: Checkpoint,
   tests: Checkpoint,
-  { testPaths, command }: Pick<TestRunRequest, "testPaths" | "command">,
+  { testPaths, command, added }: Pick<TestRunRequest, "testPaths" | "command" | "added">,
 ): Promise<Combination> {
   const isTest = testPathMatcher(testPaths ?? undefined);
   const [files, settings, doubtful]: [TreeChange[], TreeChange[], string[]] = [[], [], []];
@@ -36,7 +36,9 @@ export async function combine(
       if (after !== null) settings.push({ ...change, after });
     }
   }
-  const entries = [...files, ...settings];
+  const entries: IndexEntry[] = [...files, ...settings];
+  if (added)
+    entries.push({ bytes: Buffer.from(added.path), after: { mode: added.mode, id: await writeObject(git, "blob", added.source) } });
   const tree = entries.length === 0 ? code.tree : await overlayTree(git, join(folder, "combined"), code.tree, entries);
   // Git LFS writes the files of HEAD.
   const head = encodeCommit(tree, code.head === null ? [] : [code.head], "Test run");

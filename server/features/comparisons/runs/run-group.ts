@@ -17,10 +17,11 @@ import type { StoredCheckpoint, TestRunRequest, TestRunResult } from "./test-run
 
 /** Maximum number of set-ups that wait for further runs. */
 const MAX_IDLE = 3;
+const DEFAULT_TIME_LIMIT_MS = 600_000;
 /** Exit codes by which a shell reports that it cannot run or find a program. */
 const NOT_STARTED = [126, 127];
 
-/** The runs of one comparison on this gateway. They share a store for their combined checkpoints, and their set-ups. */
+/** The runs of one comparison or review on this gateway. They share a store for their combined checkpoints, and their set-ups. */
 export class RunGroup {
   readonly #services: RunServices;
   readonly #name: string;
@@ -83,7 +84,8 @@ export class RunGroup {
     return CheckpointStore.open(resolve(layout.checkpoints(id)), await existingMirror(layout, tenantId, session));
   }
 
-  async #fetch(store: CheckpointStore, { sessionId, checkpoint: id }: StoredCheckpoint): Promise<Checkpoint> {
+  async #fetch(store: CheckpointStore, { sessionId, checkpoint: id, tree }: StoredCheckpoint): Promise<Checkpoint> {
+    if (tree !== undefined) return { ...(await this.#fetch(store, { sessionId, checkpoint: id })), tree, skipped: [] };
     const known = this.#checkpoints.get(id);
     if (known !== undefined) return known;
     const source = await CheckpointStore.open(resolve(this.#services.layout.checkpoints(sessionId)), null).catch(nullIfAbsent);
@@ -132,7 +134,13 @@ async function setUp(workspace: RunWorkspace, { setupCommand: command, signal }:
 async function runTests(workspace: RunWorkspace, { command, timeLimitMs, signal }: TestRunRequest): Promise<TestRunResult> {
   signal.throwIfAborted();
   const [output, startedAt] = [new SetupOutput(), performance.now()];
-  const { exitCode, isLate, ...explained } = await workspace.run({ name: "test", command, timeLimitMs, output, signal });
+  const { exitCode, isLate, ...explained } = await workspace.run({
+    name: "test",
+    command,
+    timeLimitMs: timeLimitMs ?? DEFAULT_TIME_LIMIT_MS,
+    output,
+    signal,
+  });
   const ran = { ...explained, durationMs: Math.round(performance.now() - startedAt), ...(await outputFields(workspace, output)) };
   if (exitCode === null) return { ...ran, status: isLate ? "timed_out" : "error" };
   if (!NOT_STARTED.includes(exitCode)) return { ...ran, exitCode, status: exitCode === 0 ? "passed" : "failed" };

@@ -4,22 +4,33 @@ import type { SessionRecord } from "../../../sessions/session-record.ts";
 export interface StoredCheckpoint {
   readonly sessionId: string;
   readonly checkpoint: string;
+  /** Another tree of that store, which replaces the checkpoint's files. */
+  readonly tree?: string;
+}
+
+export interface TestFile {
+  readonly path: string;
+  readonly source: string;
+  /** As in a git tree. */
+  readonly mode: string;
 }
 
 export interface TestRunRequest {
   readonly tenantId: string;
-  /** Only runs of one group share set-ups. Use the ID of the comparison. */
+  /** Only runs of one group share set-ups. Use the ID of the comparison or review. */
   readonly group: string;
   /** The session whose repository and sandbox rules apply. Any gateway may own it. */
   readonly session: Readonly<SessionRecord>;
   readonly code: StoredCheckpoint;
   readonly tests: StoredCheckpoint;
+  /** A file that is added to the tests. */
+  readonly added?: TestFile | undefined;
   /** Null for the default patterns. */
   readonly testPaths: readonly string[] | null;
   readonly setupCommand: string | null;
   readonly command: string;
-  /** Limit of the test command. The set-up command has its own. */
-  readonly timeLimitMs: number;
+  /** Limit of the test command; null for the default. The set-up command has its own. */
+  readonly timeLimitMs: number | null;
   readonly signal: AbortSignal;
 }
 

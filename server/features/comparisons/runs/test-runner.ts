@@ -5,6 +5,7 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
+import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { RunGroup } from "./run-group.ts";
 import type { RunServices } from "./run-workspace.ts";
 import type { TestRunRequest, TestRunResult } from "./test-run.ts";
@@ -47,6 +48,16 @@ export class TestRunner {
     this.#services = { layout: storage.layout, git, launchSettings, catalogues, filler, repositories, logger };
     this.#policy = sandboxPolicy;
     this.#isDevelopment = config.devMode;
+  }
+
+  /** Returns the session whose rules apply to runs of its code and that of other agents. Without a sandbox, one of them must run commands. */
+  async rulesFor(tenantId: string, record: SessionRecord, others: readonly Pick<SessionRecord, "agentType">[]): Promise<SessionRecord> {
+    const authors = [record, ...others];
+    // Code that an agent has written in a sandbox must not run outside of one.
+    const isolated = authors.find((one) => this.#policy.isolationOf(one.agentType, record.restrictions?.hosts) !== undefined);
+    const agents = await this.#services.catalogues.of(tenantId);
+    const { agentType } = isolated ?? authors.find((one) => agents.runsCommands(one.agentType)) ?? record;
+    return { ...record, agentType };
   }
 
   /** Resolves when all processes of the run have ended. Never rejects. The caller bounds the number of concurrent runs. */

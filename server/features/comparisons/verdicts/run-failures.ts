@@ -51,7 +51,7 @@ const FAILURE =
 /** An assertion that caught another error than it expected. The following lines quote that error. */
 const WRONG_ERROR = /^AssertionError.*(?:error is expected to be|did not match the regular|to throw error|error to be instance of)/;
 /** A thrown error. Tests that pass may log one, so it counts only if the runner does not give each failure a heading. */
-const THROWN = /^[\w.]*(?:Error|Exception)(?: \[\w+\])?(?::|$)/;
+export const THROWN = /^[\w.]*(?:Error|Exception)(?: \[\w+\])?(?::|$)/;
 
 /** Returns the references that a run could not resolve, or none if it also failed for another reason. */
 export function missingReferences(output: string): MissingReference[] {
@@ -61,7 +61,7 @@ export function missingReferences(output: string): MissingReference[] {
   let hasThrown = false;
   const hasCrashedFile = output.includes("'test failed'");
   for (const [index, whole] of withoutEscapes(output).split("\n").entries()) {
-    const line = whole.trim().slice(0, MAX_LINE_LENGTH).replace(PREFIX, "");
+    const line = messageOf(whole);
     if (line === "" || IGNORED.test(line)) continue;
     const isHeading = HEADING.test(line) || WRONG_ERROR.test(line);
     if (isHeading) {
@@ -81,7 +81,12 @@ export function missingReferences(output: string): MissingReference[] {
   return isExplained && failures <= references.length ? references : [];
 }
 
-function referencesIn(line: string): MissingReference[] {
+/** Returns a line of output without indentation and the prefix of its runner. */
+export function messageOf(line: string): string {
+  return line.trim().slice(0, MAX_LINE_LENGTH).replace(PREFIX, "");
+}
+
+export function referencesIn(line: string): MissingReference[] {
   if (RUST_IMPORTS.test(line)) return (line.match(/\b\w+(?=`)/g) ?? []).map((text) => ({ kind: "name", text }));
   const find = (kind: MissingReference["kind"], patterns: readonly RegExp[]): MissingReference[] =>
     patterns.flatMap((pattern) => pattern.exec(line)?.[1] ?? []).map((text) => ({ kind, text }));

@@ -1,6 +1,7 @@
 import type { TestChange, TestRun } from "../../../../generated/gateway/types.ts";
 import { TaskPool } from "../../../core/threads/task-pool.ts";
 import { TaskLimitError } from "../../../core/threads/task-protocol.ts";
+import type { AddedTest, AddedTestResult } from "./added-test.ts";
 import type { FeedbackFailure } from "./feedback-prompt.ts";
 import type { FileChange } from "./file-change.ts";
 import type { FailedRun } from "./missing-names.ts";
@@ -9,6 +10,7 @@ import type { FailedRun } from "./missing-names.ts";
 export interface VerdictTasks {
   testChanges: { request: readonly FileChange[]; result: TestChange[] };
   missingNames: { request: FailedRun; result: string[] };
+  judgeAddedTest: { request: AddedTest; result: AddedTestResult };
   feedbackPrompt: { request: { command: string; failures: readonly FeedbackFailure[] }; result: string };
 }
 
@@ -31,6 +33,11 @@ export async function judgeFailure(
   if (names.length === 0) return { status: "failed" };
   if (!run.outputTruncated) return { status: "incompatible", missingNames: names };
   return { status: "failed", message: "The tests use names that this code lacks. The output is too long to rule out other failures." };
+}
+
+/** Runs `judgeAddedTest`. */
+export function judgeTest(tenantId: string, test: AddedTest): Promise<AddedTestResult> {
+  return POOL.run(tenantId, "judgeAddedTest", test);
 }
 
 /** Runs `feedbackPrompt`. */

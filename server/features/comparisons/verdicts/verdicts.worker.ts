@@ -1,7 +1,13 @@
 import { serveTasks } from "../../../core/threads/serve-tasks.ts";
+import { judgeAddedTest } from "./added-test.ts";
 import { feedbackPrompt } from "./feedback-prompt.ts";
 import { missingNames } from "./missing-names.ts";
 import { testChanges } from "./test-changes.ts";
 import type { VerdictTasks } from "./verdict-tasks.ts";
 
-serveTasks<VerdictTasks>({ missingNames, testChanges, feedbackPrompt: ({ command, failures }) => feedbackPrompt(command, failures) });
+serveTasks<VerdictTasks>({
+  missingNames,
+  judgeAddedTest,
+  testChanges,
+  feedbackPrompt: ({ command, failures }) => feedbackPrompt(command, failures),
+});

@@ -41,6 +41,8 @@ export const automations: ArchivePart<"automations"> = {
       if ((await store.read(tenantId, id)) !== null) return null;
       // The validator has filled in the defaults.
       const { name, webhookSecret: _secret, ...definition } = item.definition as ArchivedAutomation["definition"] & Definition;
+      const { review } = definition;
+      if (review) review.repositoryId = context.repositoryIds.get(canonicalId(review.repositoryId)) ?? review.repositoryId;
       const problem = await reasonToPause(item, definition, context);
       if (++count > LIMITS.automations) throw new TransferError(`The tenant has ${LIMITS.automations} automations already.`);
       const hasWebhook = definition.triggers.some(({ type }) => type === "webhook");

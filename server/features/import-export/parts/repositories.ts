@@ -19,7 +19,16 @@ export const repositories: ArchivePart<"repositories"> = {
         const message = `The repository "${name}" is exported without its credential ${credential}. Choose it again after an import.`;
         tally.warn({ entry: listEntry("repositories") }, message);
       }
-      return { id, kind, location, name, ...presentCloneSettings(settings), createdBy, createdAt: isoTime(createdAt) };
+      return {
+        id,
+        kind,
+        location,
+        name,
+        ...presentCloneSettings(settings),
+        ...(settings.autoReview && { autoReview: settings.autoReview }),
+        createdBy,
+        createdAt: isoTime(createdAt),
+      };
     });
   },
 
@@ -43,6 +52,7 @@ export const repositories: ArchivePart<"repositories"> = {
         name: item.name ?? defaultName(location),
         credential: null,
         ownLogin: null,
+        autoReview: item.autoReview ?? null,
         ...storedCloneSettings(item),
         reviewedSetups: null,
       };

@@ -12,6 +12,7 @@ import type { SessionKey } from "../../../sessions/directory/owner-calls.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import { existingMirror } from "../../../sessions/git/session-base.ts";
 import type { BranchNaming } from "../../../sessions/git/session-branch.ts";
+import { isUntrusted } from "../../../sessions/session-kinds.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { SessionRepositories } from "../../../sessions/session-repositories.ts";
 import { sessionsUsingRepository } from "../../../sessions/session-store.ts";
@@ -147,7 +148,7 @@ export class SessionClones implements SessionRepositories {
 
   /** Names the folder that the session's clone is from, while its repository is registered. */
   readonly provideFolder: LaunchSettingsSource = async ({ tenantId, session }) => {
-    if (session.source === null) return {};
+    if (session.source === null || isUntrusted(session)) return {};
     const remote = await this.#options.remotes
       .ofSession(tenantId, session)
       .catch((error: unknown) => (error instanceof GatewayError ? null : Promise.reject(error)));
@@ -194,12 +195,13 @@ export class SessionClones implements SessionRepositories {
     return { ...home, path, mounts: [...(home?.mounts ?? []), mount] };
   }
 
-  /** Returns null if the remote is no longer available. Agents can work without it. */
+  /** Returns null if the remote is no longer available, or the session must not reach it. Agents can work without it. */
   async #access(
     tenantId: string,
     session: Pick<SessionRecord, "id" | "source" | "repository" | "restrictions">,
   ): Promise<RemoteAccess | null> {
     const { remotes, gitAccess, storage } = this.#options;
+    if (isUntrusted(session)) return null;
     try {
       const remote = await remotes.ofSession(tenantId, session);
       const cloned = remote?.isOwn ? await clonedServers(resolve(storage.layout.workspace(session.id))) : [];

@@ -12,6 +12,7 @@ import type { GitPlace, GitSandboxes } from "../../../sessions/git/git-sandboxes
 import { readHead } from "../../../sessions/git/read-head.ts";
 import { sessionBase } from "../../../sessions/git/session-base.ts";
 import type { CleanCheckout } from "../../../sessions/git/take-checkpoint.ts";
+import { isUntrusted } from "../../../sessions/session-kinds.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { omittedServers } from "../folders/folder-servers.ts";
 import { type Author, folderAuthor } from "../folders/user-git.ts";
@@ -142,7 +143,7 @@ export class WorkspaceFiller {
           const setup = remote && (await prepareSetup(root, folder, saved, commit));
           // First, because the message of a clone is short.
           notes.unshift(...(setup?.notes ?? []));
-          if (folder === null) return;
+          if (folder === null || isUntrusted(session)) return;
           notes.push(...(await copyFiles(folder, remote?.copyFiles ?? [], root, limited, setup?.standIn)));
           if (this.#options.isDevelopment) notes.push(...(await copyAgentFiles(folder, root, limited)));
           if (this.#options.isDevelopment) notes.push(...(await copyConventions(folder, { root, workspace, isIsolated, signal: limited })));

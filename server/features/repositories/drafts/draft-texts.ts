@@ -81,7 +81,7 @@ function conversationText(conversation: Work["conversation"]): string {
   return [first, ...others.slice(start + 1)].join("\n\n");
 }
 
-function fileLines(files: readonly ChangedFile[], max: number): string {
+export function fileLines(files: readonly ChangedFile[], max: number): string {
   const lines = files.slice(0, max).map(({ path, change, additions, deletions, binary }) => {
     const counts = binary ? "" : ` +${additions} −${deletions}`;
     return `- \`${path}\`${counts}${change === "modified" ? "" : ` (${change})`}`;

@@ -2,12 +2,14 @@ import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type * as rest from "../../../../generated/gateway/operations.ts";
+import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { ChangedFile, Draft, NewDraft } from "../../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { reportStep } from "../../../core/request/progress.ts";
 import { replaceFile } from "../../../core/util/durable-files.ts";
 import { SerialQueue } from "../../../core/util/queues.ts";
+import { shortened } from "../../../core/util/text.ts";
 import { normalizePath } from "../../../files/workspace/workspace-path.ts";
 import type { SideQuestions } from "../../../sessions/api/background/side-questions.ts";
 import { type Diff, type Diffs, reportingGitErrors } from "../../../sessions/changes/diffs.ts";
@@ -34,9 +36,16 @@ interface KeptDraft {
   readonly answer: string;
 }
 
+/** Calls to the module of reviews. */
+export interface DraftHooks {
+  /** Returns a section with the findings of a session; empty if there are none. */
+  readonly describeReviews: (call: SessionCall) => Promise<string>;
+}
+
 interface Options extends Pick<ModuleContext, "storage" | "logger"> {
   readonly diffs: Pick<Diffs, "ofBranch" | "personalFiles">;
   readonly questions: Pick<SideQuestions, "ask">;
+  readonly hooks: DraftHooks;
 }
 
 /** REST operation that drafts the texts of a commit and of a pull request. */
@@ -53,7 +62,9 @@ export class DraftsOperations implements rest.SessionDraftsOperations<SessionCal
 
   async create({ body }: rest.SessionDraftsCreateInput, call: SessionCall) {
     reportStep("Drafting");
-    return { status: 200, body: await reportingGitErrors(() => this.#draft(body, call)) } as const;
+    const draft = await reportingGitErrors(() => this.#draft(body, call));
+    const description = `${draft.body}\n\n${await this.#options.hooks.describeReviews(call)}`.trim();
+    return { status: 200, body: { ...draft, body: shortened(description, SCALARS.GithubText.maxLength) } } as const;
   }
 
   async #draft({ plain, paths }: NewDraft, call: SessionCall): Promise<Draft> {

@@ -11,9 +11,10 @@ import { listed, pageNewestFirst } from "../../../core/request/paging.ts";
 import { type Columns, fromRows, toSql } from "../../../core/storage/columns.ts";
 import { byUser, eventEntry, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { Statement } from "../../../core/storage/requests.ts";
-import { isRecord, omitUndefined } from "../../../core/util/objects.ts";
+import { omitUndefined } from "../../../core/util/objects.ts";
 import { transactAsMember } from "../../../identity/people/members/holdings.ts";
 import type { StandingApprovals } from "../../../sessions/approvers.ts";
+import { isUnattended } from "../../../sessions/session-kinds.ts";
 import { type SessionRecord, workspaceOf } from "../../../sessions/session-record.ts";
 import { allows, type Grant, grantsOf } from "./grants.ts";
 
@@ -138,9 +139,9 @@ export function deleteRulesIn(repositoryId: string): Statement {
 }
 
 /** Returns null for a session without a clone, and for one whose prompts can be text of strangers in a member's name. */
-function targetOf({ source, repository, agentType, metadata, restrictions, inPlaceFolder }: SessionRecord): RuleTarget | null {
-  const isConversation = Object.values(metadata).some((value) => isRecord(value) && "thread" in value);
-  if (inPlaceFolder !== null || restrictions !== null || "automation" in metadata || "room" in metadata || isConversation) return null;
+function targetOf(record: SessionRecord): RuleTarget | null {
+  const { source, repository, agentType, restrictions, inPlaceFolder } = record;
+  if (inPlaceFolder !== null || restrictions !== null || isUnattended(record)) return null;
   if (source !== null) return { repositoryId: source.repositoryId, repositoryName: source.name, agentType };
   return repository && { repositoryId: null, repositoryName: `${repository.owner}/${repository.name}`.toLowerCase(), agentType };
 }

@@ -23,6 +23,7 @@ import { isReservedFor } from "../../../sessions/git/session-branch.ts";
 import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionGit } from "../../../sessions/session-git.ts";
+import { isReviewer } from "../../../sessions/session-kinds.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { type FolderServer, folderServers } from "../folders/folder-servers.ts";
 import type { ProgramPush } from "../remotes/proxy/folder-relay.ts";
@@ -332,6 +333,8 @@ export class PullRequests {
     target: Pick<PushRequest, "preferred" | "base" | "baseUrl" | "to">,
   ): Promise<PushReceipt> {
     const { session, membership } = call;
+    if (isReviewer(session.record))
+      throw new GatewayError("INVALID_STATE", "The copy of a reviewer cannot be pushed. Send its findings to the author.");
     const signal = call.isAutomatic ? new AbortController().signal : call.http.closed;
     const { commit, branch, previous } = await this.#options.pusher.push({
       ...given,

@@ -29,7 +29,7 @@ type GitHolder = BranchHolder & Pick<SessionRecord, "restrictions">;
 const FOLDER_SERVER = "http://folder.invalid";
 /** Time for a server to list its refs, in ms. */
 const LIST_MS = 60_000;
-const READ_ONLY = "This session is read-only: the policy of its automation does not permit pushing.";
+const READ_ONLY = "This session is read-only: its automation or review does not permit pushing.";
 
 /** Gives git access to remotes. Tokens stay in the gateway. */
 export class GitAccess {

@@ -30,6 +30,7 @@ const repository = (id: string): RepositoryFields => ({
     location: `https://git.example/acme/${id}.git`,
     credential: null,
     ownLogin: null,
+    autoReview: null,
     setupCommand: null,
     copyFiles: null,
   },

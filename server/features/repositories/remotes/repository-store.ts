@@ -1,4 +1,5 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { AutoReview } from "../../../../generated/gateway/types.ts";
 import { type Columns, fromRows, json, toSql } from "../../../core/storage/columns.ts";
 import { type Actor, type EntryDraft, journalEntry } from "../../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../../core/storage/requests.ts";
@@ -20,6 +21,7 @@ export interface RepositorySettings {
   /** Null for the default patterns; never empty. */
   readonly testPaths: readonly string[] | null;
   readonly testTimeLimitMs: number | null;
+  readonly autoReview: AutoReview | null;
   /** Hashes of the set-up files that people have accepted or dismissed, newest first; null before the first review. */
   readonly reviewedSetups: readonly string[] | null;
 }
@@ -49,6 +51,7 @@ const SETTINGS: Columns<RepositorySettings> = {
   testCommand: "test_command",
   testPaths: json("test_paths"),
   testTimeLimitMs: "test_time_limit_ms",
+  autoReview: json("auto_review"),
   reviewedSetups: json("reviewed_setups"),
 };
 
@@ -156,6 +159,7 @@ function auditedState(repository: RepositoryFields) {
     testTimeLimitMs,
     reviewedSetup,
     ...ownLogin,
+    ...(repository.autoReview && { autoReview: repository.autoReview }),
     ...(repository.branchPattern !== null && { branchPattern: repository.branchPattern }),
   };
 }

@@ -152,7 +152,7 @@ export class AttemptAccess {
 }
 
 function forDeletedAttempts({ id, visibility }: SessionRecord): Statement[] {
-  return visibility === "private" ? [hideDeletedAttempts(id)] : [];
+  return visibility === "private" ? [hideDeletedAttempts(id), hideDeletedReviewers(id)] : [];
 }
 
 type Attempt = Pick<SessionRecord, "createdBy" | "visibility" | "members" | "hasOwnAccess">;
@@ -214,5 +214,13 @@ function hideDeletedAttempts(sessionId: string): Statement {
   const sql = `INSERT OR IGNORE INTO deleted_private_sessions (id, created_by)
     SELECT comparison_attempts.session_id, '' FROM comparisons JOIN comparison_attempts ON comparison_id = comparisons.id
     WHERE comparisons.session_id = ? AND (SELECT 1 FROM sessions WHERE sessions.id = comparison_attempts.session_id) IS NULL`;
+  return { sql, params: [sessionId] };
+}
+
+/** Like `hideDeletedAttempts`, for the sessions of reviewers. */
+function hideDeletedReviewers(sessionId: string): Statement {
+  // @reads reviews: only they know of reviewers that were deleted.
+  const sql = `INSERT OR IGNORE INTO deleted_private_sessions (id, created_by) SELECT reviewer_session_id, '' FROM reviews
+    WHERE session_id = ? AND reviewer_session_id IS NOT NULL AND (SELECT 1 FROM sessions WHERE sessions.id = reviewer_session_id) IS NULL`;
   return { sql, params: [sessionId] };
 }

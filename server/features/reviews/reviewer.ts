@@ -1,0 +1,139 @@
+import { randomUUID } from "node:crypto";
+import { readFile } from "node:fs/promises";
+import { posix, resolve } from "node:path";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { SCALARS } from "../../../generated/gateway/scalars.ts";
+import type { ReviewerAnswer, TurnUsage } from "../../../generated/gateway/types.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
+import { codePointCount, shortened } from "../../core/util/text.ts";
+import { nullIfDeleted } from "../../sessions/api/background/background-sessions.ts";
+import { upToDateQuery } from "../../sessions/history/history.ts";
+import { readLastMessage } from "../../sessions/history/turn-report.ts";
+import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
+import { CheckpointDiff } from "../comparisons/checkpoint-diff.ts";
+import { callFor } from "../comparisons/comparison-parts.ts";
+import { costOf, runJobTurn } from "../comparisons/job-turn.ts";
+import { testPathMatcher } from "../comparisons/verdicts/test-paths.ts";
+import { correctionPrompt, promptWithSchema } from "../turn-calls/output/prompts.ts";
+import type { StepInput } from "./review-store.ts";
+import type { ReviewParts } from "./reviews.ts";
+import { advance, interrupt, numbersOf, type ReviewKey, type StoredFinding, type StoredReview, spend } from "./stored-review.ts";
+
+const SCHEMAS = new URL("../../../generated/json-schema/", import.meta.url);
+const MAX_CORRECTIONS = 2;
+
+/** Creates the reviewer's session, unless it exists, and returns its ID; null if the step has ended. Runs on the author's owner. */
+export async function forkReviewer(parts: ReviewParts, author: SessionRuntime, key: ReviewKey & StepInput): Promise<string | null> {
+  const { store, sessions } = parts;
+  const review = await store.read(key);
+  if (review?.step !== key.step) return null;
+  const { agentType, settings, restrictions, work, isForked } = review;
+  let sessionId = review.reviewerSessionId;
+  if (sessionId === undefined || !(isForked || (await sessions.background.summary({ ...key, sessionId }).catch(nullIfDeleted)))) {
+    const call = await callFor(parts, key, review.requester, author);
+    // An incomplete fork has been deleted, and the ID of a deleted session cannot be used again.
+    sessionId = randomUUID();
+    await store.change(key, (changed) => Object.assign(changed, { reviewerSessionId: sessionId }));
+    const name = shortened(`Review: ${author.record.name}`, SCALARS.SessionName.maxLength);
+    const filesOnly = { checkpoint: work.checkpoint, restrictions, metadata: { review: { reviewId: review.id } } };
+    await sessions.forker.forkAttempt(call, { name, agentType, filesOnly, ...omitUndefined({ settings }) }, sessionId);
+  }
+  await store.change(key, (changed) => Object.assign(changed, { isForked: true }));
+  return sessionId;
+}
+
+/** Runs the reviewer's turn and its corrections, and stores the findings. A repeated call continues. Runs on the reviewer's owner. */
+export async function askReviewer(
+  parts: ReviewParts,
+  reviewer: SessionRuntime,
+  key: ReviewKey & StepInput,
+  signal: AbortSignal,
+): Promise<unknown> {
+  const { store, storage, checker } = parts;
+  const review = await store.read(key);
+  if (review?.step !== key.step) return;
+  const schema = JSON.stringify(JSON.parse(await readFile(new URL("ReviewerAnswer.json", SCHEMAS), "utf8")));
+  let text = promptWithSchema(review.prompt ?? "", schema);
+  let usage: TurnUsage | undefined;
+  /** The last valid answer, which counts if its correction fails. */
+  let findings: StoredFinding[] | undefined;
+  let failure: string | undefined;
+  for (let correction = 0; correction <= MAX_CORRECTIONS; correction++) {
+    const turn = await runJobTurn(parts, {
+      ...{ usage, signal, permissions: review.permissions, maxCost: review.allowance.cost },
+      call: await callFor(parts, key, review.requester, reviewer),
+      id: `${review.id}.${key.step}.${correction}`,
+      prompt: async () => ({ text }),
+      isStopped: async () => !(await store.isAt(key)),
+      onWaiting: (isWaiting) => store.change(key, (changed) => Object.assign(changed, { state: isWaiting ? "waiting" : "reviewing" })),
+    });
+    [usage, failure] = [turn.usage, turn.error];
+    if (turn.state === "stopped") findings = undefined;
+    if (turn.state !== "completed" || turn.end === null) break;
+    const checked = await checker.check(
+      key.tenantId,
+      schema,
+      await readLastMessage(await upToDateQuery(storage, reviewer.record.id), turn.end),
+    );
+    const isCorrected = findings !== undefined;
+    if ("output" in checked) {
+      const answer = checked.output as ReviewerAnswer;
+      findings = await withTests(parts, review, reviewer, turn.end.turnId, answer);
+      const lacking = findings.filter(({ test }, index) => test === undefined && answer.findings[index]?.testPath !== undefined);
+      if (lacking.length === 0 || isCorrected || review.tests.command === null) break;
+      text = correctionPrompt(
+        lacking.map(({ number, message }) => `Finding ${number}: ${message}`),
+        schema,
+      );
+    } else {
+      failure = safeMessage(`The reviewer's answer is not a list of findings: ${checked.problems.join("; ")}`);
+      text = correctionPrompt(checked.problems, schema);
+    }
+  }
+  return store.change(key, (changed) => {
+    changed.usage = usage;
+    spend(changed, costOf(usage));
+    if (findings === undefined) return interrupt(changed, failure);
+    const due = numbersOf(findings.filter(({ test }) => test !== undefined));
+    advance(changed, due.length > 0 ? "testing" : "ready", { findings, due });
+  });
+}
+
+/** Adds to each claim its test, as the reviewer had it after a turn, or the reason why it has none. Takes nothing else of its files. */
+async function withTests(
+  { storage: { layout }, checkpoints }: ReviewParts,
+  { sessionId, work, tests }: StoredReview,
+  reviewer: SessionRuntime,
+  turnId: string,
+  answer: ReviewerAnswer,
+): Promise<StoredFinding[]> {
+  const { id } = reviewer.record;
+  const workspace = resolve(layout.workspace(id));
+  // Agents often name files by their absolute paths, which may lead through a link.
+  const relativePath = (path: string) => posix.normalize(path.split(workspace.slice(workspace.indexOf(id)).concat("/")).at(-1) ?? path);
+  const paths = answer.findings.map(({ testPath }) => testPath && relativePath(testPath));
+  const checkpoint = (await checkpoints.ofTurn(reviewer, turnId))?.after ?? work.checkpoint;
+  const diff = await CheckpointDiff.open(layout, { sessionId, checkpoint: work.checkpoint }, { sessionId: id, checkpoint });
+  const created = (await diff.paths()).filter(
+    ({ path, before, after }) => paths.includes(path) && !before && after?.mode.startsWith("100"),
+  );
+  const [contents, isTest] = [await diff.contents(created), testPathMatcher(tests.paths ?? [])];
+
+  const testAt = (path: string | undefined): Pick<StoredFinding, "test" | "message"> => {
+    if (tests.command === null) return { message: "The repository has no test command." };
+    if (path === undefined) return { message: "The reviewer has written no test for it." };
+    const unusable = (reason: string) => ({ message: safeMessage(`Its test ${shortened(path, 200)} ${reason}.`) });
+    const index = created.findIndex((file) => file.path === path);
+    const [mode, source] = [created[index]?.after?.mode, contents[index]?.newText];
+    if (mode === undefined) return unusable("is not a new file that git sees");
+    if (paths.indexOf(path) !== paths.lastIndexOf(path)) return unusable("also belongs to another finding, but each needs its own file");
+    if (!isTest(path)) return unusable(`is outside of the test paths, such as ${(tests.paths ?? ["tests/", "*.test.*"]).join(" or ")}`);
+    if (!source || codePointCount(source) > LIMITS.findingTest) return unusable(`is not a text of 1 to ${LIMITS.findingTest} characters`);
+    return { test: { path, source, mode } };
+  };
+  return answer.findings.map(({ path, line, severity, claim }, index) => ({
+    ...{ number: index + 1, path: relativePath(path), ...omitUndefined({ line }), severity, claim },
+    ...testAt(paths[index]),
+  }));
+}

@@ -1,0 +1,139 @@
+import type * as rest from "../../../generated/gateway/operations.ts";
+import { hashVersion } from "../../core/request/etag.ts";
+import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { listed, pageNewestFirst } from "../../core/request/paging.ts";
+import { created, found, versioned } from "../../core/request/resource.ts";
+import { journalEntry } from "../../core/storage/journal-entry.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
+import { noRepository, reportingGitErrors } from "../../sessions/changes/diffs.ts";
+import type { SessionCall } from "../../sessions/session-call.ts";
+import { requesterOf } from "../comparisons/start-comparison.ts";
+import { aboutReview } from "./review-store.ts";
+import { fixPrompt } from "./review-texts.ts";
+import type { ReviewParts, Reviews } from "./reviews.ts";
+import {
+  advance,
+  confirm,
+  forgetRewound,
+  interrupt,
+  numbersOf,
+  presentReview,
+  reproduced,
+  type StoredFinding,
+  type StoredReview,
+  unfixed,
+} from "./stored-review.ts";
+
+/** REST endpoints of reviews. */
+export class ReviewsOperations implements rest.ReviewsOperations<SessionCall> {
+  readonly #parts: ReviewParts;
+  readonly #reviews: Reviews;
+
+  constructor(parts: ReviewParts, reviews: Reviews) {
+    this.#parts = parts;
+    this.#reviews = reviews;
+  }
+
+  async create({ sessionId, body: { agentType, settings, text, permissions, maxCost } }: rest.ReviewsCreateInput, call: SessionCall) {
+    const answer = (review: StoredReview) => {
+      const view = presentReview(review, false);
+      return created(`sessions/${sessionId}/reviews/${review.id}`, `${review.version}.${hashVersion(view)}`, view);
+    };
+    const request = omitUndefined({ agentType, settings, text, permissions, maxCost });
+    const review = await this.#reviews.start(call, request, (started) => call.keepAnswer(answer(started)));
+    if (review === null) throw new GatewayError("INVALID_STATE", "The session has no changes to review.");
+    return answer(review);
+  }
+
+  async estimate({ agentType }: rest.ReviewsEstimateInput, call: SessionCall) {
+    return { status: 200, body: await this.#reviews.estimate(call, agentType) } as const;
+  }
+
+  async list({ sessionId, ...request }: rest.ReviewsListInput, { session, membership }: SessionCall) {
+    const page = await pageNewestFirst(request, (before, limit) => this.#parts.store.list(membership.tenantId, sessionId, before, limit));
+    return listed(page, (review) => this.#reviews.present(session, review));
+  }
+
+  async read({ reviewId }: rest.ReviewsReadInput, call: SessionCall) {
+    const review = await this.#find(reviewId, call);
+    const view = await this.#reviews.present(call.session, review);
+    return versioned(`${review.version}.${hashVersion(view)}`, view);
+  }
+
+  async send({ sessionId, reviewId, body: { numbers, text } }: rest.ReviewsSendInput, call: SessionCall) {
+    const { session, membership } = call;
+    const before = await this.#find(reviewId, call);
+    return this.#reviews.exclusively(call, async () => {
+      session.assertChangeable();
+      forgetRewound(before, await this.#parts.sessions.history.rewound(session));
+      const due = numbersOf(numbers === undefined ? unfixed(before) : named(before, numbers));
+      if (due.length === 0) throw new GatewayError("INVALID_STATE", "No reproduced finding is open. Name the findings to send.");
+      await this.#parts.terms.checkCredits(membership, sessionId, [session.record]);
+      await session.scope.admit(call);
+      const prompt = fixPrompt(
+        presentReview(before, false).findings.filter(({ number }) => due.includes(number)),
+        text,
+      );
+      return this.#change(call, before, "review.sent", (review) => {
+        for (const finding of named(review, due)) finding.isDismissed = false;
+        advance(review, "fixing", { due, prompt, requester: requesterOf(membership), allowance: { rounds: 0 } });
+      });
+    });
+  }
+
+  async dismiss({ reviewId, body: { numbers, dismissed } }: rest.ReviewsDismissInput, call: SessionCall) {
+    return this.#change(call, await this.#find(reviewId, call), "review.changed", (review) => {
+      for (const finding of named(review, numbers)) finding.isDismissed = dismissed;
+    });
+  }
+
+  async retest({ reviewId }: rest.ReviewsRetestInput, call: SessionCall) {
+    const { session, membership } = call;
+    const before = await this.#find(reviewId, call);
+    return this.#reviews.exclusively(call, async () => {
+      session.assertBetweenTurns();
+      if (reproduced(before).length === 0) throw new GatewayError("INVALID_STATE", "The review has no reproduced findings to test again.");
+      const checkpoint = await reportingGitErrors(() => this.#parts.sessions.git.checkpoints.take(membership.tenantId, session));
+      if (checkpoint === null) throw noRepository();
+      return this.#change(call, before, "review.retested", (review) => {
+        review.allowance = { rounds: 0 };
+        confirm(review, { checkpoint: checkpoint.id, seq: session.log.lastSeq }, reproduced(review));
+      });
+    });
+  }
+
+  async stop({ reviewId }: rest.ReviewsStopInput, call: SessionCall) {
+    return this.#change(call, await this.#find(reviewId, call), "review.stopped", interrupt);
+  }
+
+  async #find(reviewId: string, { session, membership: { tenantId } }: SessionCall): Promise<StoredReview> {
+    const review = await this.#parts.store.read({ tenantId, reviewId });
+    return found(review?.sessionId === session.record.id ? review : null, "review");
+  }
+
+  async #change(
+    call: SessionCall,
+    before: StoredReview,
+    type: `review.${"sent" | "changed" | "retested" | "stopped"}`,
+    edit: (review: StoredReview) => void,
+  ) {
+    const respond = async (review: StoredReview) => ({ status: 200, body: await this.#reviews.present(call.session, review) }) as const;
+    const changed = await this.#parts.store.change({ tenantId: call.membership.tenantId, reviewId: before.id }, edit, async (after) => [
+      journalEntry(call.actor, { type, ...aboutReview(after), before: auditedState(before), after: auditedState(after) }),
+      ...call.keepAnswer(await respond(after)),
+    ]);
+    return respond(found(changed, "review"));
+  }
+}
+
+/** @throws GatewayError INVALID_MESSAGE */
+function named({ findings }: StoredReview, numbers: readonly number[]): StoredFinding[] {
+  const unknown = numbers.findIndex((number) => number > findings.length);
+  if (unknown >= 0)
+    throw invalidField(`/numbers/${unknown}`, "must be the number of a finding", `The review has no finding ${numbers[unknown]}.`);
+  return findings.filter(({ number }) => numbers.includes(number));
+}
+
+function auditedState({ state, findings }: StoredReview) {
+  return { state, dismissed: numbersOf(findings.filter(({ isDismissed }) => isDismissed)) };
+}
