@@ -50,7 +50,7 @@ export function defaultName(location: string): string {
 }
 
 /** Rejects settings that a kind of repository cannot use. @throws GatewayError INVALID_MESSAGE */
-export function checkSettings(kind: NewRepository["kind"], settings: Partial<Omit<RepositorySettings, "ownLogin" | "autoReview">>): void {
+export function checkSettings(kind: NewRepository["kind"], settings: Partial<Omit<RepositorySettings, "ownLogin">>): void {
   const { credential, copyFiles } = settings;
   const violation = textViolationOf(settings);
   if (violation !== undefined) throw invalidField(violation.path, violation.message);
@@ -60,7 +60,7 @@ export function checkSettings(kind: NewRepository["kind"], settings: Partial<Omi
 }
 
 /** Settings for preparing and testing the clones of a repository. */
-type CloneSettings = Omit<RepositorySettings, "name" | "location" | "credential" | "ownLogin" | "reviewedSetups">;
+type CloneSettings = Omit<RepositorySettings, "name" | "location" | "credential" | "ownLogin" | "reviewedSetups" | "autoReview">;
 
 /** Returns the settings of a request or an archive as they are stored. Pure. */
 export function storedCloneSettings(given: Partial<CloneSettings>): CloneSettings {

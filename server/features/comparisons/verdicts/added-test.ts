@@ -36,14 +36,14 @@ const COUNTS = {
 const QUOTED = /^(?:[>✔✓✖✘×●▶]|\d+ ?\||(?:not )?ok \d|Subtest:)/;
 /** Reports of a file that cannot be parsed, compiled, imported or set up. */
 const NOT_LOADED =
-  /ERROR (?:collecting|at setup)|Failed to import test module|Test suite failed to run|Failed Suites \d|Exception during run|Uncaught exception in|\[(?:build|setup) failed\]|could not compile|COMPILATION ERROR|\berror TS\d|\d: [Ss]yntax error|error occurred while loading/;
+  /ERROR (?:collecting|at setup)|Failed to import test module|Test suite failed to run|Failed Suites \d|Exception during run|Uncaught exception in|\[(?:build|setup) failed\]|could not compile|COMPILATION ERROR|\berror TS\d|\d: (?:\S+: )?[Ss]yntax error|error occurred while loading/;
 /** Node.js reports a file that has crashed as one failed test. */
 const CRASHED = /^(?:error: )?'test failed'$/;
 const SYNTAX_ERROR = /^(?:Syntax|Indentation)Error\b/;
 const ASSERTION = /AssertionError|ERR_ASSERTION/;
 /** Missing variables, fixtures, commands and files. */
 const UNDEFINED =
-  /\b([\w$]+)'? is not defined|fixture '(\w+)' not found|\d: ([\w./-]+): (?:command )?not found|[Nn]o such file or directory[^']*'([^']+)'|undefined (?:local variable or )?method [`'](\w+)|uninitialized constant (\w+)/;
+  /\b([\w$]+)'? is not defined|fixture '(\w+)' not found|: ([\w./-]+): (?:command )?not found|[Nn]o such file or directory[^']*'([^']+)'|undefined (?:local variable or )?method [`'](\w+)|uninitialized constant (\w+)/;
 
 export function judgeAddedTest({ source, withTest, withoutTest }: AddedTest): AddedTestResult {
   const whole = withoutEscapes(withTest.output).split("\n");
