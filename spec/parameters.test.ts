@@ -38,6 +38,7 @@ const VALUES: Record<string, string> = {
 };
 /** Values that differ for the endpoints of one resource. */
 const VALUES_BY_RESOURCE: Record<string, Record<string, string>> = {
+  Reviews: { reviewId: "7d3e9b14-52c6-4a8f-b0d1-6e2f4c8a9b35" },
   Comparisons: { comparisonId: "c41d7a52-90be-4e36-a1f8-5b7c2d9e0f13", runId: "1", from: "base", to: "base" },
 };
 const MODULES = { gateway: parameters, concordance: storeParameters } as unknown as Record<string, Record<string, Validator>>;

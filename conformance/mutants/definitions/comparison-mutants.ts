@@ -2,7 +2,7 @@ import { isObject } from "../../trace/match.ts";
 import type { Mutant, PassedAnswer } from "../mutant.ts";
 import { onHttp, replacedInBody } from "../tamper.ts";
 
-/** Servers that violate the requirements for comparisons. */
+/** Servers that violate the requirements for comparisons and reviews. */
 export const COMPARISON_MUTANTS: readonly Mutant[] = [
   onHttp({ name: "attempt-with-another-agent", rule: "REST-COMPARISON-1", about: "Replaces the unknown agent of an attempt." }, () => ({
     request: (request) => (request.path.endsWith("/comparisons") ? replacedInBody(request, "no-such-agent", "echo") : request),
@@ -22,6 +22,15 @@ export const COMPARISON_MUTANTS: readonly Mutant[] = [
       ...answer,
       body: JSON.parse(JSON.stringify(answer.body).replaceAll('"provenFailures":[]', '"provenFailures":["base"]')),
     }),
+  })),
+  onHttp({ name: "review-with-another-agent", rule: "REST-REVIEW-1", about: "Replaces the unknown agent of a review." }, () => ({
+    request: (request) => (request.path.endsWith("/reviews") ? replacedInBody(request, "no-such-agent", "echo") : request),
+  })),
+  onHttp({ name: "author-reviews-itself", rule: "REST-REVIEW-2", about: "Names the author's session as that of the reviewer." }, () => ({
+    answer: (_request, answer) =>
+      isObject(answer.body) && "reviewerSessionId" in answer.body
+        ? { ...answer, body: { ...answer.body, reviewerSessionId: answer.body["sessionId"] ?? null } }
+        : answer,
   })),
   onHttp({ name: "attempts-stay-readable", rule: "REST-PRIVATE-2", about: "Lets those who have read an attempt continue to." }, () => {
     const read = new Map<string, PassedAnswer>();

@@ -26,7 +26,7 @@ const POLL_MS = 100;
 export const SHORT_IDLE_AGENT = "impatient";
 export const IDLE_MS = 1000;
 
-/** Entry of Claude Code beside the rig's agent, for comparisons. */
+/** Entry of Claude Code beside the rig's agent, for comparisons and reviews. */
 export const SECOND_AGENT = "second";
 
 export interface RigOptions {

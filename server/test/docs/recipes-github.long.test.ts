@@ -2,6 +2,7 @@ import { execFileSync } from "node:child_process";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { type Reply, startModelEndpoint } from "../../agents/model/testing/model-endpoint.ts";
 import { PATIENT, withGithub } from "../../features/automations/github/testing/posting-gateway.ts";
 import { GatewayProcess } from "../fixtures/gateway-process.ts";
@@ -26,8 +27,14 @@ async function follow(heading: string, reply: (prompt: string, outputs: readonly
   const gateway = await GatewayProcess.start({ dataDir: join(folder, "data"), env });
   const connected = await withGithub(gateway);
   await connected.github.addRepository("acme", "website");
+  const repository = {
+    kind: "github",
+    location: `${connected.github.url}/acme/website`,
+    testCommand: "for file in *.test.sh; do test ! -e $file || sh $file; done",
+  };
+  const { id: REPOSITORY } = await connected.api<{ id: string }>("POST", "/repositories", repository);
   const recipe = PAGE.section(heading);
-  const { stdout, stderr, code } = await recipe.runShell("curl", gateway.url);
+  const { stdout, stderr, code } = await recipe.runShell("curl", gateway.url, { REPOSITORY });
   expect([stdout, stderr, code]).toEqual([expect.stringMatching(/^http\S+$/), "", 0]);
   connected.threads.hook = { url: stdout, secret: /"webhookSecret": "([^"]+)"/.exec(recipe.text)?.[1] ?? "" };
   return { ...connected, gateway, model, id: /\/hooks\/([^/]+)\//.exec(stdout)?.[1] ?? "" };
@@ -77,10 +84,11 @@ test("the triage gets 20 issues within a second and is killed, and each issue ge
   expect(JSON.stringify(model.requests)).not.toContain(GITHUB_TOKEN);
 });
 
-test("a pull request gets a review of what it changes, and a draft none", async () => {
+testWith("bwrap")("a pull request gets a review whose tests have no access to the remote, and a draft none", async () => {
   const { github, threads, id, outcome, runsOf } = await follow("Review pull requests", (prompt, [output]) => {
-    const command = `${/`(git fetch [^`]+)`/.exec(prompt)?.[1]} && git diff main...FETCH_HEAD`;
-    return output === undefined ? call("run_command", { command }, 0) : { steps: [{ text: `${/\+Helo/.exec(output)} is misspelled.` }] };
+    const command = "echo 'git ls-remote >/dev/null 2>&1 || echo No remote; grep Hello greeting' > a.test.sh";
+    const findings = [{ path: "greeting", severity: "low", claim: `${/\+Helo/.exec(prompt)} is misspelled.`, testPath: "a.test.sh" }];
+    return output === undefined ? call("run_command", { command }, 0) : { steps: [{ text: JSON.stringify({ findings }) }] };
   });
   const script = `tree=$( (git ls-tree main; printf '100644 blob %s\\tgreeting\\n' $(echo Helo | git hash-object -w --stdin)) | git mktree)
     commit=$(git -c user.name=Ada -c user.email=ada@example.com commit-tree -p main -m Greet $tree)
@@ -89,7 +97,11 @@ test("a pull request gets a review of what it changes, and a draft none", async 
   await threads.openPullRequest(6, commit, true);
   await threads.openPullRequest(7, commit);
   await outcome(id, { status: "posted", url: expect.stringContaining("/pull/7#pullrequestreview-") });
-  const review = { event: "COMMENT", commit_id: commit, body: expect.stringMatching(/-->\n\n\+Helo is misspelled\.$/) };
+  const review = {
+    event: "COMMENT",
+    commit_id: commit,
+    body: expect.stringMatching(/greeting \(low, reproduced.*\+Helo is misspelled.*```\nNo remote\n```$/s),
+  };
   expect(threads.threads.get(7)).toMatchObject({ reviews: [review], comments: [] });
   await expect.poll(() => runsOf(id), PATIENT).toHaveLength(1);
 });

@@ -333,8 +333,6 @@ export class PullRequests {
     target: Pick<PushRequest, "preferred" | "base" | "baseUrl" | "to">,
   ): Promise<PushReceipt> {
     const { session, membership } = call;
-    if (isReviewer(session.record))
-      throw new GatewayError("INVALID_STATE", "The copy of a reviewer cannot be pushed. Send its findings to the author.");
     const signal = call.isAutomatic ? new AbortController().signal : call.http.closed;
     const { commit, branch, previous } = await this.#options.pusher.push({
       ...given,
@@ -401,6 +399,8 @@ export class PullRequests {
   }
 
   #writableRemote({ session, membership }: SessionCall): Promise<Remote> {
+    if (isReviewer(session.record))
+      throw new GatewayError("INVALID_STATE", "The copy of a reviewer cannot be pushed. Send its findings to the author.");
     if (session.deletion !== null) throw sessionNotFound(session.record.id);
     if (session.record.archived) throw sessionArchived();
     expectCloned(session);

@@ -1,6 +1,7 @@
 import { expect } from "vitest";
 import type { AcpAgent, Review, ReviewPage } from "../../../../generated/gateway/types.ts";
 import { SHELL_AGENT } from "../../../agents/sandbox/testing/shell-agent-entry.ts";
+import type { ScriptedTurn } from "../../../agents/testing/scripted-agents.ts";
 import { createRepository } from "../../../test/fixtures/git-repository.ts";
 import { CORRECT, check, comparisonClient, PATIENT, slug, TEST_COMMAND } from "../../comparisons/testing/test-comparisons.ts";
 import { FIX_INTRODUCTION } from "../review-texts.ts";
@@ -41,6 +42,14 @@ export function reviewScript(claims: Readonly<Record<string, string | null>>): s
 
 export function reviewedFiles({ review = reviewScript(TRUE_CLAIM), fix = FIX } = {}): Record<string, string> {
   return { "slug.sh": slug("tr A-Z a-z"), "tests/lower.sh": check("Ab", "ab"), "review.sh": review, "fix.sh": fix };
+}
+
+/** Completes a turn with findings, which have defaults for their required fields. */
+export function answerWith(turn: ScriptedTurn, findings: readonly object[]): void {
+  turn.output.text(
+    JSON.stringify({ findings: findings.map((fields) => ({ path: "a.txt", severity: "low", claim: "Wrong.", ...fields })) }),
+  );
+  turn.complete();
 }
 
 export function labelsOf({ findings }: Review): string[] {
