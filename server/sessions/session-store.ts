@@ -90,12 +90,13 @@ export async function readSessions(storage: Reader, tenantId: string, ids: reado
   return fromRows(RECORD, await query(storage, tenantId, sql, [JSON.stringify(ids)]));
 }
 
-/** Returns the attempts of the comparisons of a session. */
+/** Returns the attempts of the comparisons of a session, and its reviewers. */
 export async function readAttempts(storage: Reader, tenantId: string, id: string): Promise<SessionRecord[]> {
-  // @reads comparisons, comparison_attempts: their indexes find the attempts.
+  // @reads comparisons, comparison_attempts, reviews: their indexes find the attempts.
   const sql = `SELECT comparison_attempts.session_id AS id FROM comparisons JOIN comparison_attempts ON comparison_id = comparisons.id
-    WHERE comparisons.session_id = ?`;
-  const ids = (await query<{ id: string }>(storage, tenantId, sql, [id])).map((row) => row.id);
+    WHERE comparisons.session_id = ?
+    UNION ALL SELECT reviewer_session_id FROM reviews WHERE reviews.session_id = ? AND reviewer_session_id IS NOT NULL`;
+  const ids = (await query<{ id: string }>(storage, tenantId, sql, [id, id])).map((row) => row.id);
   return (await readSessions(storage, tenantId, ids)).filter(({ attemptOf }) => attemptOf === id);
 }
 

@@ -103,7 +103,7 @@ test("a reviewer can correct its answer and its tests; credits and cost limits h
   expect(await automatic({ agentType: "nobody" })).toMatchObject({ code: "AGENT_NOT_FOUND" });
   await automatic({ agentType: "priced", maxCost: "1" });
   await work("b.txt");
-  expect((await ada.until(id, "failed")).message).toMatch(/credits/);
+  expect((await ada.until(id, "failed")).message).toContain("balance does not cover");
   await ada.post("/billing/grants", { amount: "20" });
   await work("c.txt");
   await expect

@@ -13,7 +13,7 @@ import { Page } from "./page.ts";
 const PAGE = await Page.read("docs/guides/recipes.md");
 
 /** Starts a gateway whose default agent is a model, and follows a recipe. @param reply `outputs` are those of the tools so far */
-async function follow(heading: string, reply: (prompt: string, outputs: readonly string[]) => Reply) {
+async function follow(heading: string, reply: (prompt: string, outputs: readonly string[]) => Reply, SANDBOX = "off") {
   const model = await startModelEndpoint("openai", ({ body }) => {
     const messages = body.messages as { role: string; content: unknown }[];
     const of = (role: string) => messages.filter((message) => message.role === role).map(({ content }) => JSON.stringify(content));
@@ -23,7 +23,7 @@ async function follow(heading: string, reply: (prompt: string, outputs: readonly
   const folder = await temporaryFolder();
   const agents = { assistant: { runtime: "ensemble", api: "openai", url: model.url, model: "m", default: true } };
   await writeFile(join(folder, "agents.json"), JSON.stringify(agents));
-  const env = { AGENTS_FILE: join(folder, "agents.json"), INTEGRATION_NETWORKS: "127.0.0.1" };
+  const env = { AGENTS_FILE: join(folder, "agents.json"), INTEGRATION_NETWORKS: "127.0.0.1", SANDBOX };
   const gateway = await GatewayProcess.start({ dataDir: join(folder, "data"), env });
   const connected = await withGithub(gateway);
   await connected.github.addRepository("acme", "website");
@@ -85,11 +85,15 @@ test("the triage gets 20 issues within a second and is killed, and each issue ge
 });
 
 testWith("bwrap")("a pull request gets a review whose tests have no access to the remote, and a draft none", async () => {
-  const { github, threads, id, outcome, runsOf } = await follow("Review pull requests", (prompt, [output]) => {
-    const command = "echo 'git ls-remote >/dev/null 2>&1 || echo No remote; grep Hello greeting' > a.test.sh";
-    const findings = [{ path: "greeting", severity: "low", claim: `${/\+Helo/.exec(prompt)} is misspelled.`, testPath: "a.test.sh" }];
-    return output === undefined ? call("run_command", { command }, 0) : { steps: [{ text: JSON.stringify({ findings }) }] };
-  });
+  const { github, threads, id, outcome, runsOf } = await follow(
+    "Review pull requests",
+    (prompt, [output]) => {
+      const command = "echo 'git ls-remote >/dev/null 2>&1 || echo No remote; grep Hello greeting' > a.test.sh";
+      const findings = [{ path: "greeting", severity: "low", claim: `${/\+Helo/.exec(prompt)} is misspelled.`, testPath: "a.test.sh" }];
+      return output === undefined ? call("run_command", { command }, 0) : { steps: [{ text: JSON.stringify({ findings }) }] };
+    },
+    "required",
+  );
   const script = `tree=$( (git ls-tree main; printf '100644 blob %s\\tgreeting\\n' $(echo Helo | git hash-object -w --stdin)) | git mktree)
     commit=$(git -c user.name=Ada -c user.email=ada@example.com commit-tree -p main -m Greet $tree)
     git update-ref refs/pull/7/head $commit; printf $commit`;
