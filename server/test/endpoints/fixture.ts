@@ -12,6 +12,8 @@ export interface RequestValues {
   readonly headers?: Readonly<Record<string, string>>;
   /** Fields of a JSON body, of which undefined ones are left out; or a form, or bytes. */
   readonly body?: Readonly<Record<string, unknown>> | FormData | Blob;
+  /** True if the fixture has filled the list that the request reads. */
+  readonly hasItems?: true;
 }
 
 /** The tenant in which a fixture creates its state. */

@@ -43,7 +43,8 @@ export class TestTenant implements FixtureTenant {
     for (const { 1: name = "", index } of endpoint.path.matchAll(/\{(\w+)\}/g)) {
       path[name] ??= await this.#create(endpoint.path.slice(0, index - 1), name, path);
     }
-    if (given === undefined && endpoint.parameters.some(({ name }) => name === "cursor")) await this.#addItem(endpoint.path, path);
+    if (given === undefined && !values.hasItems && endpoint.parameters.some(({ name }) => name === "cursor"))
+      await this.#addItem(endpoint.path, path);
     const isJson = endpoint.body !== null;
     const body = isJson ? await this.complete(example.body as Fields, values.body as Fields) : values.body;
     const [query, headers] = [

@@ -14,6 +14,10 @@ export default {
   requests: {
     "Repositories.create": async () => ({ body: { kind: "folder", location: await createRepository() } }),
     "Repositories.list": () => ({}),
+    "Repositories.update": async (tenant) => ({
+      ...(await mirrored(tenant)),
+      body: { autoReview: { agentType: "priced", maxRounds: 2, maxCost: "20" } },
+    }),
     Repositories: mirrored,
     RepositorySetups: mirrored,
   },
