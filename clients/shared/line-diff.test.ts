@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { compareLines, type DiffLine, diffLines } from "./line-diff.ts";
+import { compareLines, type DiffLine, diffLines, tracedLines } from "./line-diff.ts";
 
 const SIGNS = { same: " ", added: "+", removed: "-", gap: "…" };
 const shown = (lines: DiffLine[]) => lines.map(({ kind, text }) => `${SIGNS[kind]}${text}`);
@@ -65,4 +65,8 @@ test("two edits among lines that all repeat are four changed lines", () => {
   const before = Array.from({ length: 3000 }, (_, line) => `line ${line % 7}`);
   const after = before.with(10, "new").with(2990, "newer");
   expect(compareLines(before.join("\n"), after.join("\n")).filter(({ kind }) => kind !== "same")).toHaveLength(4);
+});
+
+test("a moved line is traced, and a changed one is not taken for its twin", () => {
+  expect(Object.fromEntries(tracedLines("a\nreturn\nb\nreturn\n", "new\na\nthrow\nb\nreturn\n"))).toEqual({ 1: 2, 3: 4, 4: 5 });
 });

@@ -30,6 +30,18 @@ export function compareLines(oldText: string | null, newText: string): DiffLine[
   ];
 }
 
+/** Maps the numbers of a text's unchanged lines to their numbers in a later version. */
+export function tracedLines(oldText: string, newText: string): Map<number, number> {
+  const numbers = new Map<number, number>();
+  let [before, after] = [0, 0];
+  for (const { kind } of compareLines(oldText, newText)) {
+    if (kind !== "added") before++;
+    if (kind !== "removed") after++;
+    if (kind === "same") numbers.set(before, after);
+  }
+  return numbers;
+}
+
 function split(text: string): string[] {
   if (text === "") return [];
   return (text.endsWith("\n") ? text.slice(0, -1) : text).split("\n");

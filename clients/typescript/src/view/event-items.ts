@@ -39,6 +39,7 @@ type EventWithoutItems = Extract<
       | `commit.${string}`
       | "pull_request.updated"
       | "comparison.updated"
+      | "review.updated"
       | `process.${string}`
       | "session_rewound";
   }

@@ -3,5 +3,6 @@ export { advance, keepLatest, prepend } from "./advance.ts";
 export { describeTestChanges, describeTestRun, describeVerdict, type ResultText } from "./comparison-text.ts";
 export { changesOf, describeEntry, type EntryText, type ValueChange } from "./entry-text.ts";
 export { isContinued } from "./merge-items.ts";
+export * from "./review-text.ts";
 export { distinctOptions, type ProcessView, processOf, separatesText, textOf } from "./selectors.ts";
 export * from "./session-view.ts";

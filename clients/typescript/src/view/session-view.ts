@@ -28,6 +28,7 @@ import type {
   PullRequestUpdated,
   QuestionAnswered,
   QueuedTurn,
+  ReviewUpdated,
   SandboxInit,
   SandboxLimitExceeded,
   SandboxProvisioning,
@@ -92,6 +93,8 @@ export interface SessionView {
   readonly files: readonly ChangedFile[];
   /** The latest checkpoint, which names HEAD and the branch. Absent if the view has none since turns were rewound, and without git. */
   readonly checkpoint?: CheckpointCreated | undefined;
+  /** The latest change of a review. List the reviews when it changes: forks and imports have the events without the reviews. */
+  readonly review?: ReviewUpdated | undefined;
   /** Events of the workspace that are no items of a turn, oldest first. `processOf` joins those of a process. */
   readonly workspaceEvents: readonly WorkspaceEvent[];
   /** Modes and options of the agent; null if it has reported none. */

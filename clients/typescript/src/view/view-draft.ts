@@ -107,6 +107,9 @@ export class ViewDraft {
       case "checkpoint.created":
         this.#set({ checkpoint: event });
         return;
+      case "review.updated":
+        this.#set({ review: event });
+        return;
       case "changes.discarded":
       case "changes.restored":
       case "checkpoint.failed":
@@ -176,7 +179,7 @@ export class ViewDraft {
       plan: later.plan ?? plan,
       settings: later.settings ?? settings,
       commands: later.commands ?? commands,
-      ...omitUndefined({ context: later.context, checkpoint: later.checkpoint }),
+      ...omitUndefined({ context: later.context, checkpoint: later.checkpoint, review: later.review }),
     });
     this.#hasNewRequests = true;
   }

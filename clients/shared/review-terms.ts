@@ -1,0 +1,31 @@
+import type { AutoReview, ReviewEstimate, Session } from "#sdk";
+import { creditText } from "./cost-text.ts";
+
+/** Whether a review has created a session for its reviewer. Pure. */
+export function isReviewer({ attemptOf, metadata }: Session): boolean {
+  return attemptOf !== undefined && "review" in metadata;
+}
+
+/** Describes the size and the credits of a review. Pure. */
+export function estimateText(reviewer: string, { changes, promptTokens, reservedCredits }: ReviewEstimate): string {
+  const files = `${changes.files} ${changes.files === 1 ? "file" : "files"}`;
+  const tokens = promptTokens.toLocaleString("en", { maximumSignificantDigits: 2 });
+  const credits = reservedCredits === undefined ? "no credits" : creditText(reservedCredits);
+  return `${reviewer} reviews ${files} (+${changes.additions} −${changes.deletions}, a prompt of about ${tokens} tokens) and reserves ${credits}.`;
+}
+
+/** Describes what a reviewer may do. Pure. */
+export function rightsText(permissions: "ask" | "allow" | "reject", isSandboxed: boolean): string {
+  const policy = {
+    ask: "Its permission requests wait for an answer",
+    allow: "It runs commands without asking",
+    reject: "Its permission requests are rejected",
+  };
+  return `${policy[permissions]}, and it has ${isSandboxed ? "a" : "no"} sandbox.`;
+}
+
+/** Describes the automatic reviews of a repository. Pure. */
+export function autoReviewText({ agentType, maxRounds, maxCost }: AutoReview, reviewer = agentType): string {
+  const rounds = maxRounds === 0 ? "findings wait for a person" : `up to ${maxRounds} ${maxRounds === 1 ? "round" : "rounds"} of fixes`;
+  return `by ${reviewer}, ${rounds}${maxCost === undefined ? "" : `, at most ${creditText(maxCost)}`}`;
+}
