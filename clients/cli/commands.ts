@@ -17,6 +17,7 @@ const FILES = await Promise.all([
   import("./commands/sessions/session-branch.ts"),
   import("./commands/sessions/discard.ts"),
   import("./commands/sessions/ship.ts"),
+  import("./commands/reviews/reviews.ts"),
   import("./commands/comparisons/compare.ts"),
   import("./commands/integrations/repositories.ts"),
   import("./commands/integrations/repository-setup.ts"),

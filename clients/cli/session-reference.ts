@@ -12,7 +12,7 @@ export const MIN_ID_PREFIX_LENGTH = 4;
 const SHORT_LENGTH = 8;
 const NAME_LENGTH = 60;
 /** Keys in the metadata of sessions that the gateway has started for a member. */
-const STARTERS = ["automation", "room", "github", "slack", "linear"];
+const STARTERS = ["automation", "review", "room", "github", "slack", "linear"];
 
 export const CONTINUE_OPTION = {
   continue: { type: "boolean", short: "c", about: "use your most recently used session" },

@@ -182,6 +182,8 @@ function eventLines(
     }
     case "comparison.updated":
       return event.state === "ready" ? style("dim", `  A comparison is ready: diminuendo compare show ${event.comparisonId}`) : "";
+    case "review.updated":
+      return "";
     case "context.restored":
       return contextLine(event, style);
     case "sandbox.provisioning":

@@ -31,6 +31,8 @@ export const MCP_CONFIG_OPTION = {
   "mcp-config": { type: "string", value: "FILE", about: "JSON file with the mcpServers of the new session, such as .mcp.json" },
 } as const satisfies Options;
 
+export const DETACH_OPTION = { detach: { type: "boolean", short: "d", about: "print the ID instead of waiting for the results" } } as const;
+
 export const OUTPUT_OPTION = {
   output: { type: "string", short: "o", value: "FILE", about: "write to this file instead of standard output" },
 } as const satisfies Options;

@@ -5,7 +5,7 @@ import { CommandError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
 import { formatChangedFiles, formatDiff, formatTotals } from "../../format/changed-files.ts";
 import type { Clients } from "../../gateway/clients.ts";
-import { COMMON } from "../../options/shared-options.ts";
+import { COMMON, DETACH_OPTION } from "../../options/shared-options.ts";
 import { listing, printable, type Result, styleOf } from "../../output.ts";
 import { shortId } from "../../session-reference.ts";
 import { harmless, oneLine } from "../../style.ts";
@@ -17,7 +17,6 @@ import { PLAN_OPTIONS, planComparison, START_OPTIONS, startComparison } from "./
 const NAME_LENGTH = 60;
 const COMPARISON = { name: "COMPARISON" } as const;
 const ATTEMPT = { name: "ATTEMPT" } as const;
-const DETACH_OPTION = { detach: { type: "boolean", short: "d", about: "print the ID instead of waiting for the results" } } as const;
 const ATTEMPT_HELP = "An attempt is given by its letter, its name or its session.";
 
 export const COMMANDS = [

@@ -1,7 +1,9 @@
 import { resolve } from "node:path";
-import type { NewRepository, Repository } from "#sdk";
+import type { NewRepository, Repository, RepositoryPatch, RestClient } from "#sdk";
+import { autoReviewText } from "../../../shared/review-terms.ts";
 import { collect } from "../../collect.ts";
 import { command } from "../../command.ts";
+import type { OptionValues } from "../../command-line.ts";
 import { UsageError } from "../../errors.ts";
 import { findRepository } from "../../options/repository-options.ts";
 import { COMMON } from "../../options/shared-options.ts";
@@ -26,13 +28,24 @@ const SETTINGS = {
   setup: { type: "string", value: "COMMAND", about: "command that runs in each new clone, for example npm ci" },
   copy: { type: "string", value: "PATTERN", about: "ignored files of a folder that clones get; repeat it for several", multiple: true },
   run: { type: "string", value: "COMMAND", about: "command that starts the application for a preview, for example npm start" },
-  test: { type: "string", value: "COMMAND", about: "command that runs the tests in comparisons, for example npm test" },
+  test: { type: "string", value: "COMMAND", about: "command that runs the tests in comparisons and reviews, for example npm test" },
   "test-path": { type: "string", value: "PATTERN", about: "test files; repeat it for several (default: common layouts)", multiple: true },
   "test-time-limit": { type: "string", value: "SECONDS", about: "time after which a test run is stopped (default: 600)" },
   "branch-pattern": { type: "string", value: "PATTERN", about: "names of new sessions' branches, with {user}, {slug} and {id}" },
 } as const;
+const AUTO_REVIEW = {
+  reviewer: { type: "string", value: "AGENT", about: "agent that reviews all finished work automatically" },
+  "review-rounds": {
+    type: "string",
+    value: "COUNT",
+    about: "times that reproduced findings go to the author without a person (at first: 0)",
+    choices: ["0", "1", "2", "3", "4", "5"],
+  },
+  "review-max-cost": { type: "string", value: "CREDITS", about: "cost limit for the reviews and fixes of one piece of work" },
+} as const;
 const CHANGES = {
   ...SETTINGS,
+  ...AUTO_REVIEW,
   location: { type: "string", value: "LOCATION", about: "new folder or URL, which existing sessions use too" },
   "own-login": {
     type: "string",
@@ -107,7 +120,7 @@ export const COMMANDS = [
   command({
     name: "repositories update",
     about: "change a repository",
-    details: "An empty value removes a credential, the use of your login, a command, patterns or the time limit.",
+    details: "An empty value removes a credential, the use of your login, a command, patterns, a limit or the reviewer.",
     example: 'diminuendo repositories update . --setup "npm ci"',
     arguments: [REPOSITORY],
     options: { ...CHANGES, ...COMMON },
@@ -125,6 +138,7 @@ export const COMMANDS = [
         "test-path": testPaths,
         "test-time-limit": limit,
         "branch-pattern": branchPattern,
+        ...others
       },
       rest,
     }) {
@@ -142,6 +156,7 @@ export const COMMANDS = [
         ...(testPaths.length > 0 && { testPaths: testPaths.filter((pattern) => pattern !== "") }),
         ...(limit !== undefined && { testTimeLimitMs: limit === "" ? null : timeLimitOf(limit) }),
         ...(branchPattern !== undefined && { branchPattern: branchPattern || null }),
+        ...(await autoReviewPatch(rest, repositoryId, others)),
       };
       if (Object.keys(body).length === 0) throw new UsageError(`Give at least one of --${Object.keys(CHANGES).join(", --")}.`);
       return details((await rest.repositories.update({ repositoryId, body })).body);
@@ -173,6 +188,22 @@ export const COMMANDS = [
     },
   }),
 ];
+
+/** Returns the change of the automatic reviews. Settings without an option keep their values. @throws UsageError */
+async function autoReviewPatch(
+  rest: RestClient,
+  repositoryId: string,
+  options: OptionValues<typeof AUTO_REVIEW>,
+): Promise<RepositoryPatch> {
+  const { reviewer, "review-rounds": rounds, "review-max-cost": cost } = options;
+  if ((reviewer ?? rounds ?? cost) === undefined) return {};
+  if (reviewer === "") return { autoReview: null };
+  const { autoReview: saved } = (await rest.repositories.read({ repositoryId })).body;
+  const agentType = reviewer ?? saved?.agentType;
+  if (agentType === undefined) throw new UsageError("The repository has no automatic reviews. Turn them on with --reviewer.");
+  const maxCost = cost ?? saved?.maxCost;
+  return { autoReview: { agentType, maxRounds: Number(rounds ?? saved?.maxRounds ?? 0), ...(maxCost && { maxCost }) } };
+}
 
 function kindOf(location: string): NewRepository["kind"] {
   if (!REMOTE.test(location)) return "folder";
@@ -207,6 +238,7 @@ function details(repository: Repository): Result {
     Tests: repository.testCommand,
     "Test files": repository.testPaths?.join(", "),
     "Time limit": repository.testTimeLimitMs && `${repository.testTimeLimitMs / 1000} s`,
+    Reviews: repository.autoReview && autoReviewText(repository.autoReview),
     "New branches": repository.branchPattern,
   });
   const lines = fields.flatMap(([label, value]) => (value === undefined ? [] : `${label.padEnd(13)}${line(String(value))}`));

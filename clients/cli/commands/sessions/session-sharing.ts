@@ -1,6 +1,7 @@
 import type { PrivateSession, RestClient, Session } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
 import { moneyText } from "../../../shared/cost-text.ts";
+import { isReviewer } from "../../../shared/review-terms.ts";
 import { command } from "../../command.ts";
 import { memberNames, type NameOf } from "../../format/member-names.ts";
 import { VISIBILITY_OPTION } from "../../options/new-session.ts";
@@ -80,7 +81,7 @@ async function access(rest: RestClient, session: Session): Promise<Result> {
     ["Visibility", visibility],
     ["Creator", `${nameOf(createdBy)}${excludesCreator ? " (no access)" : ""}`],
     ["Invited", members.length === 0 ? "nobody" : members.map(nameOf).join(", ")],
-    ...(attemptOf === undefined ? [] : [["Attempt of", attemptOf]]),
+    ...(attemptOf === undefined ? [] : [[isReviewer(session) ? "Reviewer of" : "Attempt of", attemptOf]]),
   ];
   return { json: session, text: columns(rows) };
 }
