@@ -69,6 +69,7 @@ function Details({ automation, changes, onChanged }: DetailsProps): JSX.Element 
     >
       {reason !== undefined && <p class="banner bad">{reason}</p>}
       {createdBy !== identity.value?.userId && <p class="soft">Acts for {nameInSentence(createdBy)}</p>}
+      {automation.review !== undefined && <p class="soft">Each run reviews the pull request of its webhook, and tests the findings.</p>}
       <SandboxNote choices={agentChoicesOf(automation, project)} approves={automation.policy?.permissions === "allow"} />
       {webhookUrl !== undefined && <WebhookAddress automationId={automationId} url={webhookUrl} onChanged={onChanged} />}
       {!isPaused && triggers.some(({ type }) => type === "schedule" || type === "interval") && <NextRuns automation={automation} />}

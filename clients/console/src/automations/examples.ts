@@ -50,6 +50,27 @@ export const EXAMPLES: readonly Example[] = [
     },
   },
   {
+    title: "Review pull requests",
+    description: "Reviews each new pull request at GitHub, and tests the findings",
+    automation: {
+      name: "Review pull requests",
+      prompt: "{{body.pull_request.title}}\n\n{{body.pull_request.body}}",
+      review: { repositoryId: "" },
+      triggers: [
+        {
+          type: "webhook",
+          scheme: "github",
+          conditions: [
+            { field: "body.action", values: ["opened", "ready_for_review"] },
+            { field: "body.pull_request.draft", values: ["false"] },
+          ],
+        },
+      ],
+      policy: { permissions: "allow" },
+      github: { post: "review" },
+    },
+  },
+  {
     title: "Plan, decide, do",
     description: "An agent plans, you decide, and it goes to work",
     automation: {

@@ -1,16 +1,13 @@
 import type { JSX } from "preact";
-import { useMemo } from "preact/hooks";
 import type { Comparison, TestRun } from "#sdk";
 import { describeTestRun } from "#sdk/view";
-import { colored } from "../content/terminal.tsx";
-import { screenLines } from "../content/terminal-lines.ts";
 import { rest } from "../gateway/rest.ts";
 import { duration } from "../page/format.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Problem } from "../ui/form.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { attemptName, isUnfinished, runsOf, testsName } from "./comparison-state.ts";
-import { TestResult } from "./test-result.tsx";
+import { TestOutput, TestResult } from "./test-result.tsx";
 
 interface OutputDialogProps {
   readonly comparison: Comparison;
@@ -41,7 +38,6 @@ export function OutputDialog({ comparison, runs, onClose }: OutputDialogProps): 
 function Output({ comparisonId, run, title }: { comparisonId: string; run: TestRun; title: string }): JSX.Element {
   const { value: whole, problem } = useLoaded(async () => (await rest.comparisons.readRun({ comparisonId, runId: run.id })).body, []);
   const { output, exitCode, durationMs, message, missingNames } = whole ?? run;
-  const screen = useMemo(() => colored(screenLines(output).join("\n")), [output]);
   const facts = [exitCode !== undefined && `Exit code ${exitCode}`, durationMs !== undefined && duration(durationMs)];
   return (
     <section class="test-output">
@@ -60,14 +56,7 @@ function Output({ comparisonId, run, title }: { comparisonId: string; run: TestR
       <Problem message={problem?.message ?? null} />
       {whole?.outputTruncated && <p class="soft">The command wrote more than was stored.</p>}
       {whole?.output === "" && !isUnfinished(run) && <p class="soft">No output.</p>}
-      {output !== "" && (
-        <div class="terminal card">
-          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus */}
-          <div class="screen" tabIndex={0}>
-            <pre>{screen}</pre>
-          </div>
-        </div>
-      )}
+      <TestOutput output={output} />
     </section>
   );
 }

@@ -7,14 +7,27 @@ import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
 
+interface TestCommandHintProps {
+  readonly repositoryId: string | undefined;
+  /** Consequence of the missing command, as the end of a sentence. */
+  readonly effect?: string;
+  readonly class?: string;
+  readonly onSaved: () => void;
+}
+
 /** Explains that nothing is tested, and opens the repository's form for people who may add a test command. */
-export function TestCommandHint({ repositoryId, onSaved }: { repositoryId: string | undefined; onSaved: () => void }): JSX.Element {
+export function TestCommandHint({
+  repositoryId,
+  effect,
+  class: className = "comparison-note",
+  onSaved,
+}: TestCommandHintProps): JSX.Element {
   const { task: edited, show, close, done } = useDialog<Repository>(onSaved);
   const { run, problem } = useAction();
   return (
-    <div class="comparison-note">
+    <div class={className}>
       <p>
-        Without a test command, only changes and cost are compared.{" "}
+        Without a test command, {effect ?? "only changes and cost are compared"}.{" "}
         {repositoryId === undefined
           ? "Start the task in a repository that has one: see Settings, Repositories."
           : !may("integration:manage") && "An administrator can add one under Settings, Repositories."}

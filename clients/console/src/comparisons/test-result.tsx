@@ -1,7 +1,25 @@
+import "../styles/comparisons.css";
 import type { JSX } from "preact";
+import { useMemo } from "preact/hooks";
 import type { ResultText } from "#sdk/view";
+import { colored } from "../content/terminal.tsx";
+import { screenLines } from "../content/terminal-lines.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
+
+/** The output of a test command, in its colours. */
+export function TestOutput({ output }: { output: string }): JSX.Element | null {
+  const screen = useMemo(() => colored(screenLines(output).join("\n")), [output]);
+  if (output === "") return null;
+  return (
+    <div class="terminal card">
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus */}
+      <div class="screen" tabIndex={0}>
+        <pre>{screen}</pre>
+      </div>
+    </div>
+  );
+}
 
 /** A result, as a button that opens its output. Only verdicts have a tick or a cross. */
 export function TestResult({ label: { text, tone }, onOpen }: { label: ResultText; onOpen?: (() => void) | undefined }): JSX.Element {

@@ -91,7 +91,7 @@ export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
             </div>
           ) : (
             <ErrorBoundary key={sessionId} instead={<NotDrawn />}>
-              <Content route={route} opened={opened} view={view} />
+              <Content route={route} opened={opened} view={view} showsChanges={isBeside && pane.visited.at(-1)?.page === "changes"} />
             </ErrorBoundary>
           )}
           {opened.wasReplaced.value && <Replaced opened={opened} />}
@@ -118,7 +118,14 @@ export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
   );
 }
 
-function Content({ route, opened, view }: { route: SessionRoute; opened: OpenSession; view: SessionView }): JSX.Element {
+interface ContentProps {
+  readonly route: SessionRoute;
+  readonly opened: OpenSession;
+  readonly view: SessionView;
+  readonly showsChanges: boolean;
+}
+
+function Content({ route, opened, view, showsChanges }: ContentProps): JSX.Element {
   const { sessionId, page } = route;
   const session = sessions.value?.get(sessionId)?.session;
   const isChangeable = session !== undefined && mayChange(session);
@@ -165,7 +172,7 @@ function Content({ route, opened, view }: { route: SessionRoute; opened: OpenSes
         />,
       ])}
       {linesBefore(turns.length)}
-      {session !== undefined && hasRepository(session) && <RepositoryNotes session={session} last={last} />}
+      {session !== undefined && hasRepository(session) && <RepositoryNotes session={session} view={view} showsChanges={showsChanges} />}
     </Scroller>
   );
 }

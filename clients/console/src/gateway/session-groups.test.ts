@@ -10,7 +10,11 @@ function entry(name: string, fields: Partial<SessionActivity> = {}, session: Par
     pendingCount: 0,
     queuedTurns: 0,
   };
-  return { ...idle, ...fields, session: { id: name, name, updatedAt: "2026-01-01T00:00:00.000Z", archived: false, ...session } as Session };
+  return {
+    ...idle,
+    ...fields,
+    session: { id: name, name, metadata: {}, updatedAt: "2026-01-01T00:00:00.000Z", archived: false, ...session } as Session,
+  };
 }
 
 const asked = (ts: number) => ({ pendingRequests: [{ ts } as PendingRequest], pendingCount: 1, activeTurn: { turnId: "t", startedAt: 0 } });
@@ -75,4 +79,13 @@ test("a session is unread once its turn has ended after it was seen", () => {
   expect(isUnread(entry("a", {}, changed), Date.parse(day(2)))).toBe(false);
   expect(isUnread(entry("a", { activeTurn: { turnId: "t", startedAt: 1 } }, changed), 0)).toBe(false);
   expect(isUnread(entry("a", {}, { ...changed, lastSeq: 0 }), 0)).toBe(false);
+});
+
+test("a reviewer is listed only while it waits, is never unread, and is no rival of a kept attempt", () => {
+  const reviewer = { attemptOf: "work", metadata: { review: {} }, lastSeq: 1 };
+  const idle = entry("idle", {}, reviewer);
+  const kept = entry("kept", {}, { attemptOf: "work", metadata: {} });
+  const groups = groupSessions([kept, idle, entry("waiting", asked(1), reviewer), entry("done", {}, { ...reviewer, archived: true })]);
+  expect([groups.needsYou, groups.recent, groups.archived].map(names)).toEqual([["waiting"], ["kept"], []]);
+  expect([groups.attempts.size, isUnread(idle, 0)]).toEqual([0, false]);
 });

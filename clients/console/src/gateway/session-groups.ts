@@ -1,4 +1,5 @@
 import type { Session, SessionActivity } from "#sdk";
+import { isReviewer } from "../../../shared/review-terms.ts";
 
 /** The repository or folder that sessions work on. */
 export interface SessionPlace {
@@ -30,9 +31,9 @@ export interface SessionGroups {
   readonly archived: readonly SessionActivity[];
 }
 
-/** Sorts sessions into the groups of the list. Pure. */
+/** Sorts sessions into the groups of the list. A reviewer is listed only while it waits for a person. Pure. */
 export function groupSessions(entries: readonly SessionActivity[]): SessionGroups {
-  const shown = entries.filter(({ session }) => !session.archived);
+  const shown = entries.filter(({ session }) => !session.archived && !isReviewer(session));
   const isWaiting = ({ pendingCount }: SessionActivity) => pendingCount > 0;
   const isWorking = (entry: SessionActivity) => !isWaiting(entry) && entry.activeTurn !== null;
   const working = shown.filter(isWorking).sort((one, other) => startedAt(other) - startedAt(one) || byId(one, other));
@@ -49,7 +50,9 @@ export function groupSessions(entries: readonly SessionActivity[]): SessionGroup
   );
   const newestFirst = shown.toSorted(byCreation);
   return {
-    needsYou: shown.filter(isWaiting).sort((one, other) => askedAt(one) - askedAt(other) || byId(one, other)),
+    needsYou: entries
+      .filter((entry) => !entry.session.archived && isWaiting(entry))
+      .sort((one, other) => askedAt(one) - askedAt(other) || byId(one, other)),
     working,
     recent,
     byRepository: [...Map.groupBy(newestFirst, groupKey)].flatMap(([key, [newest]]) => {
@@ -57,7 +60,7 @@ export function groupSessions(entries: readonly SessionActivity[]): SessionGroup
       return members === undefined || newest === undefined ? [] : [{ place: sessionPlace(newest.session), entries: members }];
     }),
     attempts,
-    archived: entries.filter(({ session }) => session.archived).sort(byChange),
+    archived: entries.filter(({ session }) => session.archived && !isReviewer(session)).sort(byChange),
   };
 }
 
@@ -73,7 +76,7 @@ export function sessionPlace({ source, repository, cwd }: Session): SessionPlace
 
 /** Whether a session has come to rest after the person has last seen it. Pure. @param seenAt Unix milliseconds */
 export function isUnread({ session, activeTurn }: SessionActivity, seenAt: number): boolean {
-  return activeTurn === null && !session.archived && session.lastSeq > 0 && Date.parse(session.updatedAt) > seenAt;
+  return activeTurn === null && !session.archived && !isReviewer(session) && session.lastSeq > 0 && Date.parse(session.updatedAt) > seenAt;
 }
 
 function groupKey({ session }: SessionActivity): string {

@@ -1,6 +1,7 @@
 import { computed, signal } from "@preact/signals";
 import { ActivityWatch, type PendingRequest, type Session, type SessionActivity } from "#sdk";
 import { idle } from "#sdk/gateway/activity-watch";
+import { isReviewer } from "../../../shared/review-terms.ts";
 import { oncePerFrame } from "../page/frames.ts";
 import { discardFiles } from "./attachments.ts";
 import { client } from "./client.ts";
@@ -29,7 +30,7 @@ export const older = new SessionPages(
 /** Archived sessions. The gateway lists them among all others. */
 export const archived = new SessionPages(
   (cursor) => client.listSessions({ limit: 4 * PAGE, includeArchived: true, ...(cursor === undefined ? {} : { cursor }) }),
-  (session) => session.archived,
+  (session) => session.archived && !isReviewer(session),
 );
 /** Whether the gateway has sent as many sessions as it sends without being asked, so that there may be older ones. */
 export const isFull = signal(false);

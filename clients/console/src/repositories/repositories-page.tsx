@@ -1,5 +1,7 @@
 import type { JSX } from "preact";
 import type { Repository } from "#sdk";
+import { autoReviewText } from "../../../shared/review-terms.ts";
+import { agentTitle } from "../gateway/agents.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { open } from "../page/router.ts";
@@ -11,6 +13,7 @@ import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
 import { useDialog } from "../ui/use-dialog.ts";
 import { useRepositories } from "../ui/use-lists.ts";
+import { AutoReviewDialog } from "./auto-review-dialog.tsx";
 import { MirrorState, useMirroring } from "./mirror-state.tsx";
 import { RegistrationDialog } from "./registration-dialog.tsx";
 import { SetupDialog } from "./setup-card.tsx";
@@ -18,7 +21,7 @@ import { chooseRepository } from "./source-choice.ts";
 
 type Task =
   | { readonly name: "edit"; readonly repository?: Repository }
-  | { readonly name: "setup" | "remove" | "withdraw"; readonly repository: Repository };
+  | { readonly name: "setup" | "reviews" | "remove" | "withdraw"; readonly repository: Repository };
 
 /** The registered repositories of the tenant. */
 export function RepositoriesPage(): JSX.Element {
@@ -54,6 +57,7 @@ export function RepositoriesPage(): JSX.Element {
       </ListSection>
       {task?.name === "edit" && <RegistrationDialog repository={task.repository} onDone={done} onClose={close} />}
       {task?.name === "setup" && <SetupDialog repository={task.repository} onDone={done} onClose={close} />}
+      {task?.name === "reviews" && <AutoReviewDialog repository={task.repository} onDone={done} onClose={close} />}
       {task?.name === "withdraw" && (
         <ConfirmDialog title="Stop using your login?" action="Withdraw" onConfirm={() => withdraw(task.repository.id)} onClose={close}>
           <p>Pull requests of {task.repository.name} are no longer followed with it. The next one asks you again.</p>
@@ -75,7 +79,7 @@ export function RepositoriesPage(): JSX.Element {
 }
 
 function Row({ repository, onTask }: { repository: Repository; onTask: (task: Task) => void }): JSX.Element {
-  const { id, name, location, defaultBranch, setupCommand, testCommand } = repository;
+  const { id, name, location, defaultBranch, setupCommand, testCommand, autoReview } = repository;
   const begin = () => {
     chooseRepository(id);
     open({ page: "home" });
@@ -95,6 +99,7 @@ function Row({ repository, onTask }: { repository: Repository; onTask: (task: Ta
             Tests <code>{testCommand}</code>
           </p>
         )}
+        {autoReview !== undefined && <p class="soft">Automatic reviews {autoReviewText(autoReview, agentTitle(autoReview.agentType))}</p>}
         {repository.ownLogin !== undefined && <p class="soft">Pull requests use your login at {repository.ownLogin}</p>}
         <MirrorState repository={repository} />
       </div>
@@ -113,6 +118,9 @@ function Row({ repository, onTask }: { repository: Repository; onTask: (task: Ta
             )}
             <Button size="small" aria-label={`Set-up of ${name}`} onClick={() => onTask({ name: "setup", repository })}>
               Set-up
+            </Button>
+            <Button size="small" aria-label={`Reviews of ${name}`} onClick={() => onTask({ name: "reviews", repository })}>
+              Reviews
             </Button>
             <Button size="small" aria-label={`Edit ${name}`} onClick={() => onTask({ name: "edit", repository })}>
               Edit

@@ -21,6 +21,8 @@ import { AlsoPublished, CommitList } from "./delivery/also-published.tsx";
 import { ChangedFileCard } from "./diff/changed-file.tsx";
 import { ChangesFrame } from "./diff/changes-frame.tsx";
 import { LastDiscard } from "./discarding/discard.tsx";
+import { shownFindings } from "./findings/finding-notes.tsx";
+import { ReviewCard } from "./findings/review-card.tsx";
 import { GitIcon } from "./git-icons.tsx";
 import { type Looks, lookBefore, withLook } from "./last-look.ts";
 import { openThreads } from "./pull-request/feedback.ts";
@@ -124,7 +126,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
     );
   return (
     <ChangesFrame
-      noted={openThreads(sessionId).flatMap(({ path }) => path ?? [])}
+      noted={[...shownFindings(sessionId), ...openThreads(sessionId)].flatMap(({ path }) => path ?? [])}
       sessionId={sessionId}
       scope={choice}
       files={shown?.items ?? []}
@@ -159,6 +161,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
         </header>
         {failure}
         {shown === null && problem === null && <Skeleton lines={6} />}
+        <ReviewCard session={session} view={view} />
         {!isOfTurn && session.pullRequest !== undefined && <PullRequestCard session={session} pullRequest={session.pullRequest} />}
         {session.inPlace && shown !== null && shown.totals.files > 0 && (
           <p class="soft">These are the files in your own folder, so your edits are among the changes.</p>

@@ -1,9 +1,12 @@
 import type { JSX } from "preact";
 import type { Session } from "#sdk";
-import type { TurnView } from "#sdk/view";
+import type { SessionView } from "#sdk/view";
+import { isReviewer } from "../../../shared/review-terms.ts";
 import { visibleText } from "../content/visible-text.tsx";
 import { Icon } from "../ui/icon.tsx";
+import { Link } from "../ui/link.tsx";
 import { Dot } from "../ui/status.tsx";
+import { ReviewCard } from "./findings/review-card.tsx";
 import { hasNewFeedback } from "./pull-request/steps.ts";
 import { PullRequestCard } from "./pull-request.tsx";
 import { originOf } from "./session-origin.ts";
@@ -37,14 +40,24 @@ export function CloneNote({ session }: { session: Session }): JSX.Element | null
   );
 }
 
-/** The notes after the last turn: the state of the clone, unless that turn reports it, and a pull request that has new feedback. */
-export function RepositoryNotes({ session, last }: { session: Session; last: TurnView | undefined }): JSX.Element {
+interface RepositoryNotesProps {
+  readonly session: Session;
+  readonly view: SessionView;
+  /** Whether the tab Changes is beside the conversation. It then has the review. */
+  readonly showsChanges: boolean;
+}
+
+/** The notes after the last turn: the state of the clone, unless that turn reports it, the review, and new feedback of a pull request. */
+export function RepositoryNotes({ session, view, showsChanges }: RepositoryNotesProps): JSX.Element {
+  const last = view.turns.at(-1);
   const isReported = last?.end?.type === "turn_error" && last.end.message === originOf(session)?.message;
   const { pullRequest } = session;
   const hasNews = pullRequest !== undefined && hasNewFeedback(pullRequest);
   return (
     <div class="workspace-lines">
       {!isReported && <CloneNote session={session} />}
+      {isReviewer(session) && <Link to={{ page: "changes", sessionId: session.attemptOf ?? "" }}>Back to the reviewed work</Link>}
+      {!showsChanges && <ReviewCard session={session} view={view} isBrief />}
       {hasNews && <PullRequestCard session={session} pullRequest={pullRequest} isBrief />}
     </div>
   );

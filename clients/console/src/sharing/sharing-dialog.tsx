@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useId } from "preact/hooks";
 import type { Session } from "#sdk";
+import { isReviewer } from "../../../shared/review-terms.ts";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { put } from "../gateway/sessions.ts";
@@ -43,7 +44,10 @@ export function SharingDialog({ session, onClose }: { session: Session; onClose:
       </p>
       {attemptOf !== undefined && (
         <p class="soft">
-          An attempt follows the session in which it was compared. You can restrict it here; to show it to more people, share that session.
+          {isReviewer(session)
+            ? "A reviewer follows the session that it reviews."
+            : "An attempt follows the session in which it was compared."}{" "}
+          You can restrict it here; to show it to more people, share that session.
         </p>
       )}
       <Problem message={problem} />

@@ -5,16 +5,18 @@ interface ChoiceProps<Value extends string> {
   readonly label: string;
   readonly value: Value;
   readonly choices: readonly (readonly [value: Value, name: string])[];
+  /** Whether its form rejects the empty first choice. */
+  readonly required?: boolean;
   readonly onChange: (value: Value) => void;
 }
 
 /** A labelled list of choices that reports each change. A value that is none of the choices stays one. */
-export function Choice<Value extends string>({ label, value, choices, onChange }: ChoiceProps<Value>): JSX.Element {
+export function Choice<Value extends string>({ label, value, choices, required, onChange }: ChoiceProps<Value>): JSX.Element {
   const all = choices.some(([known]) => known === value) ? choices : [[value, value] as const, ...choices];
   return (
     <label class="field">
       {label}
-      <select class="input" value={value} onChange={({ currentTarget }) => onChange(currentTarget.value as Value)}>
+      <select class="input" required={required} value={value} onChange={({ currentTarget }) => onChange(currentTarget.value as Value)}>
         {all.map(([each, name]) => (
           <option key={each} value={each}>
             {name}

@@ -3,6 +3,7 @@ import type {
   AutomationPatch,
   AutomationPolicy,
   AutomationReport,
+  AutomationReview,
   AutomationSession,
   AutomationStep,
   AutomationTrigger,
@@ -41,6 +42,8 @@ export interface StepDraft {
 export interface Draft {
   readonly name: string;
   readonly isWorkflow: boolean;
+  /** Null unless the runs review pull requests. */
+  readonly review: AutomationReview | null;
   readonly prompt: string;
   readonly steps: readonly StepDraft[];
   readonly agentType: string;
@@ -61,7 +64,7 @@ export interface Draft {
 }
 
 export const EMPTY: Draft = {
-  ...{ settings: null, policy: policyDraft() },
+  ...{ settings: null, review: null, policy: policyDraft() },
   limits: runLimitsDraft({}),
   github: githubDraft(),
   ...{ name: "", isWorkflow: false, prompt: "", steps: [], agentType: "", projectId: "", session: "new", triggers: [], webhookSecret: "" },
@@ -77,6 +80,7 @@ export function automationDraft(automation: NewAutomation | Automation): Draft {
     limits: runLimitsDraft(automation),
     settings: automation.settings ?? null,
     policy: policyDraft(automation.policy),
+    review: automation.review ?? null,
     isWorkflow: steps !== undefined,
     steps: stepDrafts(steps ?? []),
     github: githubDraft(automation.github),
@@ -95,6 +99,7 @@ export function newAutomation(draft: Draft): NewAutomation {
     ...enteredGithubField(draft.github),
     ...(isWorkflow ? { steps: stepsOf(draft.steps) } : { prompt }),
     ...(draft.settings === null ? {} : { settings: draft.settings }),
+    ...(draft.review === null ? {} : { review: draft.review }),
     policy: enteredPolicy(draft.policy),
     ...(agentType === "" ? {} : { agentType }),
     ...(projectId === "" ? {} : { projectId }),
@@ -114,6 +119,7 @@ export function automationPatch(draft: Draft, before: Automation): AutomationPat
     maxCost: null,
     ...NO_RUN_LIMITS,
     github: null,
+    review: null,
     ...changes,
     ...(areSameTriggers ? {} : { triggers: triggers ?? [] }),
   };

@@ -2,12 +2,13 @@ import type { JSX } from "preact";
 import type { Agent, AutomationSession, Project } from "#sdk";
 import { Choice, entriesOf, FieldRow } from "../../ui/fields.tsx";
 import { Switch } from "../../ui/switch.tsx";
+import { useRepositories } from "../../ui/use-lists.ts";
 import { automationDraft, type Draft } from "./draft.ts";
 import { SettingsField } from "./settings-field.tsx";
 import { AgentChoice, StepsField } from "./steps-field.tsx";
 import { TemplateField } from "./template-field.tsx";
 
-const KINDS = { task: "One task", workflow: "Several steps" };
+const KINDS = { task: "One task", workflow: "Several steps", review: "Review" };
 
 const SESSION_CHOICES: Record<AutomationSession, string> = {
   own: "Continue the same session",
@@ -24,22 +25,26 @@ interface WorkFieldsProps {
 
 /** What agents do in a run, and where. */
 export function WorkFields({ draft, placeholders, agents, projects, onChange }: WorkFieldsProps): JSX.Element {
-  const { isWorkflow, prompt, steps, agentType, projectId, session } = draft;
+  const { isWorkflow, prompt, steps, agentType, projectId, session, review } = draft;
   const agent =
     agentType || (projects.find(({ id }) => id === projectId)?.agentType ?? agents.find((each) => each.isDefault)?.agentType ?? "");
-  const choose = (kind: "task" | "workflow") => {
+  const choose = (kind: keyof typeof KINDS) => {
     // The task becomes the first step.
     const first = automationDraft({ name: "", steps: [{ type: "agent", name: "work", prompt }] }).steps;
     onChange({ isWorkflow: kind === "workflow", steps: steps.length === 0 ? first : steps });
+    onChange(kind === "review" ? { review: review ?? { repositoryId: "" }, session: "new" } : { review: null });
   };
   return (
     <section>
       <Switch
         label="Kind of work"
-        value={isWorkflow ? "workflow" : "task"}
-        choices={(["task", "workflow"] as const).map((value) => ({ value, name: KINDS[value] }))}
+        value={isWorkflow ? "workflow" : review === null ? "task" : "review"}
+        choices={entriesOf(KINDS).map(([value, name]) => ({ value, name }))}
         onChange={choose}
       />
+      {review !== null && (
+        <ReviewedRepository value={review.repositoryId} onChange={(repositoryId) => onChange({ review: { repositoryId } })} />
+      )}
       {isWorkflow ? (
         <StepsField
           steps={steps}
@@ -50,7 +55,7 @@ export function WorkFields({ draft, placeholders, agents, projects, onChange }: 
         />
       ) : (
         <TemplateField
-          label="What should the agent do?"
+          label={review === null ? "What should the agent do?" : "What is the pull request meant to do?"}
           value={prompt}
           placeholders={placeholders}
           onChange={(next) => onChange({ prompt: next })}
@@ -71,7 +76,7 @@ export function WorkFields({ draft, placeholders, agents, projects, onChange }: 
             onChange={(next) => onChange({ projectId: next })}
           />
         )}
-        {!isWorkflow && (
+        {!isWorkflow && review === null && (
           <Choice
             label="Conversation"
             value={session}
@@ -82,5 +87,21 @@ export function WorkFields({ draft, placeholders, agents, projects, onChange }: 
       </FieldRow>
       <SettingsField agentType={agent} value={draft.settings} onChange={(settings) => onChange({ settings })} />
     </section>
+  );
+}
+
+function ReviewedRepository({ value, onChange }: { value: string; onChange: (repositoryId: string) => void }): JSX.Element {
+  const choices = (useRepositories().value ?? []).map(({ id, name }) => [id, name] as const);
+  return (
+    <div class="field">
+      <Choice
+        label="Repository of the pull requests"
+        value={value}
+        choices={[["", "Choose a repository"], ...choices]}
+        required
+        onChange={onChange}
+      />
+      <span class="soft hint">Each run reviews the pull request of its webhook, and tests the findings. The agent needs a sandbox.</span>
+    </div>
   );
 }

@@ -12,6 +12,7 @@ import { useLoaded } from "../../ui/use-loaded.ts";
 import { shownComments } from "../comments/line-comments.ts";
 import { DiscardHunk, FileMenu } from "../discarding/discard.tsx";
 import { remarksOn } from "../file-remarks.ts";
+import { useFindingNotes } from "../findings/finding-notes.tsx";
 import { threadNotes } from "../pull-request/threads.tsx";
 import { numberedLines } from "./diff-lines.ts";
 import { FileSection } from "./file-section.tsx";
@@ -64,6 +65,7 @@ export const ChangedFileCard = memo(
         binary || isHeldBack ? [] : diff && numberedLines(diffOfHunks(diff.hunks, diff.hunks.length === 0 ? "" : (diff.newContent ?? ""))),
       [binary, isHeldBack, diff === null, diff?.oldContent, diff?.newContent, diff?.range.ignoreWhitespace],
     );
+    const findings = useFindingNotes(sessionId, file, comparisonId === undefined ? diff : null, mayChange);
     const reason = diff?.tooLarge
       ? "This file is too large to be shown."
       : binary || diff?.binary
@@ -96,7 +98,7 @@ export const ChangedFileCard = memo(
         lines={lines}
         actions={menu}
         hunkAction={mayDiscard && change !== "created" && isFile ? hunkAction : undefined}
-        notes={comparisonId === undefined ? threadNotes(sessionId, path, mayChange) : undefined}
+        notes={comparisonId === undefined ? [...findings, ...threadNotes(sessionId, path, mayChange)] : undefined}
         warning={file.hook ? "This file is a git hook or configures hooks. It can run on the machine of whoever checks it out." : undefined}
       >
         {isHeldBack ? (

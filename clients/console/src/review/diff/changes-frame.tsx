@@ -11,7 +11,7 @@ import { Switch } from "../../ui/switch.tsx";
 import { ChangedTree } from "./changed-tree.tsx";
 import { FileList } from "./file-list.tsx";
 import type { ListedFile } from "./listed-file.ts";
-import { useNavigation } from "./use-navigation.ts";
+import { ListedFiles, useNavigation } from "./use-navigation.ts";
 
 /** Whether diffs show both versions side by side. */
 export const isSplit = computed(() => preferences.value.splitDiff && !isPhone.value);
@@ -87,7 +87,7 @@ export function ChangesFrame<File extends ListedFile>({
         {hasTree && <ChangedTree sessionId={sessionId} files={files} noted={noted} current={current} onChoose={choose} />}
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus */}
         <div ref={scroller} class="pane-scroller" tabIndex={0}>
-          {children}
+          <ListedFiles.Provider value={{ files, goTo }}>{children}</ListedFiles.Provider>
           <FileList sessionId={sessionId} files={files} wanted={wanted} draw={draw} />
           {footer}
         </div>

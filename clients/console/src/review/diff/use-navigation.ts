@@ -1,5 +1,5 @@
 import { type ReadonlySignal, useSignal } from "@preact/signals";
-import type { RefObject } from "preact";
+import { createContext, type RefObject } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useShortcuts } from "../../page/shortcuts.ts";
 import { editedComment } from "../comments/line-comments.ts";
@@ -17,6 +17,8 @@ interface Target {
   readonly path: string;
   /** -1 for the last one. */
   readonly hunk?: number;
+  /** The `data-note` of a note below a line. */
+  readonly note?: string;
   readonly takesFocus: boolean;
 }
 
@@ -27,6 +29,9 @@ interface Navigation {
   readonly wanted: string | undefined;
   readonly goTo: (target: Target) => void;
 }
+
+/** The files of the surrounding list of changes, and the way to go to one. */
+export const ListedFiles = createContext<{ readonly files: readonly ListedFile[]; readonly goTo: Navigation["goTo"] } | null>(null);
 
 /** Moves through a list of changed files, also by the keys F, H and V. */
 export function useNavigation(sessionId: string, files: readonly ListedFile[], scroller: RefObject<HTMLElement | null>): Navigation {
@@ -131,10 +136,11 @@ function nextHunk(list: HTMLElement, section: HTMLElement, held: Target | null, 
 }
 
 /** Scrolls to a target, as far as it is drawn. Returns its button. */
-function reveal(list: HTMLElement, { path, hunk }: Target): HTMLElement | null {
+function reveal(list: HTMLElement, { path, hunk, note }: Target): HTMLElement | null {
   const section = sectionOf(list, path);
   if (section === null) return null;
-  const row = hunk === undefined ? null : section.querySelector(`[data-hunks~="${hunk < 0 ? hunkCount(section) - 1 : hunk}"]`);
+  const noted = note === undefined ? null : section.querySelector(`.diff-row:has([data-note="${note}"])`);
+  const row = hunk === undefined ? noted : section.querySelector(`[data-hunks~="${hunk < 0 ? hunkCount(section) - 1 : hunk}"]`);
   // The border above the file stays out of sight.
   list.scrollTop += Math.max(topOf(section) + 1, topOf(row ?? section) - HUNK_OFFSET) - topOf(list);
   return row?.querySelector("button.gutter") ?? section.querySelector("h3 button");

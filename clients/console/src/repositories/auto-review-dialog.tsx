@@ -1,0 +1,63 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { Repository } from "#sdk";
+import { SandboxNote } from "../composer/sandbox-note.tsx";
+import { rest } from "../gateway/rest.ts";
+import { offeredAgents } from "../shell/features-in-use.ts";
+import { Dialog } from "../ui/dialog.tsx";
+import { Choice } from "../ui/fields.tsx";
+import { Field, Form } from "../ui/form.tsx";
+import { requested } from "../ui/requested.ts";
+
+interface AutoReviewDialogProps {
+  readonly repository: Repository;
+  readonly onDone: () => void;
+  readonly onClose: () => void;
+}
+
+/** Turns the automatic reviews of a repository on or off, and sets their limits. */
+export function AutoReviewDialog({
+  repository: { id, name, autoReview, testCommand },
+  onDone,
+  onClose,
+}: AutoReviewDialogProps): JSX.Element {
+  const [agentType, setAgentType] = useState(autoReview?.agentType ?? "");
+  const choices = offeredAgents(agentType).map((agent) => [agent.agentType, agent.title] as const);
+  const submit = async ({ rounds, cost = "" }: Readonly<Record<string, string>>) => {
+    const settings = { agentType, maxRounds: Number(rounds), ...(cost.trim() !== "" && { maxCost: cost.trim() }) };
+    const body = { autoReview: agentType === "" ? null : settings };
+    await requested(() => rest.repositories.update({ repositoryId: id, body }), { maxCost: "The cost limit" });
+    onDone();
+  };
+  return (
+    <Dialog title={`Automatic reviews of ${name}`} isForm onClose={onClose}>
+      <Form action="Save" onSubmit={submit}>
+        <p class="soft">A second agent reviews a session whenever its work ends with new changes.</p>
+        <Choice label="Reviewer" value={agentType} choices={[["", "None"], ...choices]} onChange={setAgentType} />
+        {agentType !== "" && (
+          <>
+            <Field
+              label="Rounds of fixes"
+              hint="How often reproduced findings go to the author without you. With 0, they wait for you."
+              name="rounds"
+              type="number"
+              min={0}
+              max={5}
+              defaultValue={String(autoReview?.maxRounds ?? 0)}
+            />
+            <Field
+              label="Cost limit in credits (optional)"
+              hint="For all reviews and fixes of one piece of work."
+              name="cost"
+              inputMode="decimal"
+              required={false}
+              defaultValue={autoReview?.maxCost}
+            />
+            {testCommand === undefined && <p class="caution">Without a test command, findings stay unchecked. Add one under Set-up.</p>}
+            <SandboxNote choices={[{ agentType }]} approves />
+          </>
+        )}
+      </Form>
+    </Dialog>
+  );
+}

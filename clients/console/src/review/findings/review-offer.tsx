@@ -1,0 +1,107 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { NewReview, ReviewEstimate, Session } from "#sdk";
+import { SCALARS } from "../../../../../generated/gateway/scalars.ts";
+import { estimateText, rightsText } from "../../../../shared/review-terms.ts";
+import { TestCommandHint } from "../../comparisons/test-command-hint.tsx";
+import { SettingFields, settingsIn } from "../../composer/setting-fields.tsx";
+import { agentTitle } from "../../gateway/agents.ts";
+import { rest } from "../../gateway/rest.ts";
+import { offeredAgents } from "../../shell/features-in-use.ts";
+import { Button } from "../../ui/button.tsx";
+import { Dialog } from "../../ui/dialog.tsx";
+import { Choice, entriesOf } from "../../ui/fields.tsx";
+import { Field, Form, Problem, useAction } from "../../ui/form.tsx";
+import { Icon } from "../../ui/icon.tsx";
+import { useLoaded } from "../../ui/use-loaded.ts";
+
+const PERMISSION_CHOICES = { ask: "Ask me", allow: "Allow it", reject: "Reject it" };
+
+interface ReviewOfferProps {
+  readonly session: Session;
+  /** Text of the button. */
+  readonly action: string;
+  readonly onStart: (body: NewReview) => Promise<void>;
+}
+
+/** The estimate of a review, the button that starts it on those terms, and a dialog for other terms. */
+export function ReviewOffer({ session, action, onStart }: ReviewOfferProps): JSX.Element {
+  const [isChoosing, setChoosing] = useState(false);
+  const [chosen, setChosen] = useState<Pick<NewReview, "agentType" | "permissions">>({});
+  const [edits, setEdits] = useState(0);
+  const { run, isBusy, problem } = useAction();
+  const { value: estimate, problem: obstacle } = useLoaded(
+    async () => (await rest.reviews.estimate({ sessionId: session.id, ...(chosen.agentType && { agentType: chosen.agentType }) })).body,
+    [chosen.agentType, JSON.stringify(session.changes), edits],
+  );
+  const { agentType = session.agentType, permissions = "ask" } = { ...estimate, ...chosen };
+  const isEstimated = estimate?.agentType === agentType;
+  const terms = (
+    <p class="soft">
+      {isEstimated ? <Terms estimate={estimate} permissions={permissions} /> : (obstacle?.message ?? "Estimating a review …")}
+    </p>
+  );
+  const submit = ({ note = "", ...fields }: Readonly<Record<string, string>>) => {
+    const settings = settingsIn(fields);
+    return onStart({ agentType, permissions, ...(settings && { settings }), ...(note.trim() !== "" && { text: note }) });
+  };
+  return (
+    <div class="review-offer">
+      <div class="review-row">
+        {terms}
+        <Button size="small" disabled={isBusy || !isEstimated} onClick={() => run(() => onStart({ agentType, permissions }))}>
+          {action}
+        </Button>
+        <Button variant="icon" aria-label="Review options" title="Review options" aria-haspopup="dialog" onClick={() => setChoosing(true)}>
+          <Icon name="options" size={14} />
+        </Button>
+      </div>
+      {isEstimated && estimate.testCommand === undefined && (
+        <TestCommandHint
+          class="review-row soft"
+          effect="findings stay unchecked"
+          repositoryId={session.source?.repositoryId}
+          onSaved={() => setEdits(edits + 1)}
+        />
+      )}
+      <Problem message={problem} />
+      {isChoosing && (
+        <Dialog title="Review options" isForm onClose={() => setChoosing(false)}>
+          <Form action="Start the review" onSubmit={submit}>
+            <Choice
+              label="Reviewer"
+              value={agentType}
+              choices={offeredAgents(agentType).map((agent) => [agent.agentType, agent.title] as const)}
+              onChange={(other) => setChosen({ ...chosen, agentType: other })}
+            />
+            <SettingFields key={agentType} agentType={agentType} values={undefined} />
+            <Choice
+              label="When it asks for a permission"
+              value={permissions}
+              choices={entriesOf(PERMISSION_CHOICES)}
+              onChange={(other) => setChosen({ ...chosen, permissions: other })}
+            />
+            <Field
+              label="What to look at (optional)"
+              name="note"
+              required={false}
+              maxLength={SCALARS.ReviewNote.maxLength}
+              autocomplete="off"
+            />
+            {terms}
+          </Form>
+        </Dialog>
+      )}
+    </div>
+  );
+}
+
+function Terms({ estimate, permissions }: { estimate: ReviewEstimate; permissions: keyof typeof PERMISSION_CHOICES }): JSX.Element {
+  const { agentType, isSandboxed } = estimate;
+  return (
+    <>
+      {estimateText(agentTitle(agentType), estimate)}{" "}
+      <span class={isSandboxed ? undefined : "caution"}>{rightsText(permissions, isSandboxed)}</span>
+    </>
+  );
+}
