@@ -97,7 +97,7 @@ test("the advice after an invalid command line names every option of the command
 testWith("bash")("the example of each command is a valid command line of it", async () => {
   // An example may write a file.
   const cwd = await temporaryFolder();
-  const program = `diminuendo() { printf '%s\\n' "$@"; }; source() { cat "$1"; }; ID=${ID}`;
+  const program = `diminuendo() { printf '%s\\n' "$@"; }; source() { cat "$1"; }; ID=${ID}; DISCARD=${ID}`;
   for (const { name, example } of COMMANDS) {
     const words = execFileSync("bash", ["--norc", "-c", `${program}; ${example}`], { encoding: "utf8", cwd })
       .trimEnd()
