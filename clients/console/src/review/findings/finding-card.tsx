@@ -53,11 +53,11 @@ export function FindingCard({ review: { id: reviewId, sessionId }, finding, mayD
               {name}
             </Button>
           ))}
-        <span class="soft push">{facts.join(" · ")}</span>
+        <span class="soft">{facts.join(" · ")}</span>
         <span>
           {test !== undefined && (
-            <Button variant="quiet" aria-label={`Test of finding ${number}`} aria-haspopup="dialog" onClick={() => setOpen(true)}>
-              Test
+            <Button variant="quiet" aria-label={`Show test of finding ${number}`} aria-haspopup="dialog" onClick={() => setOpen(true)}>
+              Show test
             </Button>
           )}
           {mayDismiss && status !== "fixed" && (

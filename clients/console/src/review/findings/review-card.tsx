@@ -6,11 +6,11 @@ import { describeReview, isReviewRunning, needsFix, PROOF_CAVEAT, type SessionVi
 import { isReviewer } from "../../../../shared/review-terms.ts";
 import { visibleText } from "../../content/visible-text.tsx";
 import { agentTitle } from "../../gateway/agents.ts";
-import { may } from "../../gateway/client.ts";
+import { connection, may } from "../../gateway/client.ts";
 import { mayChange } from "../../gateway/may-change.ts";
 import { rest } from "../../gateway/rest.ts";
 import { counted } from "../../page/format.ts";
-import { open } from "../../page/router.ts";
+import { open, route } from "../../page/router.ts";
 import { Button } from "../../ui/button.tsx";
 import { Failure } from "../../ui/failure.tsx";
 import { Problem, useAction } from "../../ui/form.tsx";
@@ -36,7 +36,10 @@ export function ReviewCard({ session, view, isBrief = false }: ReviewCardProps):
     value,
     problem: failure,
     reload,
-  } = useListed(() => all(rest.reviews.list({ sessionId, limit: PAGE })), `${view.review?.seq} ${view.checkpoint?.checkpoint}`);
+  } = useListed(
+    () => all(rest.reviews.list({ sessionId, limit: PAGE })),
+    `${view.review?.seq} ${view.checkpoint?.checkpoint} ${connection.value === "open"}`,
+  );
   const reviews = value ?? [];
   const running = reviews.find(isReviewRunning);
   const [chosenId, setChosenId] = useState<string>();
@@ -46,6 +49,12 @@ export function ReviewCard({ session, view, isBrief = false }: ReviewCardProps):
   useEffect(() => {
     if (!isBrief) shownReview.value = review ?? null;
   }, [review]);
+  const findingsRoute = { page: "changes", sessionId, query: "?review" } as const;
+  useEffect(() => {
+    if (isBrief || location.search !== findingsRoute.query) return;
+    card.current?.scrollIntoView({ block: "start" });
+    card.current?.focus({ preventScroll: true });
+  }, [route.value, value === null]);
   const changed = () => {
     reload();
     // The focused button is about to disappear.
@@ -56,7 +65,7 @@ export function ReviewCard({ session, view, isBrief = false }: ReviewCardProps):
     await rest.reviews.create({ sessionId, body });
     setChosenId(undefined);
     changed();
-    if (isBrief) open({ page: "changes", sessionId });
+    if (isBrief) open(findingsRoute);
   };
   const mayAct = mayChange(session) && value !== null && running === undefined && view.activeTurn === null && view.queue.length === 0;
   const isOffered = mayAct && may("session:create") && !isReviewer(session) && Boolean(session.changes?.files);
@@ -68,7 +77,7 @@ export function ReviewCard({ session, view, isBrief = false }: ReviewCardProps):
         <header>
           <Summary review={review} />
           {isBrief && review.findings.length > 0 && (
-            <Link to={{ page: "changes", sessionId }} class="button small">
+            <Link to={findingsRoute} class="button small">
               Show the findings
             </Link>
           )}

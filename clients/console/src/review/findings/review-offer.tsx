@@ -6,6 +6,7 @@ import { estimateText, rightsText } from "../../../../shared/review-terms.ts";
 import { TestCommandHint } from "../../comparisons/test-command-hint.tsx";
 import { SettingFields, settingsIn } from "../../composer/setting-fields.tsx";
 import { agentTitle } from "../../gateway/agents.ts";
+import { connection } from "../../gateway/client.ts";
 import { rest } from "../../gateway/rest.ts";
 import { offeredAgents } from "../../shell/features-in-use.ts";
 import { Button } from "../../ui/button.tsx";
@@ -32,7 +33,7 @@ export function ReviewOffer({ session, action, onStart }: ReviewOfferProps): JSX
   const { run, isBusy, problem } = useAction();
   const { value: estimate, problem: obstacle } = useLoaded(
     async () => (await rest.reviews.estimate({ sessionId: session.id, ...(chosen.agentType && { agentType: chosen.agentType }) })).body,
-    [chosen.agentType, JSON.stringify(session.changes), edits],
+    [chosen.agentType, JSON.stringify(session.changes), edits, connection.value === "open"],
   );
   const { agentType = session.agentType, permissions = "ask" } = { ...estimate, ...chosen };
   const isEstimated = estimate?.agentType === agentType;
@@ -49,7 +50,11 @@ export function ReviewOffer({ session, action, onStart }: ReviewOfferProps): JSX
     <div class="review-offer">
       <div class="review-row">
         {terms}
-        <Button size="small" disabled={isBusy || !isEstimated} onClick={() => run(() => onStart({ agentType, permissions }))}>
+        <Button
+          size="small"
+          disabled={isBusy || !isEstimated || estimate.changes.files === 0}
+          onClick={() => run(() => onStart({ agentType, permissions }))}
+        >
           {action}
         </Button>
         <Button variant="icon" aria-label="Review options" title="Review options" aria-haspopup="dialog" onClick={() => setChoosing(true)}>
@@ -98,6 +103,7 @@ export function ReviewOffer({ session, action, onStart }: ReviewOfferProps): JSX
 
 function Terms({ estimate, permissions }: { estimate: ReviewEstimate; permissions: keyof typeof PERMISSION_CHOICES }): JSX.Element {
   const { agentType, isSandboxed } = estimate;
+  if (estimate.changes.files === 0) return <>The agent has made no changes to review.</>;
   return (
     <>
       {estimateText(agentTitle(agentType), estimate)}{" "}
