@@ -2,7 +2,7 @@ import type { Finding, FindingRun, FindingTest, Review, ReviewState } from "../g
 import type { ResultText } from "./comparison-text.ts";
 
 /** The caveat that accompanies reproduced findings. */
-export const PROOF_CAVEAT = "A failing test can still expect the wrong thing. Read it before you rely on it.";
+export const PROOF_CAVEAT = "A failing test can still expect the wrong thing. Read it first.";
 
 const STATES: Record<Exclude<ReviewState, "ready">, string> = {
   reviewing: "The reviewer is working",

@@ -53,8 +53,14 @@ export function FindingCard({ review: { id: reviewId, sessionId }, finding, mayD
               {name}
             </Button>
           ))}
+      </div>
+      <p dir="auto" class={isDismissed ? "soft" : undefined}>
+        {visibleText(claim)}
+      </p>
+      {message !== undefined && !isDismissed && <p class="soft">{visibleText(message)}</p>}
+      <div class="finding-facts">
         <span class="soft">{facts.join(" · ")}</span>
-        <span>
+        <span class="finding-actions">
           {test !== undefined && (
             <Button variant="quiet" aria-label={`Show test of finding ${number}`} aria-haspopup="dialog" onClick={() => setOpen(true)}>
               Show test
@@ -71,10 +77,6 @@ export function FindingCard({ review: { id: reviewId, sessionId }, finding, mayD
           )}
         </span>
       </div>
-      <p dir="auto" class={isDismissed ? "soft" : undefined}>
-        {visibleText(claim)}
-      </p>
-      {message !== undefined && !isDismissed && <p class="soft">{visibleText(message)}</p>}
       <Problem message={problem} />
       {isOpen && test !== undefined && <TestDialog claim={claim} test={test} onClose={() => setOpen(false)} />}
     </div>

@@ -38,7 +38,7 @@ export function ReviewCard({ session, view, isBrief = false }: ReviewCardProps):
     reload,
   } = useListed(
     () => all(rest.reviews.list({ sessionId, limit: PAGE })),
-    `${view.review?.seq} ${view.checkpoint?.checkpoint} ${connection.value === "open"}`,
+    `${view.review?.seq} ${view.turns.length} ${view.checkpoint?.checkpoint} ${connection.value === "open"}`,
   );
   const reviews = value ?? [];
   const running = reviews.find(isReviewRunning);
