@@ -8,6 +8,7 @@ import { visibleText } from "../../content/visible-text.tsx";
 import { agentTitle } from "../../gateway/agents.ts";
 import { connection, may } from "../../gateway/client.ts";
 import { mayChange } from "../../gateway/may-change.ts";
+import { connected } from "../../gateway/reconnection.ts";
 import { rest } from "../../gateway/rest.ts";
 import { counted } from "../../page/format.ts";
 import { open, route } from "../../page/router.ts";
@@ -37,7 +38,7 @@ export function ReviewCard({ session, view, isBrief = false }: ReviewCardProps):
     problem: failure,
     reload,
   } = useListed(
-    () => all(rest.reviews.list({ sessionId, limit: PAGE })),
+    () => connected().then(() => all(rest.reviews.list({ sessionId, limit: PAGE }))),
     `${view.review?.seq} ${view.turns.length} ${view.checkpoint?.checkpoint} ${connection.value === "open"}`,
   );
   const reviews = value ?? [];

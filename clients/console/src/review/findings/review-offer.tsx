@@ -7,6 +7,7 @@ import { TestCommandHint } from "../../comparisons/test-command-hint.tsx";
 import { SettingFields, settingsIn } from "../../composer/setting-fields.tsx";
 import { agentTitle } from "../../gateway/agents.ts";
 import { connection } from "../../gateway/client.ts";
+import { connected } from "../../gateway/reconnection.ts";
 import { rest } from "../../gateway/rest.ts";
 import { offeredAgents } from "../../shell/features-in-use.ts";
 import { Button } from "../../ui/button.tsx";
@@ -31,10 +32,10 @@ export function ReviewOffer({ session, action, onStart }: ReviewOfferProps): JSX
   const [chosen, setChosen] = useState<Pick<NewReview, "agentType" | "permissions">>({});
   const [edits, setEdits] = useState(0);
   const { run, isBusy, problem } = useAction();
-  const { value: estimate, problem: obstacle } = useLoaded(
-    async () => (await rest.reviews.estimate({ sessionId: session.id, ...(chosen.agentType && { agentType: chosen.agentType }) })).body,
-    [chosen.agentType, JSON.stringify(session.changes), edits, connection.value === "open"],
-  );
+  const { value: estimate, problem: obstacle } = useLoaded(async () => {
+    await connected();
+    return (await rest.reviews.estimate({ sessionId: session.id, ...(chosen.agentType && { agentType: chosen.agentType }) })).body;
+  }, [chosen.agentType, JSON.stringify(session.changes), edits, connection.value === "open"]);
   const { agentType = session.agentType, permissions = "ask" } = { ...estimate, ...chosen };
   const isEstimated = estimate?.agentType === agentType;
   const terms = (
