@@ -26,7 +26,7 @@ test("a developer sees without a diff which of three attempts missed an edge cas
     "test/cart.test.mjs": testOf("the quantity is optional", "{ price: 2 }", 2),
     ...SCRIPTS,
   });
-  const agents = Object.keys(SCRIPTS).map((name) => [name, { ...SHELL_AGENT, title: name, env: { SCRIPT: name } }]);
+  const agents = Object.keys(SCRIPTS).map((name) => [name, { ...SHELL_AGENT, title: name, env: { ATTEMPT: name } }]);
   const catalogue = new AgentCatalogue(Object.fromEntries(agents));
   const gateway = await startTestGateway({ catalogue, env: { REPOSITORY_ROOTS: `*=${dirname(folder)}` } });
   const { id } = await registerRepository(gateway, { kind: "folder", location: folder });
@@ -44,7 +44,7 @@ test("a developer sees without a diff which of three attempts missed an edge cas
     .or(page.getByRole("link", { name: "Rooms" }))
     .or(button("Private session"));
   expect(await unneeded.count()).toBe(0);
-  await page.getByRole("textbox").fill("sh $SCRIPT");
+  await page.getByRole("textbox").fill("sh $ATTEMPT");
   await button("Compare").click();
   await button("Add an attempt").click();
   await button("Add a test command").click();
