@@ -22,6 +22,8 @@ test("one click leads from a finished turn to findings, which follow their line 
   await button("Review").click();
   await card.getByText("1 reproduced, 1 unchecked").waitFor();
   expect(await card.getByRole("list").innerText()).toMatch(/Reproduced.*also fails on the base.*Unchecked.*The \*\*name\*\* is/s);
+  await button("slug.sh:1").first().click();
+  await notedLine.locator(":focus").waitFor();
   await notedLine.getByRole("button", { name: "Dismiss finding 1" }).press("Enter");
   await card.getByText("1 reproduced, 1 dismissed").waitFor();
   await expectGoodPage(opened);

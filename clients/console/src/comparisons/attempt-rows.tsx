@@ -4,6 +4,7 @@ import { describeTestChanges, describeTestRun, describeVerdict } from "#sdk/view
 import { summaryOfOthers } from "../composer/main-settings.ts";
 import { offers } from "../composer/task-choices.ts";
 import { Counts } from "../content/counts.tsx";
+import { TestResult } from "../content/test-result.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { may } from "../gateway/client.ts";
 import { isActive } from "../gateway/open-comparisons.ts";
@@ -14,7 +15,6 @@ import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { usageCost } from "../usage/usage-cost.ts";
 import { attemptName, isUnfinished, testsName } from "./comparison-state.ts";
-import { TestResult } from "./test-result.tsx";
 
 /** Titles of the columns with test results. */
 export const TEST_COLUMNS = { existingTests: "Existing tests", ownTests: "Own tests", othersTests: "Others' tests" };

@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { type Comparison, GatewayError, type TestRun } from "#sdk";
 import { describeTestRun } from "#sdk/view";
+import { TestResult } from "../content/test-result.tsx";
 import { connection, may } from "../gateway/client.ts";
 import { hasFailed, isActive, reloadComparisons } from "../gateway/open-comparisons.ts";
 import { openSession } from "../gateway/open-session.ts";
@@ -9,6 +10,7 @@ import { rest } from "../gateway/rest.ts";
 import { groups } from "../gateway/sessions.ts";
 import { announce } from "../page/announce.ts";
 import { route } from "../page/router.ts";
+import { TestCommandHint } from "../repositories/test-command-hint.tsx";
 import { WaitingCard } from "../requests/waiting-card.tsx";
 import { PageFrame } from "../shell/page-frame.tsx";
 import { Button } from "../ui/button.tsx";
@@ -22,8 +24,6 @@ import type { Loaded } from "../ui/use-loaded.ts";
 import { ComparisonCard } from "./comparison-card.tsx";
 import { runsOf, STATE_NAMES } from "./comparison-state.ts";
 import { OutputDialog } from "./output-dialog.tsx";
-import { TestCommandHint } from "./test-command-hint.tsx";
-import { TestResult } from "./test-result.tsx";
 
 /** Pause between two requests while something runs, in ms. */
 const ACTIVE_REFRESH_MS = 1000;

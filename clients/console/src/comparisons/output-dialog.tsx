@@ -1,13 +1,13 @@
 import type { JSX } from "preact";
 import type { Comparison, TestRun } from "#sdk";
 import { describeTestRun } from "#sdk/view";
+import { TestOutput, TestResult } from "../content/test-result.tsx";
 import { rest } from "../gateway/rest.ts";
 import { duration } from "../page/format.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Problem } from "../ui/form.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { attemptName, isUnfinished, runsOf, testsName } from "./comparison-state.ts";
-import { TestOutput, TestResult } from "./test-result.tsx";
 
 interface OutputDialogProps {
   readonly comparison: Comparison;

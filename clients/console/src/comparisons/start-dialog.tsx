@@ -12,6 +12,7 @@ import { keepOffer, taskSettings } from "../composer/task-choices.ts";
 import { agents } from "../gateway/agents.ts";
 import { rest } from "../gateway/rest.ts";
 import { open } from "../page/router.ts";
+import { TestCommandHint } from "../repositories/test-command-hint.tsx";
 import { offeredAgents } from "../shell/features-in-use.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
@@ -19,7 +20,6 @@ import { Choice, entriesOf } from "../ui/fields.tsx";
 import { Problem } from "../ui/form.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { TestCommandHint } from "./test-command-hint.tsx";
 
 const PERMISSION_CHOICES = { ask: "Ask me", allow: "Allow it", reject: "Reject it" };
 

@@ -17,7 +17,7 @@ import { tagHighlighter, tags } from "@lezer/highlight";
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { type CodeNode, highlight } from "../content/highlight.ts";
-import { languageOf } from "./language-of.ts";
+import { languageOf } from "../content/language-of.ts";
 import type { WorkspaceFile } from "./workspace-file.ts";
 
 /** Length from which a text without a parser stays without colours, as they would delay typing. */

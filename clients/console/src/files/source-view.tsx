@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { Code } from "../content/code-block.tsx";
-import { languageOf } from "./language-of.ts";
+import { languageOf } from "../content/language-of.ts";
 
 interface SourceViewProps {
   readonly code: string;

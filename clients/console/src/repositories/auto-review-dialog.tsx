@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Repository } from "#sdk";
-import { SandboxNote } from "../composer/sandbox-note.tsx";
+import { lacksSandbox, unsandboxedText } from "../../../shared/sandbox-notes.ts";
 import { rest } from "../gateway/rest.ts";
 import { offeredAgents } from "../shell/features-in-use.ts";
 import { Dialog } from "../ui/dialog.tsx";
@@ -23,6 +23,7 @@ export function AutoReviewDialog({
 }: AutoReviewDialogProps): JSX.Element {
   const [agentType, setAgentType] = useState(autoReview?.agentType ?? "");
   const choices = offeredAgents(agentType).map((agent) => [agent.agentType, agent.title] as const);
+  const exposed = offeredAgents(agentType).filter((agent) => agent.agentType === agentType && lacksSandbox(agent));
   const submit = async ({ rounds, cost = "" }: Readonly<Record<string, string>>) => {
     const settings = { agentType, maxRounds: Number(rounds), ...(cost.trim() !== "" && { maxCost: cost.trim() }) };
     const body = { autoReview: agentType === "" ? null : settings };
@@ -54,7 +55,7 @@ export function AutoReviewDialog({
               defaultValue={autoReview?.maxCost}
             />
             {testCommand === undefined && <p class="caution">Without a test command, findings stay unchecked. Add one under Set-up.</p>}
-            <SandboxNote choices={[{ agentType }]} approves />
+            {exposed.length > 0 && <p class="caution">{unsandboxedText(exposed, "unasked")}</p>}
           </>
         )}
       </Form>

@@ -8,10 +8,12 @@ import { stored } from "../../page/stored.ts";
 import { Button } from "../../ui/button.tsx";
 import { Drawing } from "../../ui/icon.tsx";
 import { Switch } from "../../ui/switch.tsx";
+import { ListedFiles } from "../findings/finding-card.tsx";
 import { ChangedTree } from "./changed-tree.tsx";
 import { FileList } from "./file-list.tsx";
+import { setFolded } from "./folding.ts";
 import type { ListedFile } from "./listed-file.ts";
-import { ListedFiles, useNavigation } from "./use-navigation.ts";
+import { useNavigation } from "./use-navigation.ts";
 
 /** Whether diffs show both versions side by side. */
 export const isSplit = computed(() => preferences.value.splitDiff && !isPhone.value);
@@ -56,6 +58,10 @@ export function ChangesFrame<File extends ListedFile>({
     goTo({ path, takesFocus: isPhone.value });
     setChoosing(false);
   };
+  const reveal = (path: string, note: string) => {
+    for (const file of files) if (file.path === path) setFolded(file, false);
+    goTo({ path, note, takesFocus: true });
+  };
   return (
     <div class="changes">
       <div class="diff-tools">
@@ -87,7 +93,7 @@ export function ChangesFrame<File extends ListedFile>({
         {hasTree && <ChangedTree sessionId={sessionId} files={files} noted={noted} current={current} onChoose={choose} />}
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus */}
         <div ref={scroller} class="pane-scroller" tabIndex={0}>
-          <ListedFiles.Provider value={{ files, goTo }}>{children}</ListedFiles.Provider>
+          <ListedFiles.Provider value={{ files, reveal }}>{children}</ListedFiles.Provider>
           <FileList sessionId={sessionId} files={files} wanted={wanted} draw={draw} />
           {footer}
         </div>

@@ -1,5 +1,5 @@
 import { type ReadonlySignal, useSignal } from "@preact/signals";
-import { createContext, type RefObject } from "preact";
+import type { RefObject } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useShortcuts } from "../../page/shortcuts.ts";
 import { editedComment } from "../comments/line-comments.ts";
@@ -29,9 +29,6 @@ interface Navigation {
   readonly wanted: string | undefined;
   readonly goTo: (target: Target) => void;
 }
-
-/** The files of the surrounding list of changes, and the way to go to one. */
-export const ListedFiles = createContext<{ readonly files: readonly ListedFile[]; readonly goTo: Navigation["goTo"] } | null>(null);
 
 /** Moves through a list of changed files, also by the keys F, H and V. */
 export function useNavigation(sessionId: string, files: readonly ListedFile[], scroller: RefObject<HTMLElement | null>): Navigation {

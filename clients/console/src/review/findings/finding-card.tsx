@@ -1,18 +1,19 @@
 import { signal } from "@preact/signals";
-import type { JSX } from "preact";
+import { createContext, type JSX } from "preact";
 import { useContext, useState } from "preact/hooks";
 import type { Finding, FindingTest, Review } from "#sdk";
 import { describeFinding, describeFindingRuns, PROOF_CAVEAT } from "#sdk/view";
-import { TestOutput, TestResult } from "../../comparisons/test-result.tsx";
 import { CodeBlock } from "../../content/code-block.tsx";
+import { languageOf } from "../../content/language-of.ts";
+import { TestOutput, TestResult } from "../../content/test-result.tsx";
 import { visibleText } from "../../content/visible-text.tsx";
-import { languageOf } from "../../files/language-of.ts";
 import { rest } from "../../gateway/rest.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Problem, useAction } from "../../ui/form.tsx";
-import { setFolded } from "../diff/folding.ts";
-import { ListedFiles } from "../diff/use-navigation.ts";
+
+/** The files of the surrounding list of changes, and the way to a note in the diff of one. */
+export const ListedFiles = createContext<{ files: readonly { path: string }[]; reveal: (path: string, note: string) => void } | null>(null);
 
 /** The review that the tab Changes has last listed. Its findings also appear in the diffs. */
 export const shownReview = signal<Review | null>(null);
@@ -36,10 +37,7 @@ export function FindingCard({ review: { id: reviewId, sessionId }, finding, mayD
   const isDismissed = status === "dismissed";
   const dismiss = async () =>
     void (await rest.reviews.dismiss({ sessionId, reviewId, body: { numbers: [number], dismissed: !isDismissed } }));
-  const reveal = () => {
-    if (file !== undefined) setFolded(file, false);
-    list?.goTo({ path, note: `finding ${number}`, takesFocus: true });
-  };
+  const reveal = () => list?.reveal(path, `finding ${number}`);
   const name = <code>{visibleText(place)}</code>;
   return (
     <div class="finding">

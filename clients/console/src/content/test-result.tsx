@@ -2,10 +2,10 @@ import "../styles/comparisons.css";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import type { ResultText } from "#sdk/view";
-import { colored } from "../content/terminal.tsx";
-import { screenLines } from "../content/terminal-lines.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
+import { colored } from "./terminal.tsx";
+import { screenLines } from "./terminal-lines.ts";
 
 /** The output of a test command, in its colours. */
 export function TestOutput({ output }: { output: string }): JSX.Element | null {

@@ -2,10 +2,10 @@ import type { JSX } from "preact";
 import type { Repository } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
-import { SetupDialog } from "../repositories/setup-card.tsx";
 import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
+import { SetupDialog } from "./setup-card.tsx";
 
 interface TestCommandHintProps {
   readonly repositoryId: string | undefined;

@@ -2,8 +2,8 @@ import type { ChangedFile, FileDiff, Finding } from "#sdk";
 import { tracedLines } from "../../../../shared/line-diff.ts";
 import { rest } from "../../gateway/rest.ts";
 import { useLoaded } from "../../ui/use-loaded.ts";
-import type { LineNote } from "../diff/diff-view.tsx";
-import { FindingCard, shownReview } from "./finding-card.tsx";
+import { FindingCard, shownReview } from "../findings/finding-card.tsx";
+import type { LineNote } from "./diff-view.tsx";
 
 /** Returns the findings that the tab Changes lists for a session. */
 export function shownFindings(sessionId: string): readonly Finding[] {
