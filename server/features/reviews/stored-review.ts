@@ -49,7 +49,7 @@ export interface StoredReview
   extends Pick<Review, "id" | "sessionId" | "agentType" | "createdBy" | "isAutomatic">,
     Pick<NewReview, "settings"> {
   readonly permissions: Required<NewReview>["permissions"];
-  /** Those of the reviewer and of the test runs. */
+  /** Restrictions of the reviewer and of the test runs. */
   readonly restrictions: SessionRestrictions;
   readonly work: WorkVersion;
   /** Tree before the work. */
